@@ -65,8 +65,7 @@ async function startNode<S extends State>(
   if (state === undefined) throw new Error("a program without a state has no command start");
   const problem = nodeVersionProblem(process.versions.node);
   if (problem !== undefined) {
-    const hint =
-      "Use a newer version of Node to start a node. The other commands work with this version.";
+    const hint = "Use a newer version of Node.";
     throw new UsageError(problem, hint);
   }
   // The other commands do not need the server, and start faster without it.

@@ -157,7 +157,10 @@ const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
   // The error of a schema would contain the value, and with it a password.
   servers: () => undefined,
   credentialsFile: optional(schema.text),
-  authenticator: optional(schema.callback),
+  // A string here is probably a seed, so the error must not quote it.
+  authenticator: optional((value, path) =>
+    schema.callback(typeof value === "string" ? "…" : value, path),
+  ),
   tls: optional(tlsSchema),
   connection: optional(port("a connection", "publish", "subscribe")),
   codec: optional(port("a codec", "encode", "decode")),

@@ -1,6 +1,7 @@
 // `POST /v1/batch`: many writes in one request. With `atomic`, all take effect or none.
 
 import {
+  requestError,
   respond,
   responseSchema,
   type Call,
@@ -76,6 +77,11 @@ batchRoutes.post(
     responses: { 200: responseSchema({ results: v.array(result) }) },
   }),
   async (c) => {
+    // If this were ignored, a part of the batch could take effect.
+    if (c.req.query("atomic") !== undefined) {
+      const message = '"atomic" is a field of the body, not a parameter.';
+      throw requestError("QUORATE_REQUEST_INVALID", message, { field: "atomic" });
+    }
     const { writes: requested, ...options } = c.req.valid("json");
     const completions = await callBatch(c, requested.map(callOf), options);
     const results = requested.map((each, position) => {

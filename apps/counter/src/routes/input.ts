@@ -9,7 +9,7 @@ type Input = Write & { readonly name: string };
 
 /** Reads a body that is a JSON object, or empty. */
 export async function readFields(c: Context): Promise<object> {
-  const body = await readJson(c);
+  const body = await readJson(c, { unchecked: true });
   if (body === undefined) return {};
   if (typeof body === "object" && body !== null && !Array.isArray(body)) return body;
   throw requestError("QUORATE_REQUEST_INVALID", "The body must be a JSON object.", { field: "" });

@@ -16,10 +16,16 @@ export const recordName = v.custom<string>(
 
 export const json = v.custom<JsonValue>(
   (value) => isJson(value, MAX_JSON_LEVELS),
-  `must be JSON with at most ${MAX_JSON_LEVELS} levels of arrays and objects`,
+  `must be JSON with at most ${MAX_JSON_LEVELS} levels, and no number that is too large`,
 );
 
-export const integer = v.pipe(v.number(notInteger), v.integer(notInteger));
+/** JSON reads 1e999 as Infinity. Clamping lets a command reject it for its size, not its type. */
+export const integer = v.pipe(
+  v.number(notInteger),
+  v.toMinValue(-Number.MAX_VALUE),
+  v.toMaxValue(Number.MAX_VALUE),
+  v.integer(notInteger),
+);
 
 /** The longest time to live: ten years. */
 export const maxTtlMs = 10 * 365 * 24 * 60 * 60 * 1000;

@@ -23,6 +23,7 @@ export function describeRejection({
         "Its value is unchanged."
       );
     case "QUORATE_PRECONDITION":
+      if ("value" in details) return "The register is not as expected: it has another value.";
       return details.exists
         ? `The register is not as expected: its revision is ${details.revision}.`
         : "The register is not as expected: it does not exist.";

@@ -141,3 +141,9 @@ test("a key replays the rejection of an atomic batch, and fits no other batch", 
   expect((await sendAtomic(service, writes, key)).json).toMatchObject({ status: 412, step: 1 });
   expect((await send(service, writes, key)).json).toMatchObject({ code: "QUORATE_KEY_REUSED" });
 });
+
+test("atomic in the URL is rejected instead of ignored", async () => {
+  const body = JSON.stringify({ writes: [put] });
+  const reply = await new FakeService().request("POST", "/v1/batch?atomic=true", { body });
+  expect(reply).toMatchObject({ status: 400, json: { field: "atomic" } });
+});

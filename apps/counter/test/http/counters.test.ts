@@ -62,7 +62,7 @@ test("a sum out of range is 422 and changes nothing", async () => {
   });
 });
 
-test.each(["9007199254740992", "-9007199254740992", "1e300"])(
+test.each(["9007199254740992", "-9007199254740992", "1e300", "1e999"])(
   "by = %s is out of range, and changes nothing",
   async (by) => {
     const reply = await service.request("POST", increments, { body: `{"by":${by}}` });

@@ -155,7 +155,7 @@ test("a number that JSON.parse turns into infinity is rejected", async () => {
   const reply = await service.request("PUT", path, { body: '{"value":[1e999]}' });
   expect(reply).toMatchObject({
     status: 400,
-    json: { code: "QUORATE_REQUEST_INVALID", detail: expect.stringContaining("too large") },
+    json: { code: "QUORATE_INPUT_INVALID", detail: expect.stringContaining("too large") },
   });
 });
 

@@ -37,12 +37,18 @@ export const storableJson: v.GenericSchema<JsonValue> = v.pipe(
  * an empty body. Rejects with `QUORATE_REQUEST_INVALID/contentType`, `QUORATE_TOO_LARGE`,
  * `QUORATE_REQUEST_INVALID/json` or `QUORATE_REQUEST_INVALID`, and with `QUORATE_ABORTED` if the
  * client has left.
+ *
+ * With `unchecked`, the value may be one that the state cannot store, such as the infinite number
+ * `1e999`. Use it for the input of a command that has a schema.
  */
-export async function readJson(c: Context): Promise<JsonValue | undefined> {
+export async function readJson(
+  c: Context,
+  options?: { readonly unchecked?: boolean },
+): Promise<JsonValue | undefined> {
   // Throws if `c` is not the context of an authenticated request.
   scopeOf(c);
   const value = await readBody(c, { mayBeEmpty: true });
-  if (value !== undefined) checkStorable(value, "The body");
+  if (value !== undefined && options?.unchecked !== true) checkStorable(value, "The body");
   return value;
 }
 
