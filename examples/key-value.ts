@@ -6,7 +6,7 @@
 //   curl -X PUT 127.0.0.1:8101/greeting -d hello
 //   curl 127.0.0.1:8102/greeting
 
-import { createServer, type IncomingMessage } from "node:http";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { type CommittedCommand, isQuorateError, RaftNode, type StateMachine } from "@quorate/raft";
@@ -91,9 +91,13 @@ function replyToError(error: unknown): Reply {
   return { status: error.code === "QUORATE_TOO_LARGE" ? 413 : 503, body };
 }
 
-const server = createServer(async (request, response) => {
+async function serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
   const { status, body } = await handle(request).catch(replyToError);
   response.writeHead(status, { "Raft-Leader": node.currentStatus().leaderId ?? "" }).end(body);
-});
+}
+
 await node.ready();
-server.listen(Number(httpPort), "127.0.0.1", () => console.log(`${id} serves port ${httpPort}`));
+const server = createServer((request, response) => void serve(request, response));
+server.listen(Number(httpPort), "127.0.0.1", () => {
+  console.log(`${id} serves port ${httpPort} as process ${process.pid}`);
+});

@@ -61,7 +61,7 @@ test.each(["TCP", "NATS"])("key-value.ts over %s loses no write with its leader"
     vi.waitFor(async () => {
       const response = await fetch(`http://127.0.0.1:${ports[ids.indexOf(id)]}/${key}`, init);
       const body = await response.text();
-      expect(response.status, body).toBeLessThan(500);
+      if (response.status >= 500) throw new Error(body);
       return { body, leaderId: response.headers.get("Raft-Leader") ?? "" };
     }, 120_000);
 

@@ -7,7 +7,7 @@ import { projectFolder, readProject } from "./project.ts";
 import { ours, select } from "./selection.ts";
 import { VENDOR, vendor } from "./vendor.ts";
 
-const help = `Usage: pnpm pack-all FOLDER [PACKAGE…]
+const help = `Usage: pnpm pack-all FOLDER [--save-dev] [PACKAGE…]
 
 Packs each PACKAGE and all that it needs into FOLDER/${VENDOR}, and adds them to the
 package.json in FOLDER. Also refreshes the packages that the project already has.
@@ -17,7 +17,10 @@ const newProject = { private: true, type: "module" };
 await main().catch(reportError);
 
 async function main(): Promise<void> {
-  const options = { help: { type: "boolean", short: "h" } } as const;
+  const options = {
+    help: { type: "boolean", short: "h" },
+    "save-dev": { type: "boolean", short: "D" },
+  } as const;
   const { values, positionals } = parseArgs({ allowPositionals: true, options });
   if (values.help === true) {
     console.log(help);
@@ -28,7 +31,7 @@ async function main(): Promise<void> {
   const folder = projectFolder(path);
   const existing = readProject(folder);
   let project = existing ?? newProject;
-  const wanted = select(project, added);
+  const wanted = select(project, added, { isDev: values["save-dev"] === true });
   const selection = wanted.size > 0 ? wanted : select(project, [...ours.keys()]);
 
   const hasOwnNode = nodePackage.name in (existing?.optionalDependencies ?? {});

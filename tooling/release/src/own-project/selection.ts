@@ -15,11 +15,16 @@ const fields = ["dependencies", "optionalDependencies", "devDependencies"] as co
 export type Selection = ReadonlyMap<string, (typeof fields)[number]>;
 
 /** Selects the `added` packages, those that the project lists, and all that these depend on. */
-export function select(project: Project, added: readonly string[]): Selection {
+export function select(
+  project: Project,
+  added: readonly string[],
+  { isDev = false } = {},
+): Selection {
   const selection = new Map<string, (typeof fields)[number]>();
+  const fieldOfAdded = isDev ? "devDependencies" : "dependencies";
   for (const field of fields) {
     const listed = ourNamesIn(project[field]);
-    const names = field === "dependencies" ? [...added, ...listed] : listed;
+    const names = field === fieldOfAdded ? [...added, ...listed] : listed;
     for (const name of withDependencies(names)) {
       if (!selection.has(name)) selection.set(name, field);
     }
@@ -53,7 +58,7 @@ function withDependencies(names: readonly string[]): ReadonlySet<string> {
     if (manifest === undefined) {
       reject(
         `This clone has no package "${name}".`,
-        "Remove it from the command or from package.json. " +
+        "Remove it from the command or from package.json, and install other libraries with npm. " +
           `The packages are: ${[...ours.keys()].join(", ")}.`,
       );
     }
