@@ -24,6 +24,7 @@ const impatient: Settings = {
   faults: noFaults,
   raft: {},
   mixedSettings: false,
+  forwardsProposals: false,
   lastingDelay: false,
   startsAlone: false,
   bootstrapUntil: true,
