@@ -1,7 +1,12 @@
 // Keeps the code of unused options out of the worker of the replay. Its nodes have fixed names,
-// disks, no logger and no archive, which a bundler cannot know.
+// disks, a machine with `zeroCopy`, no logger and no archive, which a bundler cannot know.
 
 const replacements: Readonly<Record<string, string>> = {
+  "/contracts/src/internal/guard-machine.ts":
+    "export const guardMachine = (machine) => machine, guardCalls = guardMachine;",
+  "/contracts/src/internal/copy-value.ts": "export const copyValue = (value) => value;",
+  "/raft/src/driver/forwarded-changes.ts":
+    'export function ForwardedChanges() { throw new Error("the replay lacks forwardsChanges"); }',
   "/raft/src/monitor/logging.ts": "export const withLogging = (options) => options;",
   "/raft/src/archive/archive-work.ts":
     'export function ArchiveWork() { throw new Error("the replay lacks the option archive"); }',
