@@ -31,14 +31,15 @@ export const setFields = {
   value: json,
   ttlMs: timeToLive("The register is deleted after this time, in ms. Default: it does not expire."),
 };
-/** The fields of `compareAndSet`, besides the key. */
-export const compareFields = {
+const comparison = {
   ...setFields,
   expected: v.optional(v.pipe(json, v.description("If absent, the register must not exist."))),
 };
+/** The fields of `compareAndSet`, besides the key. Their exact type is too deep for a `.d.ts`. */
+export const compareFields: v.ObjectEntries = comparison;
 
 const setInput = fields({ key: recordName, ...setFields, expected: expectedRevision });
-const compareInput = fields({ key: recordName, ...compareFields });
+const compareInput = fields({ key: recordName, ...comparison });
 const deleteInput = fields({ key: recordName, expected: expectedRevision });
 const checkInput = fields({ key: recordName, expected: expectedRevision, value: v.optional(json) });
 

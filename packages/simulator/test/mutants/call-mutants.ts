@@ -150,9 +150,8 @@ const mistakes: readonly Mutant[] = [
       {
         package: "state",
         file: "engine/table-engine.ts",
-        find: "runQuery(query, input, { store, context, observer })",
-        replace:
-          "runQuery(query, input, { store: this.#pendingState ?? store, context, observer })",
+        find: "runQuery(query, { path, input }, { store,",
+        replace: "runQuery(query, { path, input }, { store: this.#pendingState ?? store,",
       },
     ],
   },

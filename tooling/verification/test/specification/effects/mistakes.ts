@@ -63,8 +63,8 @@ export const mistakesInCode: Readonly<Record<string, Mistake>> = {
   },
   "a query sees pending writes": {
     file: `${ENGINE}/table-engine.ts`,
-    correct: "runQuery(query, input, { store,",
-    wrong: "runQuery(query, input, { store: this.#pending,",
+    correct: "runQuery(query, { path, input }, { store,",
+    wrong: "runQuery(query, { path, input }, { store: this.#pending,",
   },
   "a commit removes newer pending writes": {
     file: `${ENGINE}/pending-state.ts`,
