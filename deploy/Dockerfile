@@ -7,7 +7,7 @@ ARG ARCHIVE_S3_VERSION=0.1.0
 # quorate-counter has every command of quorate, so a link lets the guides work in this image.
 RUN npm install --global --ignore-scripts \
     "@quorate/counter@${VERSION}" "@quorate/archive-s3@${ARCHIVE_S3_VERSION}" \
-  && ln -s quorate-counter /usr/local/bin/quorate \
+  && ln -sf quorate-counter /usr/local/bin/quorate \
   && npm cache clean --force \
   && install -d -o node -g node -m 0700 /var/lib/quorate
 
