@@ -11,6 +11,8 @@ export type Codec = {
   readonly name: string;
   /** The version of the format that `encode` writes. `decode` accepts all versions up to it. */
   readonly version: number;
+  /** The size of the largest encoded envelope. A transport rejects a codec below its own limit. */
+  readonly maxBytes?: number;
   /**
    * Returns bytes that neither the codec nor the caller modifies afterwards.
    *

@@ -7,7 +7,13 @@ import type {
   TlsOptions,
 } from "@nats-io/transport-node";
 import { type Codec, QuorateError } from "@quorate/contracts";
-import { check, isRemoteAddress, schema, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
+import {
+  check,
+  checkCodecLimit,
+  isRemoteAddress,
+  schema,
+  wholeNumbersOf,
+} from "@quorate/contracts/adapter-kit";
 import { withPathsAsFiles } from "./login-files.ts";
 
 /** Size limits of messages and queues. Messages that exceed a limit are dropped. */
@@ -196,12 +202,14 @@ export function readOptions(options: NatsTransportOptions): Settings {
   const { connection, subjectPrefix } = options;
   const connectTo = connection === undefined ? readOwnConnection(options) : { connection };
   if (subjectPrefix === undefined) checkIsOnLoopback(connectTo);
+  const limits = readLimits(options.limits ?? {}, Math.min(carriedBytes, 8 * MiB));
+  if (options.codec !== undefined) checkCodecLimit(options.codec, limits.maxMessageBytes);
   return {
     connectTo,
     codec: options.codec,
     subjectPrefix: subjectPrefix ?? "raft",
     directory: subjectPrefix === undefined ? process.cwd() : undefined,
-    limits: readLimits(options.limits ?? {}, Math.min(carriedBytes, 8 * MiB)),
+    limits,
     timeouts: readTimeouts(options.timeouts),
     reconnect: readReconnect(options.reconnect),
   };

@@ -9,7 +9,13 @@ import {
   type Random,
   systemClock,
 } from "@quorate/contracts";
-import { check, lanes, schema, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
+import {
+  check,
+  checkCodecLimit,
+  lanes,
+  schema,
+  wholeNumbersOf,
+} from "@quorate/contracts/adapter-kit";
 import type { TlsFiles } from "@quorate/connection/certificates";
 import { checkPlainText, type TcpAddress } from "./address.ts";
 import { LARGEST_MESSAGE_BYTES } from "./handshake.ts";
@@ -171,6 +177,7 @@ export function readOptions(options: TcpTransportOptions): Settings {
     checkAddress(`peers.${peer}`, address, 1);
   }
   const limits = readLimits(options.limits);
+  checkCodecLimit(codec, limits.maxMessageBytes);
   const timeouts = readTimeouts(options.timeouts);
   if (options.tls !== undefined && insecure) {
     throw invalid("insecure has no meaning together with tls.");

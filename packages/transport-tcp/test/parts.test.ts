@@ -63,6 +63,7 @@ describe("options", () => {
     ["listen.port", { listen: { host: "127.0.0.1", port: 65_536 } }],
     ["listen needs a host", { listen: { host: "", port: 0 } }],
     ["peers.n2.port", { peers: { n2: { host: "h", port: 0 } } }],
+    ["codec.maxBytes", { codec: { ...plainCodec(), maxBytes: 65_536 } }],
     ["limits.maxMessageBytes", { limits: { maxMessageBytes: 1000 } }],
     ["limits.appendQueueBytes", { limits: { appendQueueBytes: 1000 } }],
     ["limits.maxConnections", { limits: { maxConnections: 1 } }],

@@ -49,19 +49,7 @@ export async function composeTransport(checked: CheckedConfig): Promise<Transpor
     id === config.id || peer === undefined ? [] : [[id, peer] as const],
   );
   const context = { options, codec, listen, peers: Object.fromEntries(others) };
-  const transport = await create(checked, "transport", () => rows.transport.create(context));
-  checkCodecLimit(codecOptions["maxBytes"], transport);
-  return transport;
-}
-
-/** A leader fills messages to the transport's limit. If the codec drops one, writes stop. */
-function checkCodecLimit(maxBytes: unknown, { maxMessageBytes }: Transport): void {
-  if (typeof maxBytes !== "number" || maxBytes >= maxMessageBytes) return;
-  throw new QuorateError<string>({
-    code: "QUORATE_CONFIG_INVALID",
-    message: `codec.maxBytes is ${maxBytes}, but the transport sends up to ${maxMessageBytes} bytes`,
-    hint: "Remove it. To limit the size of a write, set limits.maxCommandBytes.",
-  });
+  return create(checked, "transport", () => rows.transport.create(context));
 }
 
 /** Calls a row. The error of an adapter names only its option, so this adds the section. */

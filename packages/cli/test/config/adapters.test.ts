@@ -40,7 +40,8 @@ test.each([
   [{ storage: { type: "sqlite", segmentBytes: 1 } }, /not "segmentBytes"/],
   [{ storage: { directory: "elsewhere" } }, /storage: unknown key "directory"/],
   [{ codec: { type: "toString" } }, /codec.type: "toString" is unknown/],
-  [{ codec: { maxBytes: 65_536 } }, /^codec.maxBytes is 65536, but the transport/],
+  [{ codec: { maxBytes: 65_536 } }, /codec.maxBytes is 65536, but the transport/],
+  [{ codec: { maxBytes: 65_536 }, transport: nats }, /codec.maxBytes is 65536, but the transport/],
   [{ transport: { type: "nats", authenticator: "hunter2" } }, /authenticator must be a function/],
   [{ codec: { maxByte: 1 } }, /^codec "msgpack": .* not "maxByte"/],
 ])("%j is rejected, and no password is printed", async (sections, message) => {

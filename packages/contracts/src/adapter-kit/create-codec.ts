@@ -64,6 +64,7 @@ export function createCodec(format: CodecFormat, options: CodecOptions = {}): Co
   return {
     name: format.name,
     version: format.version,
+    maxBytes,
     encode(envelope) {
       checkHeader(envelope);
       const bytes = format.write(envelope);
@@ -87,6 +88,24 @@ export function createCodec(format: CodecFormat, options: CodecOptions = {}): Co
       return envelope as Envelope;
     },
   };
+}
+
+/**
+ * Checks that a codec can encode the largest message of a transport. A leader fills its messages to
+ * that size, so a codec that rejects one of them would stop all writes.
+ *
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID`
+ */
+export function checkCodecLimit(codec: Codec, maxMessageBytes: number): void {
+  checkArgument(port("a codec", "encode", "decode"), "codec", codec);
+  checkArgument(wholeNumber({ from: 1 }), "maxMessageBytes", maxMessageBytes);
+  const { maxBytes = maxMessageBytes } = codec;
+  if (maxBytes >= maxMessageBytes) return;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `codec.maxBytes is ${maxBytes}, but the transport sends up to ${maxMessageBytes} bytes.`,
+    hint: "Raise maxBytes of the codec on every node. To limit a write, set maxCommandBytes.",
+  });
 }
 
 type DecodeDetails = Readonly<{

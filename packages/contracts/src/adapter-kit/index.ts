@@ -9,7 +9,13 @@ export { wholeNumbersOf } from "./whole-number.ts";
 
 // Codecs
 export { BytePool } from "./byte-pool.ts";
-export { createCodec, decodeFailed, type CodecOptions, type CodecFormat } from "./create-codec.ts";
+export {
+  checkCodecLimit,
+  createCodec,
+  decodeFailed,
+  type CodecOptions,
+  type CodecFormat,
+} from "./create-codec.ts";
 export {
   entryKinds,
   type FieldKind,
