@@ -1,7 +1,7 @@
 // The seeds with which a search has found a defect. A change of the simulator changes what a seed
 // does, so the package with the defect gets a directed test too.
 import { expect, test } from "vitest";
-import { simulate } from "../src/index.ts";
+import { registers, simulate } from "../src/index.ts";
 import { asFound } from "./support/as-found.ts";
 
 test("a leader that removes itself keeps running until the removal is committed", async () => {
@@ -22,5 +22,10 @@ test("a recovered node serves after a restart if the old cluster is gone for goo
 
 test("an empty node with a part of a replaced cluster's snapshot joins the new one", async () => {
   const { operations } = await simulate({ seed: 143, nodes: 5, ...asFound() });
+  expect(operations.ok).toBeGreaterThan(0);
+});
+
+test("a follower may store its next snapshot before it has compacted its log", async () => {
+  const { operations } = await simulate({ seed: 1_000_963, nodes: 5, ...registers() });
   expect(operations.ok).toBeGreaterThan(0);
 });

@@ -62,6 +62,11 @@ export class LogImage implements LogContent {
   /** The cluster id in the metadata. It is "none" before the first start. */
   clusterId = "none";
   entries: Entry[] = [];
+  /**
+   * The snapshots that have been stored after the base. A compaction can wait behind a slow write
+   * until a newer snapshot, with another configuration, has replaced its own.
+   */
+  laterSnapshots: readonly ChecksummedSnapshot[] = [];
   /** The configuration as of the base, or the compacted entry that contains it. */
   #baseConfiguration: Entry | Configuration | undefined;
   /**
@@ -122,8 +127,13 @@ export class LogImage implements LogContent {
     if (operation.kind === "initialise") this.identity = operation.identity;
     if (operation.kind === "write") this.#write(operation.write);
     if (operation.kind === "compact") this.#compact(operation.base);
-    if (operation.kind === "snapshot") this.snapshot = operation.snapshot;
+    if (operation.kind === "snapshot") this.#writeSnapshot(operation.snapshot);
     if (operation.kind === "metadata") this.#writeMetadata(operation);
+  }
+
+  #writeSnapshot(snapshot: SnapshotImage): void {
+    this.snapshot = snapshot;
+    this.laterSnapshots = [...this.laterSnapshots, snapshot.stored];
   }
 
   #writeMetadata(write: MetadataWrite): void {
@@ -146,7 +156,9 @@ export class LogImage implements LogContent {
     const covered = this.entries
       .splice(0, isInLog ? base.index - this.base.index : Infinity)
       .findLast(isConfiguration);
-    if (!isInLog) this.#baseConfiguration = this.snapshot?.stored.configuration;
+    const ownSnapshot = this.laterSnapshots.findLast(({ index }) => index === base.index);
+    this.laterSnapshots = this.laterSnapshots.filter(({ index }) => index > base.index);
+    if (!isInLog) this.#baseConfiguration = (ownSnapshot ?? this.snapshot?.stored)?.configuration;
     else if (covered !== undefined) this.#baseConfiguration = covered;
     this.base = base;
     this.#newest = undefined;
