@@ -1085,9 +1085,6 @@ importers:
       '@quorate/core':
         specifier: workspace:^
         version: link:../core
-      '@quorate/memory':
-        specifier: workspace:^
-        version: link:../memory
       '@quorate/raft':
         specifier: workspace:^
         version: link:../raft
@@ -1095,6 +1092,9 @@ importers:
         specifier: workspace:^
         version: link:../state
     devDependencies:
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../memory
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo

@@ -66,7 +66,7 @@ groups:
       - alert: QuorateMembershipCondition
         expr: >-
           max by (raft_cluster, code) (quorate_condition{
-          code=~"QUORATE_(CLUSTER_.+|DUPLICATE_ID|EPHEMERAL_MISMATCH|MEMBERS_OUTDATED)"
+          code=~"QUORATE_(CLUSTER_.+|DUPLICATE_ID|MEMBERS_OUTDATED)"
           }) == 1
         for: 5m
         labels: { severity: warning }

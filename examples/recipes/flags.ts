@@ -29,7 +29,7 @@ export function serveFlags(node: StateNode<typeof state>, port: number, pageHost
 }
 
 if (import.meta.main) {
-  const node = await start({ state, ephemeral: true });
+  const node = await start({ state, data: ":memory:" });
   const service = await serveFlags(node, 0, "shop.example.org");
   const visitor = connect<typeof state>({ endpoints: [service.url ?? ""] });
   for await (const names of visitor.watch.flags.enabled()) {

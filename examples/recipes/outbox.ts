@@ -62,7 +62,7 @@ async function sendAll(node: Node, send: Send, lock: AbortSignal): Promise<void>
 }
 
 if (import.meta.main) {
-  const node = await start({ state, ephemeral: true });
+  const node = await start({ state, data: ":memory:" });
   await node.call.accounts.signUp("ada@example.org");
   void runOutbox(node, async ({ to, subject }, { key }) => {
     console.log(`${subject} to ${to}, under the key ${key}`);

@@ -27,7 +27,7 @@ export const rateLimit = defineState({
 });
 
 if (import.meta.main) {
-  const node = await start({ state: { rateLimit }, ephemeral: true });
+  const node = await start({ state: { rateLimit }, data: ":memory:" });
   for (const request of [1, 2, 3]) {
     const { isAllowed } = await node.call.rateLimit.take({
       key: "ada",

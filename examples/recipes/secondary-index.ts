@@ -58,7 +58,7 @@ export const directory = defineState({
 });
 
 if (import.meta.main) {
-  const node = await start({ state: { directory }, ephemeral: true });
+  const node = await start({ state: { directory }, data: ":memory:" });
   await node.call.directory.save({ id: "1", email: "ada@example.org", team: "engines" });
   await node.call.directory.save({ id: "1", email: "ada@example.org", team: "notes" });
   console.log("by address:", (await node.read.directory.byEmail("ada@example.org"))?.team);

@@ -62,7 +62,7 @@ export async function runTimers(node: StateNode<{ shop: typeof shop }>): Promise
 }
 
 if (import.meta.main) {
-  const node = await start({ state: { shop }, ephemeral: true });
+  const node = await start({ state: { shop }, data: ":memory:" });
   void runTimers(node);
   await node.call.shop.order({ id: "17", payWithinMs: 300 });
   for await (const status of node.watch.shop.status("17")) {

@@ -1,5 +1,5 @@
 // Three members in this process, for the tests of the recipes.
-import { faultyNetwork, memoryNetwork } from "@quorate/memory";
+import { faultyNetwork, memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { systemClock } from "@quorate/contracts";
 import { start, type State, type StateNode } from "quorate";
 import { expect, onTestFinished } from "vitest";
@@ -13,7 +13,7 @@ export async function threeMembers<S extends State>(state: S) {
     Object.keys(members).map((id) => {
       const transport = () => faults.wrap(network.transport(id));
       const quietly = { closeTimeoutMs: 0, onEvent: () => {} };
-      return start({ state, id, members, transport, ephemeral: true, ...quietly });
+      return start({ state, id, members, transport, storage: memoryLogStorage(), ...quietly });
     }),
   );
   onTestFinished(async () => void (await Promise.all(nodes.map((node) => node.close()))));

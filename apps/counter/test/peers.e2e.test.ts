@@ -170,19 +170,6 @@ test("nodes find each other through a broker, without peers", async () => {
   expect(await site.quorate("counter add hits 7")).toBe("7\n");
 });
 
-test("ephemeral nodes keep their data while one of them is replaced", async () => {
-  const site = await Site.create();
-  const instances = new Instances(site);
-  for (const place of places) instances.start(place, "--ephemeral");
-  await instances.settled();
-  await site.quorate("counter add hits 7");
-  expect(await instances.stop(["n2"], "SIGTERM")).toEqual([0]);
-  instances.start("n2", "--ephemeral");
-  await instances.settled();
-  expect(await site.quorate("counter get hits")).toBe("7\n");
-  expect(instances.log).toContain("two holders");
-});
-
 test("nodes behind a DNS name bootstrap a cluster, and are all replaced in turn", async () => {
   await using dns = await startDnsServer();
   const site = await Site.create();

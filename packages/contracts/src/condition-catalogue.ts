@@ -16,10 +16,6 @@ export const conditionCatalogue: Readonly<Record<string, ErrorDescription>> = {
       "In a cluster, set peers, and move the data directories of all nodes but one aside. " +
       "On a laptop, unset the secret.",
   },
-  QUORATE_EPHEMERAL_MISMATCH: {
-    title: "Ephemeral nodes and nodes with disks are mixed",
-    hint: "Set the option ephemeral on all nodes or on none.",
-  },
   QUORATE_MEMBERS_OUTDATED: {
     title: "A member lists too few of the voters",
     hint: "Restart that node with all members in its list, or with a bootstrapUntil that has passed.",

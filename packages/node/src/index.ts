@@ -2,7 +2,6 @@
 
 export { startNode } from "./start-node.ts";
 export type { CloseHook, CloseOptions } from "./state/closing.ts";
-export type { EphemeralNodeOptions } from "./ephemeral.ts";
 export type { StartNodeOptions } from "./options.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";
 export type { StateRaft } from "./state/state-raft.ts";

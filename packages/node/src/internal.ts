@@ -4,7 +4,6 @@
 export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
 export { queryWatcher } from "./state/watch.ts";
 export { replayDatabase } from "./calls/committed/database-replay.ts";
-export { checkEphemeral } from "./ephemeral.ts";
 export { nodeOptions } from "./options.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";
 export type { RaftSetup } from "./state/state-raft.ts";

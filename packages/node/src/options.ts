@@ -1,5 +1,4 @@
-// The options of `startNode`, and their check. The variants for a worker thread and for a node
-// without a disk are in worker/options.ts and ephemeral.ts.
+// The options of `startNode`, and their check. Those for a worker thread are in worker/options.ts.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import { checkOptionValues, type OptionTable, row } from "@quorate/contracts/internal";
@@ -72,8 +71,6 @@ export type StartNodeOptions<S extends State> = Pick<
   readonly closeTimeoutMs?: number | undefined;
   /** For Raft in a worker thread, see `WorkerNodeOptions`. */
   readonly worker?: false | undefined;
-  /** For a node without a disk, see `EphemeralNodeOptions`. */
-  readonly ephemeral?: false | undefined;
   /**
    * Quorate's own packages add or replace parts of the node with it.
    *
@@ -83,7 +80,7 @@ export type StartNodeOptions<S extends State> = Pick<
 };
 
 /** The parts of a node that other packages of Quorate add, or that a simulator replaces. */
-export type NodeHost = Pick<ReplicatedStateParts, "fixedContext" | "around" | "timeLimit"> & {
+export type NodeHost = Pick<ReplicatedStateParts, "around" | "timeLimit"> & {
   readonly database?: (ReplicatedStateParts["database"] & Attachable) | undefined;
   /** Ends the start of a worker, which may wait for the directory of another process. */
   readonly startSignal?: AbortSignal | undefined;

@@ -22,7 +22,6 @@ import {
 import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import { isIdleEntry } from "./calls/format/idle-entry.ts";
-import { type EphemeralNodeOptions, isEphemeral, resolveEphemeral } from "./ephemeral.ts";
 import { checkStartOptions, nodeOptions, type StartNodeOptions } from "./options.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
 import { reportConditionEnds } from "./state/condition-ends.ts";
@@ -59,14 +58,12 @@ type AnyOptions<S extends State> = StartNodeOptions<S> | WorkerNodeOptions<S>;
  * const hits = await node.call.counters.add({ name: "hits", by: 1 });
  */
 export async function startNode<S extends State>(
-  options: StartNodeOptions<S> | WorkerNodeOptions<S> | EphemeralNodeOptions<S>,
+  options: StartNodeOptions<S> | WorkerNodeOptions<S>,
 ): Promise<StateNode<S>> {
   checkRuntime();
   checkOptionNames("startNode", options, nodeOptions);
   // A node that is started during a request must not keep the context of that request.
-  return inEmptyContext(() =>
-    assembleNode(isEphemeral<S>(options) ? resolveEphemeral(options) : withSeparateStores(options)),
-  );
+  return inEmptyContext(() => assembleNode(withSeparateStores(options)));
 }
 
 /** npm only warns about an old version of Node, which would then fail with a `TypeError`. */
@@ -249,7 +246,6 @@ function raftOptionsOf<S extends State>(options: AnyOptions<S>) {
   return {
     id,
     members: options.members,
-    ephemeral: isEphemeral(options),
     peers: options.peers,
     address: options.address,
     advertise: id === undefined ? { ...options.advertise, ...labelOf(options) } : undefined,

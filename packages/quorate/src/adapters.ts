@@ -14,12 +14,8 @@ export const IN_MEMORY = ":memory:";
 export const DEFAULT_DATA = "./data";
 
 /** Returns the option `storage` for `startNode`. */
-export function storageOf({
-  storage,
-  data = DEFAULT_DATA,
-  ephemeral,
-}: OwnOptions): OwnOptions["storage"] {
-  if (storage !== undefined || ephemeral) return storage;
+export function storageOf({ storage, data = DEFAULT_DATA }: OwnOptions): OwnOptions["storage"] {
+  if (storage !== undefined) return storage;
   if (data !== IN_MEMORY) new DatabaseFolder(data).checkUnmarked();
   return defaultStores(data);
 }

@@ -5,7 +5,6 @@ import { resolve, sep } from "node:path";
 import { QuorateError } from "@quorate/contracts";
 import { isLoopback } from "@quorate/contracts/adapter-kit";
 import { checkOptionValues } from "@quorate/contracts/internal";
-import { checkEphemeral } from "@quorate/node/internal";
 import type { RaftTuning } from "@quorate/raft";
 import { checkCoreOptions, type Placement, placementOf, usesBroker } from "@quorate/raft/internal";
 import { DEFAULT_DATA, IN_MEMORY, needsCodec } from "./adapters.ts";
@@ -31,13 +30,6 @@ export async function checkOptions(options: Options): Promise<void> {
  * others. The command line calls it too. Throws `QUORATE_OPTIONS_INVALID`.
  */
 export function checkCombinations(options: Options): Placement {
-  if (options.ephemeral === true) {
-    exclude(options, ["data", "ephemeral"], {
-      cause: "an ephemeral node writes no files",
-      hint: "remove ephemeral if the data must survive; otherwise remove data",
-    });
-  }
-  checkEphemeral(options);
   checkCoreOptions(options);
   if (usesBroker(options)) {
     exclude(options, ["secret", "transport"], {
@@ -86,13 +78,13 @@ function requireSecret(options: OwnOptions): void {
   throw invalid("secret", message, NEW_SECRET);
 }
 
-function checkPlaceOfArchive({ archive, data, storage, ephemeral }: OwnOptions): void {
+function checkPlaceOfArchive({ archive, data, storage }: OwnOptions): void {
   // Each run of a test would add a cluster to the archive, which no retention deletes.
   if (archive !== undefined && data === IN_MEMORY) {
     const message = `data "${IN_MEMORY}" is one private node, so it cannot have archive`;
     throw invalid("archive", message, "remove archive, or move it to QUORATE_ARCHIVE");
   }
-  const hasDirectory = data !== undefined || (storage === undefined && ephemeral !== true);
+  const hasDirectory = data !== undefined || storage === undefined;
   if (archive === undefined || !hasDirectory) return;
   const directory = resolve(data ?? DEFAULT_DATA);
   if (!(placeOf(archive) + sep).startsWith(directory + sep)) return;

@@ -29,8 +29,8 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
     ...(admin && advertiseAdmin(admin, options)),
     storage: storageOf(options),
   };
-  // The type of these options depends on `worker` and `ephemeral`, which the compiler cannot follow
-  // here. `startNode` checks them.
+  // The type of these options depends on `worker`, which the compiler cannot follow here.
+  // `startNode` checks them.
   const node = await startNode(composed as StartNodeOptions<S>);
   try {
     if (admin !== undefined) await serveAdmin(node, admin, options.host?.startSignal);

@@ -62,18 +62,9 @@ export type OwnOptions = {
   readonly address?: string | undefined;
   /**
    * Empty nodes may bootstrap a cluster in the 24 hours before this time, such as
-   * `"2027-01-15T12:00Z"`. Required beyond loopback, unless the node is `ephemeral`.
-   * Default: `QUORATE_BOOTSTRAP_UNTIL`.
+   * `"2027-01-15T12:00Z"`. Required beyond loopback. Default: `QUORATE_BOOTSTRAP_UNTIL`.
    */
   readonly bootstrapUntil?: string | undefined;
-  /**
-   * Keeps everything in memory. After 20 s without a leader, the node stops with
-   * `QUORATE_CLUSTER_CHANGED`, and its platform must restart the process.
-   *
-   * **A lock can have two holders, and a job can run twice**, because nodes that cannot find
-   * each other bootstrap two clusters.
-   */
-  readonly ephemeral?: boolean | undefined;
   /**
    * Serves the cluster page, status, metrics, probes and backups, even before the node is ready.
    * Pass a port on 127.0.0.1, `host:port`, or an object. Default: `QUORATE_ADMIN`, or `false`.
@@ -134,7 +125,7 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
   data: {
     ...row.text("directory"),
     description: "directory of this node's files",
-    variable: { name: "QUORATE_DATA", unless: ["ephemeral", "storage"], rejectsEmpty: true },
+    variable: { name: "QUORATE_DATA", unless: ["storage"], rejectsEmpty: true },
   },
   peers: {
     check: (value, path) =>

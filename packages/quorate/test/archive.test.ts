@@ -21,7 +21,6 @@ test.each<[string, (path: string) => object]>([
   ["a path", (archive) => ({ archive })],
   ["a file URL", (path) => ({ archive: pathToFileURL(path).href })],
   ["an adapter", (path) => ({ archive: directoryArchive(path) })],
-  ["a path on an ephemeral node", (archive) => ({ archive, ephemeral: true, data: undefined })],
   [
     "a module",
     (options) => ({ archive: { module, export: "directoryArchive", options }, worker: true }),

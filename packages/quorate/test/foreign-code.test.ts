@@ -100,7 +100,6 @@ test("a client survives foreign code, and sends no call", async () => {
 test.each<[string, () => object]>([
   ["on files", () => ({ data: newFolder() })],
   ["in a worker thread", () => ({ data: newFolder(), worker: true })],
-  ["without a disk", () => ({ ephemeral: true })],
 ])("a node %s, its parts and its service survive foreign code", async (_name, optionsOf) => {
   const [port] = await findFreePorts(1);
   const place = { peers: [`127.0.0.1:${port}`], voters: 1, secret, ...optionsOf() };
@@ -132,7 +131,7 @@ test("locks, their results and the guards of jobs survive foreign code", async (
 test("foreign code does not run a command with the name inspect", async () => {
   const command = vi.fn<() => void>();
   const cars = defineState({ tables: {}, commands: { inspect: command, wash() {} } });
-  await using node = await start({ state: { cars }, ephemeral: true });
+  await using node = await start({ state: { cars }, data: ":memory:" });
   await expectToSurvive([node.call.cars]);
   await node.call.cars.wash();
   expect(command).not.toHaveBeenCalled();

@@ -26,7 +26,7 @@ const rejection = {
 };
 
 async function startAlone() {
-  const node = await start({ state, ephemeral: true, closeTimeoutMs: 0 });
+  const node = await start({ state, data: ":memory:", closeTimeoutMs: 0 });
   onTestFinished(() => node.close());
   return node;
 }

@@ -142,7 +142,6 @@ test.each<[string, () => Options]>([
     "with two secrets",
     () => ({ data: newFolder(), secret: `${secret},${randomBytes(32).toString("hex")}` }),
   ],
-  ["without disks", () => ({ ephemeral: true, secret })],
 ])("three nodes find each other %s", async (_name, more) => {
   const peers = await threeAddresses();
   const members = peers.map((listen) => ({ peers: peers.join(), listen, ...more() }));
@@ -153,12 +152,6 @@ test("a port from the environment is sufficient as the address to listen at", as
   const peers = await threeAddresses();
   const members = peers.map((peer) => ({ peers, listen: peer.split(":")[1], data: newFolder() }));
   expect(await countAtEach(members)).toEqual([1, 2, 3]);
-});
-
-test("an ephemeral node writes no file", async () => {
-  const before = readdirSync(".");
-  await countOnce({ ephemeral: true });
-  expect(readdirSync(".")).toEqual(before);
 });
 
 test("named members use the codec of the options", async () => {
@@ -182,7 +175,6 @@ test("named members use the transport of the options", async () => {
 test.each<[string, () => Options]>([
   ["on files", () => ({ data: newFolder() })],
   ["in a worker thread", () => ({ data: newFolder(), worker: true })],
-  ["without a disk", () => ({ ephemeral: true })],
 ])("the waits of a node %s reject only when close() has ended", async (_name, more) => {
   const peers = await threeAddresses();
   const node = await member({ peers, listen: peers[0], onEvent: () => {}, ...more() });

@@ -18,11 +18,10 @@ test("deploys keep one cluster and all writes, and end with the wanted voters", 
     runs.push(await simulateDeploys({ seed: 2, broker: true, steps: [step] }));
   }
   expect(new Set(runs.flatMap((run) => run.steps))).toEqual(new Set(Object.keys(steps)));
-  expect(runs.filter(({ clusters }) => clusters > 1)).not.toEqual([]);
 });
 
-test.each([false, true])("a seed repeats its run (ephemeral: %s)", async (ephemeral) => {
-  const options = { seed: 3, ephemeral, steps: ["restartAll"] } as const;
+test("a seed repeats its run", async () => {
+  const options = { seed: 3, steps: ["restartAll"] } as const;
   expect(await simulateDeploys(options)).toEqual(await simulateDeploys(options));
 });
 
@@ -35,11 +34,10 @@ test("the command runs deploys, and rejects the flags of registers beside them",
 
 describe("the check of the writes", () => {
   /** Returns the properties that these writes violate, if each ends before the next begins. */
-  function violationsOf(results: readonly string[], { mayLoseCluster = false } = {}): string[] {
+  function violationsOf(results: readonly string[]): string[] {
     const violated: string[] = [];
     const writes = new Writes(new World(), (property) => void violated.push(property));
     for (const [clusterId, value] of results.map((result) => result.split(" "))) {
-      writes.mayLoseCluster = mayLoseCluster;
       writes.begin()({ clusterId, value: Number(value) });
     }
     return violated;
@@ -51,10 +49,5 @@ describe("the check of the writes", () => {
 
   test("finds a second cluster", () => {
     expect(violationsOf(["x 1", "y 1"])).toEqual(["one cluster"]);
-  });
-
-  test("accepts the successor of a lost cluster, unless the lost one responds again", () => {
-    expect(violationsOf(["x 1", "y 1"], { mayLoseCluster: true })).toEqual([]);
-    expect(violationsOf(["x 1", "y 1", "x 2"], { mayLoseCluster: true })).toEqual(["one cluster"]);
   });
 });

@@ -6,7 +6,7 @@ import { Site } from "../src/deploys/site.ts";
 import { SeededRandom } from "../src/world/random.ts";
 
 test("the two clusters of a split broker stop their writes when the split ends", async () => {
-  const site = new Site(new SeededRandom(1), { isEphemeral: false, usesBroker: true });
+  const site = new Site(new SeededRandom(1), { usesBroker: true });
   // Two clusters are expected here, and a report of them would end the run.
   site.report = () => {};
   const writesWithin = async (ms: number) => {

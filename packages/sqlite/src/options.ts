@@ -39,8 +39,6 @@ type OwnOptions<S extends State> = {
   readonly worker?: true | WorkerOptions | undefined;
   /** Replaces the files of the log and of the snapshots, but not those of the database. */
   readonly storage?: StartOptions<S>["storage"];
-  /** A database needs a disk. */
-  readonly ephemeral?: false | undefined;
   /**
    * Tests use small limits.
    *
@@ -70,11 +68,10 @@ const ownSchemas = {
       ["storage", "load", "module"].some((key) => key in Object(value)),
     ),
   ),
-  ephemeral: is("absent or false, because a database needs a disk", (value) => !value),
 };
 
 /** The options of `start` that a database does not offer. */
-const reserved = new Set(["clock", "random", "host", "ephemeral"]);
+const reserved = new Set(["clock", "random", "host"]);
 
 /** Throws `QUORATE_OPTIONS_INVALID` for an unknown option, or a wrong option of the database. */
 export function checkDatabaseOptions(options: unknown): void {
@@ -83,7 +80,7 @@ export function checkDatabaseOptions(options: unknown): void {
       ? 'pass { data: directory } or { data: ":memory:" }; the option from imports a SQLite file'
       : "correct this option of openDatabase";
   check(object(ownSchemas), { name: "", value: options, hint });
-  const { pageLimits: _internal, ephemeral: _checked, ...given } = Object(options);
+  const { pageLimits: _internal, ...given } = Object(options);
   const own = Object.entries(ownSchemas).map(([name, each]) => [name, { check: each }] as const);
   const offered = [...own, ...Object.entries(startOptions)].filter(([name]) => !reserved.has(name));
   checkOptionNames("openDatabase", given, Object.fromEntries(offered));

@@ -207,7 +207,7 @@ describe("a wrong option", () => {
 
   it("gets a list that has no rejected option", async () => {
     await expect(openDatabase({ file: "shop.db" } as never)).rejects.toMatchObject({
-      hint: expect.stringMatching(/^use one of (?!.*ephemeral).*from/),
+      hint: expect.stringMatching(/^use one of (?!.*random).*from/),
     });
   });
 });

@@ -156,7 +156,7 @@ describe("an option", () => {
     });
   });
 
-  it.each([{ worker: false }, { ephemeral: true }, { from: "" }, { setup: 1 }, { storage: {} }])(
+  it.each([{ worker: false }, { from: "" }, { setup: 1 }, { storage: {} }])(
     "with a wrong value is rejected: %j",
     async (options) => {
       await expect(openDatabase(options as never)).rejects.toMatchObject({

@@ -87,11 +87,6 @@ test.each([
   expect(output).toBe(`The configuration is valid for ${node}.\n${bootstrap}`);
 });
 
-test("the configuration without volumes is valid, and warns of its risks", async () => {
-  const output = await shell("ephemeral", "quorate-counter config check cluster.json");
-  expect(output).toMatch(/two holders.*no TLS.*is valid for any node/s);
-});
-
 test("the certificate for Kubernetes has the name of every pod", () => {
   const certificate = new X509Certificate(read("kubernetes/tls/server.pem"));
   expect(certificate.checkHost("quorate-7.members.quorate.svc")).toBeDefined();
@@ -184,9 +179,6 @@ describe.each(installers.filter((path) => path !== undefined))(
         `apply --validate=strict --warnings-as-errors -f ${copy}/app/kubernetes.yaml`,
       );
       expect(ofApplication).toContain("statefulset.apps/seats created");
-      expect(
-        await kubectl(`apply --validate=strict --warnings-as-errors -k ${copy}/ephemeral`),
-      ).toContain("deployment.apps/quorate created");
     });
   },
 );

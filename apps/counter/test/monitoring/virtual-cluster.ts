@@ -8,7 +8,7 @@ import { encodeBody } from "@quorate/state/internal";
 import { type RunningService, type ServiceOptions, startService } from "../../src/service.ts";
 import { type Run, run } from "../cli/run.ts";
 
-type Options = Partial<Exclude<ServiceOptions, { ephemeral: true }>>;
+type Options = Partial<ServiceOptions>;
 
 export const ids = ["n1", "n2", "n3"];
 export const epochMs = 1_800_000_000_000;

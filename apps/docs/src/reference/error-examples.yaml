@@ -46,7 +46,6 @@ QUORATE_DECODE_FAILED: The input was not written by the plain codec.
 QUORATE_DEMO_NODE_ENDED: n2 ended (SIGKILL) before it was ready.
 QUORATE_DEMO_TIMEOUT: Timed out after 20000 ms while waiting for a leader of a later term than 1.
 QUORATE_DUPLICATE_ID: two processes run with the node id n2
-QUORATE_EPHEMERAL_MISMATCH: n3 is ephemeral, but n1 has a disk, so they cannot be in one cluster
 QUORATE_FORBIDDEN: Pages of this origin are rejected.
 QUORATE_INPUT_INVALID: >-
   "latest" is not a cursor of a change feed

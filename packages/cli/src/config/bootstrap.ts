@@ -20,13 +20,13 @@ export function describeBootstrap(
   readonly mayBootstrap: boolean;
   readonly line: string;
 } {
-  const { bootstrapUntil, ephemeral } = config;
+  const { bootstrapUntil } = config;
   if (bootstrapUntil !== undefined) {
     const permission = bootstrapPermission(bootstrapUntil, Date.now());
     const line = `bootstrapUntil ${bootstrapUntil} ${descriptions[permission]}.\n`;
     return { mayBootstrap: permission === "granted", line };
   }
-  if ((transport.isRemote || isBeyondLoopback(config)) && ephemeral !== true) {
+  if (transport.isRemote || isBeyondLoopback(config)) {
     const line = "bootstrapUntil is not set: beyond loopback, empty nodes bootstrap no cluster.\n";
     return { mayBootstrap: false, line };
   }

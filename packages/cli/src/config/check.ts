@@ -56,7 +56,8 @@ export function checkConfig(
   const isDirect = rows !== undefined && rows.transport.usesBroker !== true;
   if (isDirect) requirePeerAddresses(members, problems);
   const secret = isDirect ? checkSecret(settings, problems) : undefined;
-  if (rows === undefined) throw problems.toError();
+  const { data } = settings;
+  if (rows === undefined || data === undefined) throw problems.toError();
   problems.throwIfAny();
 
   // `transport` holds the secrets now, and `peers` holds the advertised addresses.
@@ -64,6 +65,7 @@ export function checkConfig(
   const config: Config = {
     ...unchanged,
     cluster: settings.cluster ?? DEFAULT_CLUSTER,
+    data,
     members,
     listen,
     peers,
@@ -77,7 +79,7 @@ export function checkConfig(
 }
 
 function warnOfRisks(
-  { members = {}, voters, ephemeral, transport }: Settings,
+  { members = {}, voters, transport }: Settings,
   placement: Placement | undefined,
   problems: Problems,
 ): void {
@@ -95,12 +97,6 @@ function warnOfRisks(
   if (transport.type === "tcp" && transport.insecure === true) {
     problems.warn(
       "plain TCP between the nodes: any device in that network can read and change the data",
-    );
-  }
-  if (ephemeral === true) {
-    problems.warn(
-      "ephemeral: a lock can have two holders if the nodes cannot find each other, " +
-        "and all data is lost with a majority of the nodes",
     );
   }
 }

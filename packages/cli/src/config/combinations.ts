@@ -52,7 +52,7 @@ export function checkOwnCombinations(
     const hint = 'List every node in "members" and set "id", or set "peers" instead.';
     problems.add({ path: "members", message: "is missing, must be an object", hint });
   }
-  if (unchecked["data"] === undefined && unchecked["ephemeral"] !== true) {
+  if (unchecked["data"] === undefined) {
     const hint = "Set it to the directory for this node's files.";
     problems.add({ path: "data", message: "is missing, must be a string", hint });
   }

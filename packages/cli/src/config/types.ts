@@ -39,6 +39,7 @@ export type Member = {
 
 type Derived = {
   readonly cluster: string;
+  readonly data: string;
   /** Empty if `peers` is set. */
   readonly members: Readonly<Record<string, Member>>;
   /** Set instead of `id` and `members`. */

@@ -25,8 +25,7 @@ const results: Readonly<Record<keyof Rows, schema.Schema>> = {
 export async function checkAdapters(
   checked: CheckedConfig,
 ): Promise<{ readonly warnings: readonly string[]; readonly isRemote: boolean }> {
-  const directory = checked.config.data;
-  if (directory !== undefined) await composeStores(checked, { directory, onEvent: () => {} });
+  await composeStores(checked, { directory: checked.config.data, onEvent: () => {} });
   const { warnings = [], isRemote = false } = await composeTransport(checked);
   return { warnings: [...checked.warnings, ...warnings], isRemote };
 }

@@ -63,7 +63,7 @@ export async function startServer<S extends State>(
     if (isInUse(event)) destination.onWaiting?.();
   });
   for (const warning of warnings) logger.warn(warning);
-  const files = config.data === undefined ? [] : await makeStoreFilesPrivate(config.data);
+  const files = await makeStoreFilesPrivate(config.data);
   if (files.length > 0) logger.warn({ files }, "filesMadePrivate");
   const failed = Promise.withResolvers<Failure>();
   // Audit lines and `ready` are written at every `log.level`.
@@ -116,8 +116,6 @@ export async function startServer<S extends State>(
 /** Also converts the data directory, if the configuration asks for that. */
 async function storeOptionsOf(checked: CheckedConfig, logger: Logger, monitor: NodeMonitor) {
   const { data, storage, snapshots } = checked.config;
-  // Only the configuration of an ephemeral node has no directory.
-  if (data === undefined) return {};
   await convertStorage({ data, storage }, (details) => logger.info(details, "convertingStorage"), {
     onWaiting: (incident) => monitor.onEvent({ type: "incident", ...incident }),
   });
@@ -167,7 +165,7 @@ function readyFieldsOf(
   { config, rows }: CheckedConfig,
   { url, clientUrl }: Pick<RunningService<State>, "url" | "clientUrl">,
 ): object {
-  const { transport, listen, data, members, peers, ephemeral } = config;
+  const { transport, listen, data, members, peers } = config;
   const peer = rows.transport.usesBroker ? undefined : listen.peer && formatHostPort(listen.peer);
   return {
     http: url,
@@ -175,7 +173,6 @@ function readyFieldsOf(
     transport: transport.type,
     peer,
     data,
-    ephemeral,
     ...(peers === undefined ? { members: Object.keys(members) } : { peers: peers.names }),
   };
 }

@@ -1,4 +1,4 @@
-// The keys for instances without names: peers, voters, secret, ephemeral and advertise.
+// The keys for instances without names: peers, voters, secret and advertise.
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -51,7 +51,7 @@ test("variables give a name or a list of peers, and several secrets", () => {
   const env = {
     QUORATE_CLUSTER: "c",
     QUORATE_VOTERS: "1",
-    QUORATE_EPHEMERAL: "true",
+    QUORATE_DATA: "d",
     QUORATE_SECRET: `${OLD},${NEW}`,
     QUORATE_LISTEN_HTTP: "127.0.0.1:8101",
     QUORATE_CERT_FILE: "of another command",
@@ -75,7 +75,6 @@ test("a file has one secret on each line", () => {
 
 test("a DNS name without bootstrapUntil bootstraps no cluster", async () => {
   expect(await check({})).toContain('"mayBootstrap":false');
-  expect(await check({ ephemeral: true, data: undefined })).toContain('"mayBootstrap":true');
 });
 
 test("a list without bootstrapUntil bootstraps a cluster only on loopback", async () => {
@@ -100,8 +99,6 @@ test.each([
   [{ access: undefined }, "access: is missing"],
   [{ data: "data/{id}" }, "data: contains {id}"],
   [{ data: undefined }, "data: is missing"],
-  [{ ephemeral: true }, "data and ephemeral exclude each other"],
-  [{ ephemeral: true, data: undefined, storage: {} }, "storage and ephemeral exclude each other"],
   [{ storage: { onCorruption: "rebuild" } }, "joins as a new member"],
   [{ secret: undefined }, "the option secret is missing"],
   [{ secret: undefined, transport: { type: "tcp", tls } }, "tls: cannot be combined with peers"],

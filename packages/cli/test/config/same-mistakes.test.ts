@@ -143,7 +143,6 @@ test.each([
 
 const members = { n1: { peer: "127.0.0.1:7101", http: "http://127.0.0.1:8101" } };
 const named = { id: "n1", members, peers: undefined };
-const ephemeral = { ephemeral: true, data: undefined };
 
 test.each<{ name: string; value: unknown; beside?: Unchecked }>([
   { name: "data", value: ":memory:" },
@@ -152,9 +151,6 @@ test.each<{ name: string; value: unknown; beside?: Unchecked }>([
   { name: "peers", value: "127.0.0.1:7101,127.0.0.1:7102" },
   { name: "peers", value: "127.0.0.1:7101", beside: named },
   { name: "id", value: "n1", beside: { peers: undefined } },
-  { name: "ephemeral", value: true },
-  { name: "bootstrapUntil", value: "2027-01-15T12:00Z", beside: ephemeral },
-  { name: "raft.checkQuorum", value: false, beside: ephemeral },
   { name: "raft.heartbeatMs", value: 100 },
   { name: "raft.leaseReads", value: true, beside: { raft: { leaderLease: false } } },
 ])("$name = $value beside $beside breaks the same rule everywhere", async (mistake) => {

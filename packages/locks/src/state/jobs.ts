@@ -12,7 +12,6 @@ import { privateTable } from "@quorate/state/internal";
 import { firstClaim, firstLiveClaim, remainingMs } from "./claims.ts";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { acquire, type Grant, queueTables, release } from "./queue.ts";
-import { untilOldEnoughMs } from "./young-cluster.ts";
 
 /** Due times that did not complete, in ms since 1970. */
 export type IncompleteRun =
@@ -132,8 +131,6 @@ export function startRun(tables: Writable, input: StartInput, context: Context):
   const { name, dueAt, maxRuns } = input;
   const { now } = context;
   if (dueAt > now + MAX_AHEAD_MS) throw rejection("QUORATE_CLOCK_AHEAD", { dueAt, now });
-  const retryInMs = untilOldEnoughMs(input.ttlMs, context);
-  if (retryInMs > 0) return { retryInMs };
   const before = tables.lockJobs.get(name) ?? emptyJob(dueAt);
   if (isBlocked(before, context)) {
     const details: Blocked = { name, latestDueAt: before.latestDueAt, now };

@@ -19,7 +19,6 @@ import {
 } from "./claims.ts";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { nextToken, skipLostTokens, tokenTables } from "./tokens.ts";
-import { untilOldEnoughMs } from "./young-cluster.ts";
 
 /** The result of `acquire`. It is empty if the claim neither holds the lock nor waits for it. */
 export type Grant = {
@@ -55,8 +54,6 @@ const MAX_CLAIMS = 256;
  * of the queue gets a token. Any other claim is stored only if `waits` is set.
  */
 export function acquire(tables: Writable, input: AcquireInput, context: Context): Grant {
-  const retryInMs = untilOldEnoughMs(input.ttlMs, context);
-  if (retryInMs > 0) return input.waits ? { retryInMs } : {};
   const first = firstLiveClaim(tables, input.name);
   if (first === undefined || (first.claim.id === input.id && !first.claim.isRevoked)) {
     const { key, claim } = first ?? newClaim(input, []);

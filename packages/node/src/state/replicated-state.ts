@@ -31,8 +31,6 @@ export type ReplicatedStateParts = GuardOptions & {
   readonly clock: Clock;
   readonly wallClock: () => number;
   readonly random: Random;
-  /** The fields of the context that are the same for every command. */
-  readonly fixedContext?: Omit<Context, keyof EngineContext> | undefined;
   /** A second engine. It may bring the object through which the worker supervises its work. */
   readonly database?: (Engine & { readonly longWork?: LongWork }) | undefined;
   /** Wraps all code of the user: commands, queries, migrations and `onRestore`. */
@@ -92,7 +90,6 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     this.#queries = new QueryGuard({ ...parts, longWork: this.longWork });
     this.tables = new TableEngine(state, {
       limits,
-      fixedContext: parts.fixedContext,
       onCommandFailed,
       onAlarm: onCondition,
       onStart: (path) => {

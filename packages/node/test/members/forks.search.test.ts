@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { type Instance, type InstanceOptions, reported, votersOf } from "../support/fleet.ts";
-import { ALONE, EPHEMERAL, fleet, listing, useFleet } from "../support/fleet-setup.ts";
+import { ALONE, fleet, listing, useFleet } from "../support/fleet-setup.ts";
 import { hit } from "../support/state-cluster.ts";
 
 useFleet();
@@ -16,11 +16,11 @@ async function afterRunningAlone(number: number, options?: InstanceOptions): Pro
 }
 
 /** Bootstraps two clusters behind a partition, and lets them find each other. */
-async function twoClusters(options?: InstanceOptions) {
-  const first = await fleet.bootstrap(options);
+async function twoClusters() {
+  const first = await fleet.bootstrap();
   fleet.partition([1, 2, 3], [4, 5, 6]);
   fleet.publish([4, 5, 6]);
-  const second = await fleet.startEach([4, 5, 6], options);
+  const second = await fleet.startEach([4, 5, 6]);
   await fleet.ready(second);
   fleet.network.heal();
   fleet.publish([1, 2, 3, 4, 5, 6]);
@@ -64,18 +64,6 @@ test("two clusters of three voters serve nothing until one of them is closed", a
   expect(await fleet.writing([...first, ...second])).toEqual([]);
   await fleet.settle(Promise.all(second.map((each) => each.close({ timeoutMs: 5000 }))));
   expect(await fleet.writing(first)).toEqual([1, 2, 3]);
-});
-
-test("of two ephemeral clusters, one continues and takes in the other", async () => {
-  const { first, second } = await twoClusters(EPHEMERAL);
-  const all = [...first, ...second];
-  expect(await fleet.writing(all)).toHaveLength(3);
-  await fleet.run(25_000);
-  const stopped = all.filter(({ signal }) => signal.aborted).map(({ number }) => number);
-  const restarted = await fleet.startEach(stopped, EPHEMERAL);
-  await fleet.ready(restarted);
-  expect(await fleet.writing([...all, ...restarted])).toHaveLength(6);
-  expect(fleet.clusterIds).toHaveLength(2);
 });
 
 test("any number of single voters cannot stop a cluster of several, and serve nothing", async () => {

@@ -16,10 +16,6 @@ export function useFleet(): void {
 
 export const ALONE = { peers: undefined, voters: undefined, transport: undefined };
 
-const withoutDisk = { storage: undefined, snapshots: undefined, bootstrapUntil: undefined };
-// `Fleet.start` has only the types of a node with a disk.
-export const EPHEMERAL = { ...withoutDisk, ephemeral: true } as unknown as InstanceOptions;
-
 /** Returns the options of an instance that lists these instances. */
 export function listing(...numbers: readonly number[]): InstanceOptions {
   return { peers: numbers.map(addressOf) };

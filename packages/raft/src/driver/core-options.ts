@@ -159,21 +159,10 @@ export function coreOptions(options: Source, { nodeId, incarnation }: StoreIdent
 }
 
 /**
- * Throws `QUORATE_OPTIONS_INVALID` if the options in `raft` contradict each other or `ephemeral`.
+ * Throws `QUORATE_OPTIONS_INVALID` if the options in `raft` contradict each other.
  * The core would check them only after the node has opened its store.
  */
-export function checkCoreOptions(
-  options: Groups & { readonly ephemeral?: boolean | undefined },
-): void {
-  if (options.ephemeral === true && options.raft?.checkQuorum === false) {
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message:
-        "raft.checkQuorum must be true with ephemeral: a leader without a majority must step down",
-      hint: "remove raft.checkQuorum, or remove ephemeral",
-      details: { option: "raft.checkQuorum" },
-    });
-  }
+export function checkCoreOptions(options: Groups): void {
   try {
     completeTuning(coreGroups(options.raft));
   } catch (error) {

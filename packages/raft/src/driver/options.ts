@@ -88,14 +88,6 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
      */
     readonly bootstrapUntil?: string | undefined;
     /**
-     * True if the stores are in memory on purpose. A first start then needs no `bootstrapUntil`.
-     *
-     * An ephemeral node shares a cluster only with other ephemeral nodes. It stops with
-     * `QUORATE_CLUSTER_CHANGED` after 20 s without a leader, or if most of its peers belong to
-     * another cluster. Start an empty node then.
-     */
-    readonly ephemeral?: boolean | undefined;
-    /**
      * The number of voters that the leader maintains, at least 1. The leader adds every node of
      * this cluster as a learner, and replaces voters that leave or do not respond. Default: 3, but
      * named members change only through `changeMembership`.
@@ -212,16 +204,12 @@ export const sharedOptions: OptionTable<
     ...row.wholeNumber({ from: 1 }),
     description: "number of members that vote; the leader adds and removes the others",
   },
-  ephemeral: {
-    ...row.flag,
-    description: "keep all data in memory; A LOCK CAN THEN HAVE TWO HOLDERS",
-  },
   bootstrapUntil: {
     ...row.text("time", bootstrapUntilSchema),
     description:
       "empty nodes bootstrap a cluster only in the 24 hours before this time, " +
       "such as 2027-01-15T12:00Z",
-    variable: { name: "QUORATE_BOOTSTRAP_UNTIL", unless: ["ephemeral"] },
+    variable: { name: "QUORATE_BOOTSTRAP_UNTIL" },
   },
   transport: {
     check: (value, path) =>

@@ -44,7 +44,6 @@ import { closeAfter, closeAll, failedEvent, failureOf, stopped, storageFull } fr
 import { parseBootstrapUntil } from "../members/bootstrap/bootstrap-until.ts";
 import type { Leaving } from "../members/announcements/announcement.ts";
 import { secureRandom } from "../members/identity/random-id.ts";
-import { storageRulesOf } from "../members/ephemeral.ts";
 import { Members } from "../members/members.ts";
 import { checkDiscovery } from "../members/peers/placement.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
@@ -621,7 +620,6 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       incarnation: identity.incarnation,
       metadata,
       bootstrapUntilMs: parseBootstrapUntil(options.bootstrapUntil),
-      storageRules: storageRulesOf(options),
       deployment: options,
       voters: options.voters,
       isReceivingSnapshot: () => this.#snapshots?.isReceiving === true,

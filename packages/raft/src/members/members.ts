@@ -106,7 +106,7 @@ export class Members {
 
   constructor(loop: Loop, options: MembersOptions) {
     const { raft } = loop;
-    const { metadata, voters, storageRules } = options;
+    const { metadata, voters } = options;
     const notebook = new Notebook(loop, metadata);
     const peers = new PeerRegistry(loop, peerAddressIn);
     const onChange = () => this.#reviewSoon();
@@ -119,7 +119,7 @@ export class Members {
     const departure = new Departure(localNode, peers);
     const changes = new AutomaticChanges(localNode, departure);
     const duplicates = new Duplicates();
-    const shared = { loop, identity, contacts, peers, duplicates, changes, storageRules };
+    const shared = { loop, identity, contacts, peers, duplicates, changes };
 
     this.#loop = loop;
     this.#notebook = notebook;

@@ -18,8 +18,6 @@ import { type DeployState, state, type Writes } from "./writes.ts";
 const GRACE_MS = 15_000;
 /** The longest pause between two writes of an instance. */
 const MAX_THINK_MS = 1500;
-/** The longest time until the platform restarts a process that has stopped by itself. */
-const MAX_RESTART_MS = 3000;
 const WRONG_VOLUME_CODES = ["QUORATE_DUPLICATE_ID", "QUORATE_CLUSTER_MISMATCH"];
 
 /** The services of the site that an instance uses. */
@@ -39,8 +37,7 @@ export type InstanceOptions = {
   readonly name: string;
   readonly address: string;
   readonly voters: number;
-  /** Undefined in an ephemeral cluster. */
-  readonly disk: Disk | undefined;
+  readonly disk: Disk;
   /**
    * - `wrongVolume`: the disk is a copy, or belongs to another cluster, so the node may reject it.
    * - `noPeers`: `peers` or the broker is missing. No caller uses this instance.
@@ -57,7 +54,7 @@ export class Instance {
   wroteAtMs: number = Number.NEGATIVE_INFINITY;
   readonly #site: Platform;
   readonly #random: SeededRandom;
-  #host: Host;
+  readonly #host: Host;
   readonly #removeRecord: () => void;
 
   constructor(site: Platform, options: InstanceOptions) {
@@ -65,10 +62,13 @@ export class Instance {
     this.options = options;
     this.#site = site;
     this.#random = site.random.fork();
-    this.#host = { address, process: this.#newProcess(), lookUp: site.dns.resolver(address) };
+    const process = new Process(site.world, { afterTurn: () => {}, delayMs: () => 0 });
+    this.#host = { address, process, lookUp: site.dns.resolver(address) };
     this.#removeRecord = site.dns.add(address);
     this.#note("start", `at ${address}, voters ${options.voters}`);
-    this.#launch();
+    this.#run().catch((error: unknown) => {
+      if (this.isWanted) site.report("unexpected stop", `${options.name}: ${String(error)}`);
+    });
   }
 
   /** False after a SIGTERM or a crash. */
@@ -110,33 +110,6 @@ export class Instance {
     return `${head}: ${id}, ${role} in ${clusterId}; ${members}\n  ${this.node.raft.explain()}`;
   }
 
-  #newProcess(): Process {
-    return new Process(this.#site.world, { afterTurn: () => {}, delayMs: () => 0 });
-  }
-
-  #launch(): void {
-    const { process } = this.#host;
-    this.#run().catch((error: unknown) => {
-      if (!this.isWanted || !process.isAlive) return;
-      this.#site.report("unexpected stop", `${this.options.name}: ${String(error)}`);
-    });
-  }
-
-  /** Restarts a process at the same address, as Kubernetes restarts a container. */
-  #restart(): void {
-    if (!this.isWanted) {
-      this.#end("exit", { isSilent: false });
-      return;
-    }
-    this.#note("restart", "");
-    this.#host.process.kill();
-    this.#site.network.leave(this.#host, { isSilent: false });
-    this.node = undefined;
-    this.phase = "starting";
-    this.#host = { ...this.#host, process: this.#newProcess() };
-    this.#host.process.post(this.#random.between(0, MAX_RESTART_MS), () => this.#launch());
-  }
-
   async #run(): Promise<void> {
     const { process } = this.#host;
     const node = await this.#startNode();
@@ -159,7 +132,9 @@ export class Instance {
     const { process } = this.#host;
     const originMs = this.#random.integer(1_000_000);
     const isAlone = mistake === "noPeers";
-    const common = {
+    disk.open();
+    const store = simulatedSnapshots({ process, disk });
+    return startNode({
       cluster: "deploys",
       peers: isAlone || site.broker !== undefined ? undefined : "app.internal:7100",
       voters,
@@ -170,16 +145,10 @@ export class Instance {
       random: this.#random.fork().next,
       onEvent: (event: NodeEvent) => this.#onEvent(event),
       host: { timeLimit: <T>(run: () => T) => run() },
-    };
-    // The log is compacted often, so that new nodes need a snapshot.
-    const tuning = { everyEntries: 100, retainEntries: 20 };
-    if (disk === undefined) return startNode({ ...common, ephemeral: true, snapshots: tuning });
-    disk.open();
-    return startNode({
-      ...common,
       bootstrapUntil: site.bootstrapUntil,
       storage: simulatedStorage({ process, disk }),
-      snapshots: { ...tuning, store: simulatedSnapshots({ process, disk }) },
+      // The log is compacted often, so that new nodes need a snapshot.
+      snapshots: { store, everyEntries: 100, retainEntries: 20 },
     });
   }
 
@@ -202,8 +171,6 @@ export class Instance {
     const mayReject = this.options.mistake === "wrongVolume";
     if (event.type === "failed" && mayReject && WRONG_VOLUME_CODES.includes(event.code)) {
       this.#end("exit", { isSilent: false });
-    } else if (event.type === "failed" && event.code === "QUORATE_CLUSTER_CHANGED") {
-      this.#restart();
     } else if (event.type === "failed") {
       this.#site.report("unexpected stop", `${this.options.name}: ${event.code}: ${event.detail}`);
     } else if (event.type === "condition") {
@@ -226,7 +193,7 @@ export class Instance {
     this.phase = "ended";
     this.#note(how, "");
     this.#host.process.kill();
-    this.options.disk?.crash();
+    this.options.disk.crash();
     this.#site.network.leave(this.#host, silence);
     this.#removeRecord();
   }

@@ -10,8 +10,6 @@ import { firstStart, type StepName, steps, untilAllWrite } from "./steps.ts";
 export type DeployOptions = {
   /** A safe integer. */
   readonly seed: number;
-  /** True for instances without disks. */
-  readonly ephemeral?: boolean;
   /** True for instances that find each other through a broker instead of DNS. */
   readonly broker?: boolean;
   /** The option `voters` at the first start. */
@@ -22,13 +20,10 @@ export type DeployOptions = {
 
 /** A run of deploys in which every property held. */
 export type DeployResult = {
-  readonly isEphemeral: boolean;
   readonly usesBroker: boolean;
   /** The steps after the first start. */
   readonly steps: readonly StepName[];
   readonly acknowledgedWrites: number;
-  /** The number of cluster ids that acknowledged writes. More than 1 only without disks. */
-  readonly clusters: number;
   /** The longest time without an acknowledged write. It includes the pauses of the callers. */
   readonly longestPauseMs: number;
   readonly simulatedMs: number;
@@ -57,9 +52,8 @@ const allSteps = Object.keys(steps) as readonly StepName[];
 export async function simulateDeploys(options: DeployOptions): Promise<DeployResult> {
   checkOptions(options);
   const random = new SeededRandom(options.seed);
-  const drawsEphemeral = random.chance(1 / 3);
   const usesBroker = options.broker ?? options.seed % 3 === 0;
-  const site = new Site(random, { isEphemeral: options.ephemeral ?? drawsEphemeral, usesBroker });
+  const site = new Site(random, { usesBroker });
   const drawnVoters = random.pick([1, 3, 3, 3, 5]);
   site.voters = options.voters ?? drawnVoters;
   const { world, writes } = site;
@@ -72,11 +66,9 @@ export async function simulateDeploys(options: DeployOptions): Promise<DeployRes
   await world.run(Number.POSITIVE_INFINITY);
   if (site.violation !== undefined) throw failureOf(site, site.violation, options);
   return {
-    isEphemeral: site.isEphemeral,
     usesBroker,
     steps: done,
     acknowledgedWrites: writes.acknowledged,
-    clusters: writes.clusters,
     longestPauseMs: writes.longestPauseMs,
     simulatedMs: world.nowMs,
     events: world.events,
@@ -134,11 +126,10 @@ function hasWantedMembers(site: Site): boolean {
 
 function failureOf(site: Site, violation: Violation, options: DeployOptions): DeployFailure {
   const { seed } = options;
-  const kind = site.isEphemeral ? "without disks" : "with disks";
   const discovery = site.broker === undefined ? "DNS" : "a broker";
   const paragraphs = [
     `${violation.property} does not hold after ${site.world.nowMs.toFixed(3)} ms ` +
-      `(seed ${seed}, ${kind}, with ${discovery}): ${violation.finding}`,
+      `(seed ${seed}, with ${discovery}): ${violation.finding}`,
     ["The latest events:", ...site.world.trace.describeLatest()].join("\n"),
     ["The instances:", ...site.running.map((instance) => instance.describe())].join("\n"),
     `The same run again: await simulateDeploys(${JSON.stringify(options)})`,
@@ -149,9 +140,8 @@ function failureOf(site: Site, violation: Violation, options: DeployOptions): De
 
 function checkOptions(options: unknown): void {
   const given: Readonly<Record<string, unknown>> = Object(options);
-  const { seed, ephemeral = false, broker = false, voters = 3, steps: names = [] } = given;
+  const { seed, broker = false, voters = 3, steps: names = [] } = given;
   if (!Number.isSafeInteger(seed)) throw invalidOption("seed is not a safe integer: give one");
-  if (typeof ephemeral !== "boolean") throw invalidOption("ephemeral is not true or false");
   if (typeof broker !== "boolean") throw invalidOption("broker is not true or false");
   if (voters !== 1 && voters !== 3 && voters !== 5) throw invalidOption("voters is not 1, 3 or 5");
   if (!Array.isArray(names) || names.some((name) => !allSteps.includes(name))) {

@@ -21,12 +21,11 @@ const POLL_MS = 20;
 
 export type Violation = { readonly property: string; readonly finding: string };
 
-type SiteOptions = { readonly isEphemeral: boolean; readonly usesBroker: boolean };
+type SiteOptions = { readonly usesBroker: boolean };
 
 export class Site implements Platform {
   readonly world: World = new World();
   readonly random: SeededRandom;
-  readonly isEphemeral: boolean;
   readonly dns: Dns;
   readonly network: AddressNetwork | BrokerNetwork;
   /** The network, if the instances find each other through a broker instead of DNS. */
@@ -40,9 +39,8 @@ export class Site implements Platform {
   readonly #instances: Instance[] = [];
   #wallAheadMs = 0;
 
-  constructor(random: SeededRandom, { isEphemeral, usesBroker }: SiteOptions) {
+  constructor(random: SeededRandom, { usesBroker }: SiteOptions) {
     this.random = random;
-    this.isEphemeral = isEphemeral;
     this.dns = new Dns(this.world, random.fork());
     if (usesBroker) this.broker = new BrokerNetwork(random.fork(), () => this.dns.omission);
     this.network = this.broker ?? new AddressNetwork(random.fork());
@@ -62,7 +60,7 @@ export class Site implements Platform {
 
   /** True while empty instances may bootstrap a cluster. */
   get mayBootstrap(): boolean {
-    return this.isEphemeral || this.#wallAheadMs === 0;
+    return this.#wallAheadMs === 0;
   }
 
   wallTime(): number {
@@ -76,9 +74,7 @@ export class Site implements Platform {
 
   /** Starts an instance at a free address, with this volume or an empty one. */
   start(volume?: Disk, mistake?: InstanceOptions["mistake"]): Instance {
-    const disk = this.isEphemeral
-      ? undefined
-      : (volume ?? new Disk(this.world, this.random.fork()));
+    const disk = volume ?? new Disk(this.world, this.random.fork());
     const name = `i${this.#instances.length + 1}`;
     const address = this.#freeAddress();
     const instance = new Instance(this, { name, address, voters: this.voters, disk, mistake });

@@ -24,14 +24,12 @@ export type StepName =
   | "partition"
   | "splitBroker"
   | "brokerOutage"
-  | "killMajority"
   | "clonedVolumes"
   | "ranAlone"
   | "missingVolumes";
 
 const hasSpareVoter = (site: Site): boolean => site.voters >= 3;
 const hasBroker = (site: Site): boolean => site.broker !== undefined;
-const hasDisks = (site: Site): boolean => !site.isEphemeral;
 
 export const steps: Readonly<Record<StepName, Step>> = {
   surge: { run: surge },
@@ -40,19 +38,14 @@ export const steps: Readonly<Record<StepName, Step>> = {
   changeVoters: { run: changeVoters },
   scaleOutAndIn: { run: scaleOutAndIn },
   crashes: { run: crashes, isPossible: hasSpareVoter },
-  lateReturn: { run: lateReturn, isPossible: (site) => hasSpareVoter(site) && hasDisks(site) },
+  lateReturn: { run: lateReturn, isPossible: hasSpareVoter },
   restartAll: { run: restartAll },
   partition: { run: partition, isPossible: (site) => !hasBroker(site) },
   splitBroker: { run: splitBroker, isPossible: hasBroker },
   brokerOutage: { run: brokerOutage, isPossible: hasBroker },
-  // A cluster with disks would need `quorate recover` after this step.
-  killMajority: { run: killMajority, isPossible: (site) => site.isEphemeral },
-  clonedVolumes: { run: clonedVolumes, isPossible: hasDisks },
-  ranAlone: { run: ranAlone, isPossible: hasDisks },
-  missingVolumes: {
-    run: missingVolumes,
-    isPossible: (site) => hasSpareVoter(site) && hasDisks(site),
-  },
+  clonedVolumes: { run: clonedVolumes },
+  ranAlone: { run: ranAlone },
+  missingVolumes: { run: missingVolumes, isPossible: hasSpareVoter },
 };
 
 /** Starts enough instances for one cluster or for two. One of them may crash meanwhile. */
@@ -81,10 +74,8 @@ async function splitFirstStart(site: Site): Promise<void> {
   const { random } = site;
   if (random.chance(0.5)) await untilElection(site);
   const cutOff = site.pick(random.integer(site.voters));
-  // Without disks, a cluster ends if the split separates the majority of its voters for 20 s.
-  const maxMs = site.isEphemeral ? 15_000 : 35_000;
   site.network.cutOff(cutOff.map(({ options }) => options.address));
-  await site.sleep(random.between(1000, maxMs));
+  await site.sleep(random.between(1000, 35_000));
   site.network.cutOff([]);
 }
 
@@ -172,7 +163,6 @@ async function restartAll(site: Site): Promise<void> {
   const old = site.pick(site.wanted.length);
   const isOrderly = random.chance(0.5);
   const lost = hasSpareVoter(site) && random.chance(0.5) ? old[0] : undefined;
-  site.writes.mayLoseCluster = site.isEphemeral;
   for (const instance of old) {
     if (isOrderly) instance.terminate();
     else instance.crash();
@@ -211,7 +201,7 @@ async function splitBroker(site: Site): Promise<void> {
   const minority = site.pick(hasSpareVoter(site) ? random.integer(2) : 0);
   // While bootstrapping is allowed, `voters` instances that find no data bootstrap a second
   // cluster.
-  const findsData = hasDisks(site) && minority.length > 0;
+  const findsData = minority.length > 0;
   const count = site.mayBootstrap && !findsData ? site.voters - 1 - minority.length : site.voters;
   const cutOff = [...minority, ...site.startMany(count)];
   network.cutOff(cutOff.map(({ options }) => options.address));
@@ -225,7 +215,6 @@ async function splitBroker(site: Site): Promise<void> {
 /** Starts enough instances for a new cluster while the broker is down. */
 async function brokerOutage(site: Site): Promise<void> {
   const outageMs = site.random.between(1000, 35_000);
-  site.writes.mayLoseCluster = site.isEphemeral && outageMs > 15_000;
   site.broker?.setDown(true);
   site.startMany(site.voters);
   await site.sleep(outageMs);
@@ -235,21 +224,12 @@ async function brokerOutage(site: Site): Promise<void> {
   await stopSpares(site);
 }
 
-async function killMajority(site: Site): Promise<void> {
-  const count = Math.floor(site.voters / 2) + 1;
-  site.writes.mayLoseCluster = true;
-  for (const instance of site.pick(count)) instance.crash();
-  await site.sleep(site.random.between(0, 3000));
-  site.startMany(count);
-  await untilAllWrite(site);
-}
-
 /** Starts copies of the volumes of running instances, up to all of them. */
 async function clonedVolumes(site: Site): Promise<void> {
   const originals = site.pick(1 + site.random.integer(site.wanted.length));
   await runOnWrongVolumes(
     site,
-    originals.flatMap(({ options }) => options.disk?.clone() ?? []),
+    originals.map(({ options }) => options.disk.clone()),
   );
 }
 
@@ -262,7 +242,7 @@ async function ranAlone(site: Site): Promise<void> {
   await site.untilExited();
   await runOnWrongVolumes(
     site,
-    alone.flatMap(({ options }) => options.disk ?? []),
+    alone.map(({ options }) => options.disk),
   );
 }
 

@@ -12,7 +12,7 @@ const mistakes: readonly Mutant[] = [
   {
     name: "bootstraps a cluster although some addresses do not respond",
     edits: [inRaft("members/peers/peer-discovery.ts", "gap: this.#gap(),", "gap: undefined,")],
-    deploys: { steps: ["partition"], voters: 3, ephemeral: true },
+    deploys: { steps: ["partition"], voters: 3 },
   },
   {
     name: "bootstraps a cluster on the first DNS response",
@@ -30,7 +30,7 @@ const mistakes: readonly Mutant[] = [
         'if (deployment.isAlone || deployment.discovered?.usesBroker) return "granted";',
       ),
     ],
-    deploys: { steps: ["splitBroker"], voters: 3, ephemeral: false, broker: true },
+    deploys: { steps: ["splitBroker"], voters: 3, broker: true },
   },
   {
     name: "takes the responses through a broker for a complete list",
@@ -52,19 +52,7 @@ const mistakes: readonly Mutant[] = [
         "FIRST_START_MS = 1e12",
       ),
     ],
-    deploys: { steps: [], voters: 3, ephemeral: false },
-  },
-  {
-    name: "keeps the data of a lost ephemeral cluster",
-    edits: [
-      {
-        package: "raft",
-        file: "members/ephemeral.ts",
-        find: "LEADERLESS_MS = 20_000",
-        replace: "LEADERLESS_MS = 1e9",
-      },
-    ],
-    deploys: { steps: ["killMajority"], voters: 3, ephemeral: true },
+    deploys: { steps: [], voters: 3 },
   },
   {
     name: "takes the addresses of members only from the log",
@@ -81,7 +69,7 @@ const mistakes: readonly Mutant[] = [
         '    if (this.#known.get("logged") !== undefined) return;\n',
       ),
     ],
-    deploys: { steps: ["restartAll"], voters: 3, ephemeral: false },
+    deploys: { steps: ["restartAll"], voters: 3 },
   },
   {
     name: "adds only empty nodes as learners",
@@ -92,12 +80,12 @@ const mistakes: readonly Mutant[] = [
         '!members.includes(nodeId) && announcement.stage !== "member" &&',
       ),
     ],
-    deploys: { steps: ["lateReturn"], voters: 3, ephemeral: false },
+    deploys: { steps: ["lateReturn"], voters: 3 },
   },
   {
     name: "waits 30 s before it replaces a silent voter",
     edits: [inPolicy("VOTER_SILENCE_MS = 2000", "VOTER_SILENCE_MS = 30_000")],
-    deploys: { steps: ["crashes"], voters: 3, ephemeral: false },
+    deploys: { steps: ["crashes"], voters: 3 },
   },
   {
     name: "demotes a voter that has no successor",
@@ -108,21 +96,21 @@ const mistakes: readonly Mutant[] = [
           "each.isVoter && (at >= seats || unfit.includes(each)));",
       ),
     ],
-    deploys: { steps: ["restartAll"], voters: 3, ephemeral: false },
+    deploys: { steps: ["restartAll"], voters: 3 },
   },
   {
     name: "closes without waiting for the successor of its vote",
     edits: [
       inPolicy("return hasSuccessor || 2 * remaining.length <= voters.length;", "return false;"),
     ],
-    deploys: { steps: ["blueGreen"], voters: 3, ephemeral: false },
+    deploys: { steps: ["blueGreen"], voters: 3 },
   },
   {
     name: "is ready as a learner while a voter is missing",
     edits: [
       inRaft("members/changes/readiness.ts", "if (status.isAwaitingVoters) return false;", ""),
     ],
-    deploys: { steps: ["stopFirst", "restartAll"], voters: 3, ephemeral: false },
+    deploys: { steps: ["stopFirst", "restartAll"], voters: 3 },
   },
 ];
 

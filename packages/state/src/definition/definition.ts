@@ -20,11 +20,6 @@ export type Context = {
    * faster than real time, even if a clock is set. A query on a follower gets an estimate.
    */
   readonly elapsedMs: number;
-  /**
-   * Present for commands if the leader has the option `ephemeral`. Such a cluster may have replaced
-   * a lost cluster only `elapsedMs` ago, and the leases of that cluster may still run.
-   */
-  readonly isEphemeral?: true;
 };
 
 /** The values that a command or query may return. A promise does not compile. */

@@ -28,8 +28,6 @@ import { Transaction, unlimited } from "./transaction.ts";
 
 export type RunnerOptions = {
   readonly limits: StateLimits;
-  /** The fields of the context that are the same for every command. */
-  readonly fixedContext?: Omit<Context, keyof EngineContext> | undefined;
   /** Called with the error that a command or its schema threw. */
   readonly onCommandFailed?: ((failure: CommandFailure) => void) | undefined;
   /** Called before each run of a command. */
@@ -268,9 +266,7 @@ export class CommandRunner {
 
   /** Returns a new context for each command, because a command could modify it. */
   #contextOf({ revision, now, elapsedMs }: EngineContext, usedRevisions: number): Context {
-    const context = { revision: revision + usedRevisions, now, elapsedMs };
-    const { fixedContext } = this.#options;
-    return fixedContext === undefined ? context : { ...context, ...fixedContext };
+    return { revision: revision + usedRevisions, now, elapsedMs };
   }
 }
 

@@ -41,9 +41,9 @@ const table: Readonly<Record<string, Arrows>> = {
     // Optional peers: the calendars of node-cron and NestJS, each for its own entry point.
     outsideLibraries: 2,
   },
-  // An ephemeral node takes its stores from `memory`.
   "packages/node": {
-    mayImport: ["core", "contracts", "raft", "memory", "state"],
+    mayImport: ["core", "contracts", "raft", "state"],
+    testsMayImport: ["memory"],
   },
   "packages/connection": { mayImport: ["contracts"] },
   "packages/client": {

@@ -53,11 +53,17 @@ test.each([
   expect(await locks(successor).inspectJob("report")).toMatchObject({ latestDueAt: 1 });
 });
 
-test("a node without a disk waits for its port", async () => {
+test("a node with a new directory waits for its port", async () => {
   const old = createServer().listen(0, "127.0.0.1");
   await once(old, "listening");
   const listen = `127.0.0.1:${(old.address() as AddressInfo).port}`;
-  const options = { state, ephemeral: true, peers: [listen], listen, voters: 1 } as const;
+  const options = {
+    state,
+    data: temporaryDirectory(),
+    peers: [listen],
+    listen,
+    voters: 1,
+  } as const;
   const { starting } = await untilWaiting((onEvent) => start({ ...options, onEvent }));
   old.close();
   await using successor = await starting;

@@ -41,7 +41,6 @@ export function admissionOf(
   { identity, notebook, peers }: Receiver,
 ): Admission {
   if (sender === undefined) return "needsAnnouncement";
-  if (sender.announcement.storage !== identity.storage) return "reject";
   const { clusterId } = identity;
   if (clusterId === undefined) return "needsDisk";
   if (

@@ -10,7 +10,6 @@ import {
   type StoreHistory,
   type StoreVersion,
 } from "../identity/store-history.ts";
-import type { StorageKind } from "../storage-rules.ts";
 
 /**
  * - `bootstrap`: the store is empty, and the node takes part in the first election of a cluster.
@@ -32,8 +31,6 @@ export type Introduction = {
   readonly clusterId: string;
   readonly stage: Stage;
   readonly history: StoreHistory;
-  /** Where the sender keeps its votes and entries. It never changes. */
-  readonly storage: StorageKind;
   /**
    * The voters with which the sender would bootstrap a cluster if it lost its disk. Undefined if it
    * would not bootstrap a cluster.
@@ -113,7 +110,6 @@ const announcementSchema = object<Announcement>({
   clusterId: name,
   stage: oneOf("bootstrap", "waiting", "member"),
   history: historySchema,
-  storage: oneOf("disk", "memory"),
   initialVoters: optional(listUpTo(256, name)),
   choice: optional(listUpTo(256, name)),
   configurationIndex: count,

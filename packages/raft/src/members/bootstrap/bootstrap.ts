@@ -13,7 +13,6 @@ import type { NodeId } from "@quorate/core";
 import type { Contact } from "../announcements/contacts.ts";
 import { initialVotersOf, isSameList } from "../announcements/announcement.ts";
 import { isRecent } from "../announcements/timer.ts";
-import type { StorageKind } from "../storage-rules.ts";
 import type { Permission } from "./bootstrap-until.ts";
 import {
   chooseInitialVoters,
@@ -27,7 +26,6 @@ import {
  */
 export type EmptyNode = {
   readonly id: NodeId;
-  readonly storage: StorageKind;
   readonly incarnation: string;
   /** The voters that the node's options list. With `peers`, its choice: see initial-voters.ts. */
   readonly initialVoters: readonly NodeId[];
@@ -50,7 +48,6 @@ export type EmptyNode = {
 export type WaitReason =
   | DiscoveryWaitReason
   | { readonly type: "twoClusters"; readonly leaders: readonly Contact[] }
-  | { readonly type: "otherStorage"; readonly peer: NodeId }
   | { readonly type: "dataExists"; readonly holder: Contact }
   | { readonly type: "notAdded" }
   | { readonly type: "notAnInitialVoter" }
@@ -115,13 +112,7 @@ export function ownWaitReason(node: EmptyNode): WaitReason | undefined {
   if (hasTwoLeaders) return { type: "twoClusters", leaders };
   // A node with data blocks bootstrapping even if it no longer replies, because its data still
   // exists.
-  const holders = holdersOf(node);
-  const running = node.contacts.filter((contact) => isCurrent(contact, node));
-  const unlike = [...holders, ...running].find(
-    ({ announcement }) => announcement.storage !== node.storage,
-  );
-  if (unlike !== undefined) return { type: "otherStorage", peer: unlike.nodeId };
-  const holder = holders[0] ?? node.metHolder;
+  const holder = holdersOf(node)[0] ?? node.metHolder;
   if (holder !== undefined) return { type: "dataExists", holder };
   if (node.discovered !== undefined) return waitReasonWithPeers(node, node.discovered);
   if (!node.initialVoters.includes(node.id)) return { type: "notAnInitialVoter" };
@@ -179,9 +170,7 @@ function holdersOf({ contacts }: EmptyNode): readonly Contact[] {
 
 /** Returns the running nodes whose cluster this node could join. */
 function sourcesOf(node: EmptyNode): readonly Contact[] {
-  return holdersOf(node).filter(
-    (each) => isCurrent(each, node) && each.announcement.storage === node.storage,
-  );
+  return holdersOf(node).filter((each) => isCurrent(each, node));
 }
 
 function leadersOf(node: EmptyNode): readonly Contact[] {

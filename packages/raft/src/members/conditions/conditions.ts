@@ -12,11 +12,10 @@ import { isRecent } from "../announcements/timer.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
-import type { StorageRules } from "../storage-rules.ts";
 import type { Duplicates } from "./duplicates.ts";
 import { noLeader } from "./not-ready.ts";
 import { foreignNodesOf, majorityOfOtherCluster } from "./other-clusters.ts";
-import { duplicate, listsTooFew, otherCluster, otherStorage, wrongDisk } from "./messages.ts";
+import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./messages.ts";
 
 type Dependencies = {
   readonly loop: Loop;
@@ -27,7 +26,6 @@ type Dependencies = {
   readonly duplicates: Duplicates;
   readonly suspension: Suspension;
   readonly changes: AutomaticChanges;
-  readonly storageRules: StorageRules;
 };
 
 /**
@@ -65,14 +63,12 @@ export class Conditions {
 
   /**
    * Updates the conditions. Returns true if they can change without any event, as time passes.
-   * Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster, or an error
-   * of the `StorageRules`.
+   * Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster.
    */
   review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
-    const { identity, duplicates, suspension, storageRules } = this.#dependencies;
-    storageRules.checkLeaderless(identity.hasData && leaderlessMs !== 0, nowMs);
+    const { identity, duplicates, suspension } = this.#dependencies;
     const ofForks = suspension.conditions;
-    const ofOtherClusters = [...this.#watchOtherClusters(nowMs), ...this.#findOtherStorage(nowMs)];
+    const ofOtherClusters = this.#watchOtherClusters(nowMs);
     const ofLists = this.#watchLists(nowMs, leaderlessMs);
     const ofDuplicates = duplicates.find(nowMs).map(duplicate);
     const lacksLeader = leaderlessMs >= NO_LEADER_MS && !suspension.isSuspended;
@@ -83,21 +79,6 @@ export class Conditions {
     );
     const isListConditionDue = this.#shortListSinceMs !== undefined && ofLists.length === 0;
     return ofOtherClusters.length + ofDuplicates.length > 0 || isListConditionDue;
-  }
-
-  #findOtherStorage(nowMs: number): readonly Condition[] {
-    const { loop, identity, contacts } = this.#dependencies;
-    const { hasData, storage } = identity;
-    // An empty node reports this as its reason to wait.
-    if (!hasData) {
-      return [];
-    }
-    const unlike = contacts.filter(
-      ({ announcement, receivedAtMs }) =>
-        announcement.storage !== storage && isRecent(receivedAtMs, nowMs),
-    );
-    const own = { id: loop.raft.options.id, storage };
-    return unlike.map(({ nodeId }) => otherStorage(own, nodeId));
   }
 
   #explainNoLeader(nowMs: number): readonly Condition[] {
@@ -115,8 +96,7 @@ export class Conditions {
 
   /** True if only empty nodes run with the id of a voter, or only other nodes at its address. */
   #isReplaced(voter: NodeId, nowMs: number): boolean {
-    const { contacts, peers, storageRules } = this.#dependencies;
-    if (!storageRules.mayLackVolume) return false;
+    const { contacts, peers } = this.#dependencies;
     const address = peers.get(voter)?.route.address;
     const isInPlace = (id: NodeId): boolean =>
       id === voter || (address !== undefined && peers.get(id)?.route.address === address);
@@ -142,24 +122,18 @@ export class Conditions {
   }
 
   #watchOtherClusters(nowMs: number): readonly Condition[] {
-    const { loop, identity, contacts, peers, storageRules } = this.#dependencies;
+    const { loop, identity, contacts, peers } = this.#dependencies;
     const { clusterId } = identity;
     if (!identity.hasData || clusterId === undefined) return [];
     const own = { id: loop.raft.options.id, clusterId };
     const node = { clusterId, listed: this.#referenceNodes(clusterId), contacts, nowMs };
     const foreignNodes = foreignNodesOf(node);
-    const others = foreignNodes.length > 0 ? majorityOfOtherCluster(node) : undefined;
-    // A cluster with the other kind of storage does not count, because this node could never join
-    // it.
-    const isJoinable = others?.every(
-      ({ announcement }) => announcement.storage === identity.storage,
-    );
-    const majority = isJoinable === true ? others : undefined;
+    const majority = foreignNodes.length > 0 ? majorityOfOtherCluster(node) : undefined;
     this.#outvotedSinceMs = majority === undefined ? undefined : (this.#outvotedSinceMs ?? nowMs);
     const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
     for (const { nodeId } of foreignNodes) peers.get(nodeId)?.announcementTimer.poll(nowMs);
     if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) {
-      throw storageRules.outvoted(wrongDisk(own, majority));
+      throw wrongDisk(own, majority);
     }
     return foreignNodes.map((foreignNode) => otherCluster(own, foreignNode));
   }

@@ -5,7 +5,6 @@ import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition } from "../../api.ts";
 import type { Contact } from "../announcements/contacts.ts";
-import type { StorageKind } from "../storage-rules.ts";
 
 export function list(ids: readonly NodeId[]): string {
   return printable(ids.toSorted().join(", "));
@@ -104,24 +103,5 @@ export function peerWasOlderCopy(peer: NodeId): Incident {
     peer,
     detail: `${printable(peer)} ran on an older copy of its store, and has stopped`,
     hint: "see its own error. Move its data directory aside, and start it again",
-  };
-}
-
-/** The condition about a peer that has the other kind of storage. */
-export function otherStorage(
-  own: { readonly id: NodeId; readonly storage: StorageKind },
-  peer: NodeId,
-): Condition {
-  const inMemory = own.storage === "memory" ? own.id : peer;
-  const onDisk = own.storage === "memory" ? peer : own.id;
-  return {
-    code: "QUORATE_EPHEMERAL_MISMATCH",
-    peer,
-    detail:
-      `${printable(inMemory)} is ephemeral, but ${printable(onDisk)} has a disk, ` +
-      "so they cannot be in one cluster",
-    hint:
-      "set the option ephemeral on all nodes or on none. To change it, stop all old " +
-      "nodes: the new ones then bootstrap an empty cluster",
   };
 }

@@ -8,7 +8,7 @@ import type { EmptyNode, WaitReason } from "../bootstrap/bootstrap.ts";
 import { FIRST_START_MS, STABLE_DNS_MS } from "../bootstrap/initial-voters.ts";
 import type { Gap } from "../peers/peer-discovery.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
-import { clusterOf, list, otherStorage } from "./messages.ts";
+import { clusterOf, list } from "./messages.ts";
 
 const REJECTION_HINT = "correct the secret, or the other setting that the error names";
 const BROKER_HINT = "check the broker, its permissions, and the connections to it";
@@ -94,10 +94,6 @@ function describeWaitReason(
         `two clusters of this name have a leader (${cause.leaders.map(clusterOf).join("; ")})`,
         "stop the nodes of the wrong cluster",
       ];
-    case "otherStorage": {
-      const { detail, hint } = otherStorage(node, cause.peer);
-      return [detail, hint];
-    }
     case "dataExists":
       return [
         `${clusterOf(cause.holder)}, and no leader of that cluster has responded`,

@@ -8,12 +8,9 @@ import type { NodeId } from "@quorate/core";
 import type { Contact } from "../announcements/contacts.ts";
 import { isRecent } from "../announcements/timer.ts";
 import { isOfOtherCluster, type NodeWithData } from "../conditions/other-clusters.ts";
-import type { StorageRules } from "../storage-rules.ts";
 
 export type Contender = NodeWithData & {
   readonly hasSeveralVoters: boolean;
-  readonly storageRules: StorageRules;
-  readonly configurationIndex: number;
   /** The previous result of {@link rivalsOf}. */
   readonly rivals: readonly Contact[];
 };
@@ -42,11 +39,10 @@ function foreignNodeWith(id: NodeId, node: Contender): Contact | undefined {
 
 function yieldsTo({ announcement }: Contact, node: Contender): boolean {
   if (announcement.voterCount === undefined) return false;
-  if (announcement.storage !== node.storageRules.kind) return false;
   // A stray directory is a single voter, and must not stop a cluster that tolerates faults.
+  // Between equals, only an operator knows which disks have the right data, so both sides yield.
   const hasSeveralVoters = announcement.voterCount > 1;
-  if (hasSeveralVoters !== node.hasSeveralVoters) return hasSeveralVoters;
-  return node.storageRules.yieldsTo(announcement, node);
+  return hasSeveralVoters || !node.hasSeveralVoters;
 }
 
 function isMajority(voters: readonly Contact[]): boolean {

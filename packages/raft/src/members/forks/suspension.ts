@@ -10,14 +10,12 @@ import { copyOfMember } from "../../errors.ts";
 import type { Contact, Contacts } from "../announcements/contacts.ts";
 import type { Notebook } from "../identity/metadata.ts";
 import { copies, forked } from "../conditions/messages.ts";
-import type { StorageRules } from "../storage-rules.ts";
 import { Copies, type CopiesDependencies } from "./copies.ts";
 import { rivalsOf } from "./rivals.ts";
 
 type Dependencies = CopiesDependencies & {
   readonly contacts: Contacts;
   readonly notebook: Notebook;
-  readonly storageRules: StorageRules;
 };
 
 /** How long a starting node waits for addresses that neither respond nor refuse the connection. */
@@ -109,15 +107,13 @@ export class Suspension {
   }
 
   #findRivals(nowMs: number): readonly Contact[] {
-    const { loop, identity, contacts, storageRules } = this.#dependencies;
+    const { loop, identity, contacts } = this.#dependencies;
     const { clusterId, hasData } = identity;
     if (!hasData || clusterId === undefined) return [];
-    const { configuration, index } = loop.raft.latestConfiguration;
+    const { configuration } = loop.raft.latestConfiguration;
     return rivalsOf({
       clusterId,
-      storageRules,
       hasSeveralVoters: votersOf(configuration).length > 1,
-      configurationIndex: index,
       listed: this.#listedOthers(),
       rivals: this.#rivals,
       contacts,

@@ -25,7 +25,6 @@ import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { notBootstrapped } from "../conditions/not-ready.ts";
 import { WaitDebouncer } from "../conditions/wait-debouncer.ts";
-import type { StorageKind, StorageRules } from "../storage-rules.ts";
 import { withCommittedIndex } from "./lost-writes.ts";
 import type { Notebook } from "./metadata.ts";
 import { randomId } from "./random-id.ts";
@@ -34,7 +33,6 @@ import { withNewGeneration } from "./store-history.ts";
 export type IdentityOptions = {
   readonly incarnation: string;
   readonly bootstrapUntilMs: number | undefined;
-  readonly storageRules: StorageRules;
   /** Milliseconds since 1970. */
   readonly wallClock: () => number;
   readonly random: Random;
@@ -83,10 +81,6 @@ export class Identity {
 
   get stage(): Stage {
     return this.#stage;
-  }
-
-  get storage(): StorageKind {
-    return this.#dependencies.storageRules.kind;
   }
 
   /**
@@ -157,7 +151,6 @@ export class Identity {
       clusterId,
       stage: this.#stage,
       history,
-      storage: this.storage,
       initialVoters: this.#initialVoters(),
       choice: announcesChoice ? choice : undefined,
       address: deployment.ownAddress,
@@ -193,8 +186,7 @@ export class Identity {
 
   /** Remembers that data exists, even if its node later returns empty. */
   onContact(contact: Contact): void {
-    const { stage, mayHaveCommitted, storage } = contact.announcement;
-    if (storage !== this.storage || !this.#dependencies.storageRules.mayLackVolume) return;
+    const { stage, mayHaveCommitted } = contact.announcement;
     // Any other announcement may be a late one from a cluster that was given up on purpose.
     const hasReplied = Number.isFinite(contact.repliedAtMs);
     if (stage === "member" && mayHaveCommitted && hasReplied) this.#metHolder = contact;
@@ -247,7 +239,6 @@ export class Identity {
     const node: EmptyNode = {
       id: loop.raft.options.id,
       incarnation,
-      storage: this.storage,
       initialVoters: this.listed,
       discovered: deployment.discovered,
       permission: this.#permission(),
@@ -372,10 +363,9 @@ export class Identity {
   }
 
   #permission(): EmptyNode["permission"] {
-    const { wallClock, bootstrapUntilMs, deployment, storageRules } = this.#dependencies;
+    const { wallClock, bootstrapUntilMs, deployment } = this.#dependencies;
     if (deployment.isAlone) return "granted";
-    const needsDate = deployment.isBeyondLoopback && storageRules.mayLackVolume;
-    if (bootstrapUntilMs === undefined && needsDate) return "missing";
+    if (bootstrapUntilMs === undefined && deployment.isBeyondLoopback) return "missing";
     return permissionAt(wallClock(), bootstrapUntilMs);
   }
 }
