@@ -23,27 +23,6 @@ export const allowList: readonly Allowance[] = [
     path: "packages/better-sqlite3/test/processes.e2e.test.ts",
     reason: "It shares the search for free ports of the demo, which does not export it.",
   },
-  ...["import/no-default-export", "typescript/no-namespace"].map((subject) => ({
-    rule: "lintExceptions",
-    path: "packages/better-sqlite3/src/index.ts",
-    subject,
-    reason: "Programs written for better-sqlite3 import its default export, which is a namespace.",
-  })),
-  {
-    rule: "lintExceptions",
-    path: "packages/better-sqlite3/src/functions.ts",
-    reason: "Programs written for `@types/better-sqlite3` use the arguments of functions as `any`.",
-  },
-  {
-    rule: "lintExceptions",
-    path: "packages/sqlite/src/calls/pending-statements.ts",
-    reason: "Its class is a promise, and only its own `then` can notice a missing `await`.",
-  },
-  {
-    rule: "lintExceptions",
-    path: "packages/state/src/tracing/span.ts",
-    reason: "An import of the enums of OpenTelemetry would load its API into every program.",
-  },
   {
     rule: "manifests",
     path: "packages/storage-sqlite/package.json",

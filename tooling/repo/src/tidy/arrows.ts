@@ -12,14 +12,11 @@ export interface Arrows {
    * them.
    */
   readonly bundles?: readonly string[];
-  /** How many libraries from outside the sources may depend on. Default: none. */
-  readonly outsideLibraries?: number;
 }
 
 const adapter: Arrows = {
   mayImport: ["contracts"],
   testsMayImport: ["conformance"],
-  outsideLibraries: 1,
 };
 
 const table: Readonly<Record<string, Arrows>> = {
@@ -32,14 +29,10 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/state": {
     mayImport: ["contracts"],
     testsMayImport: ["memory"],
-    // An optional peer: the types of OpenTelemetry.
-    outsideLibraries: 1,
   },
   "packages/locks": {
     mayImport: ["contracts", "state"],
     testsMayImport: ["node", "raft", "memory", "simulator", "linearizability"],
-    // Optional peers: the calendars of node-cron and NestJS, each for its own entry point.
-    outsideLibraries: 2,
   },
   "packages/node": {
     mayImport: ["core", "contracts", "raft", "state"],
@@ -53,7 +46,6 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/server": {
     mayImport: ["contracts", "connection", "state", "node", "raft", "client", "dashboard"],
     testsMayImport: ["locks", "memory"],
-    outsideLibraries: 4,
   },
   "packages/cli": {
     mayImport: [
@@ -73,7 +65,6 @@ const table: Readonly<Record<string, Arrows>> = {
       "transport-tcp",
     ],
     testsMayImport: ["memory", "transport-nats"],
-    outsideLibraries: 7,
   },
   "packages/quorate": {
     mayImport: [
@@ -93,8 +84,6 @@ const table: Readonly<Record<string, Arrows>> = {
       "transport-tcp",
     ],
     testsMayImport: ["codec-json", "conformance", "storage-sqlite", "transport-nats"],
-    // The optional peers of the locks. Yarn passes a peer on only if each package declares it.
-    outsideLibraries: 2,
   },
   "packages/sqlite": {
     mayImport: [
@@ -108,8 +97,6 @@ const table: Readonly<Record<string, Arrows>> = {
       "storage-file",
     ],
     testsMayImport: ["cli", "locks", "memory"],
-    // Hono and valibot, which the server uses too. Only the entry point for Hrana loads them.
-    outsideLibraries: 2,
   },
   "packages/better-sqlite3": { mayImport: ["archive-s3", "contracts", "locks", "sqlite"] },
   // Its templates are compiled and run with its tests.
@@ -135,7 +122,6 @@ const table: Readonly<Record<string, Arrows>> = {
       "sqlite",
       "transport-nats",
     ],
-    outsideLibraries: Infinity,
   },
   // Its libraries are bundled into the page.
   "packages/dashboard": {
@@ -153,7 +139,6 @@ const table: Readonly<Record<string, Arrows>> = {
       "counter",
       "memory",
     ],
-    outsideLibraries: Infinity,
   },
 };
 
@@ -169,6 +154,6 @@ export function arrowsOf(folder: string, packageNames: readonly string[]): Arrow
   }
   if (/^packages\/(archive|storage|codec|transport)-/.test(folder)) return adapter;
   const composesEverything = /^(apps\/counter|examples|tooling\/.+)$/.test(folder);
-  if (composesEverything) return { mayImport: packageNames, outsideLibraries: Infinity };
+  if (composesEverything) return { mayImport: packageNames };
   return table[folder];
 }

@@ -1,7 +1,7 @@
 // Applies the house rules and their exceptions. An exception needs a reason, and is reported when
 // it no longer applies.
 import type { Finding, Rule } from "./repository.ts";
-import * as codeRules from "./rules/code.ts";
+import * as errorCodeRules from "./rules/error-codes.ts";
 import * as evidenceRules from "./rules/evidence.ts";
 import * as packageRules from "./rules/packages.ts";
 import * as textRules from "./rules/texts.ts";
@@ -9,7 +9,7 @@ import * as textRules from "./rules/texts.ts";
 /** The house rules that oxlint cannot check, by name. Every export of these files is a rule. */
 export const allRules: Readonly<Record<string, Rule>> = {
   ...packageRules,
-  ...codeRules,
+  ...errorCodeRules,
   ...textRules,
   ...evidenceRules,
 };

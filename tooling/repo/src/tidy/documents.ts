@@ -17,7 +17,7 @@ export function codeOf(document: string): readonly string[] {
 }
 
 /** Returns the path of the English source of a translation, and any other path unchanged. */
-export function sourceOf(path: string): string {
+function sourceOf(path: string): string {
   return path.replace(/\.[a-z]{2}-[A-Z]{2}\.md$/, ".md");
 }
 

@@ -1,5 +1,4 @@
-// The house rules about packages: their manifests, their dependencies, and the places of their
-// files.
+// The house rules about packages: their manifests, dependencies and scripts.
 import { isBuiltin } from "node:module";
 import { dirname, join } from "node:path/posix";
 import { isDeepStrictEqual } from "node:util";
@@ -13,26 +12,8 @@ const scope = "@quorate/";
 /** `npm install quorate` and `npm create quorate` require names without a scope. */
 const unscoped = ["quorate", "create-quorate"];
 const nodeRange = ">=22.12";
-/** Every package may use these in its tests: tools, and other implementations to compare with. */
-const testTools = new Set([
-  "rolldown",
-  "vitest",
-  "typescript",
-  "fast-check",
-  "node-forge",
-  "msgpackr",
-  "valibot",
-  "croner",
-  "node-cron",
-  "hono",
-  "@hono/node-server",
-  "@libsql/client",
-  "better-sqlite3",
-  "drizzle-orm",
-  "kysely",
-]);
+/** Every package may use these in its tests. */
 const ownTestTools = ["repo", "testkit"];
-const testToolScopes = /^@(vitest|nestjs|types)\//;
 
 /**
  * Manifests declare only the dependencies that the design allows; development dependencies count.
@@ -49,11 +30,10 @@ export function* manifestArrows({ packages }: Repository): Findings {
       yield { path: `${folder}/package.json`, message };
       continue;
     }
-    const { mayImport, testsMayImport = [], bundles = [], outsideLibraries = 0 } = arrows;
+    const { mayImport, testsMayImport = [] } = arrows;
     const used = runtimeDependencies(manifest);
     const usedByTests = Object.keys(manifest.devDependencies ?? {});
     const inTests = [...mayImport, ...testsMayImport];
-    const outside = used.filter((name) => !isOwn(name));
     for (const name of forbidden(used, mayImport)) {
       yield about(
         name,
@@ -65,19 +45,6 @@ export function* manifestArrows({ packages }: Repository): Findings {
         name,
         `the tests of ${folder} may use ${list(inTests)} only: move the test to a higher package`,
       );
-    }
-    for (const name of outside.slice(outsideLibraries)) {
-      yield about(
-        name,
-        `${folder} may depend on ${outsideLibraries} outside libraries, not also on ${name}`,
-      );
-    }
-    if (outsideLibraries > 1) continue;
-    for (const name of usedByTests) {
-      const isTestTool = testTools.has(name) || testToolScopes.test(name);
-      if (!isOwn(name) && !isTestTool && ![...outside, ...bundles].includes(name)) {
-        yield about(name, `the tests of ${folder} need only the test tools: remove ${name}`);
-      }
     }
   }
 }
@@ -175,32 +142,6 @@ export function* manifests({ published, files }: Repository): Findings {
     }
     for (const [message, holds] of Object.entries(expectations)) {
       if (!holds) yield { path: `${folder}/package.json`, message };
-    }
-  }
-}
-
-/** Nothing is named `utils`, tests are in `test/`, and only an entry point is named `index`. */
-export function* places({ files, packages }: Repository): Findings {
-  for (const path of files.keys()) {
-    const owner = packages.find(({ folder }) => path.startsWith(`${folder}/`));
-    const inside = owner === undefined ? path : path.slice(owner.folder.length + 1);
-    const isEntry =
-      inside === "src/index.ts" ||
-      JSON.stringify(owner?.manifest.exports ?? {}).includes(`./${inside}`);
-    if (/(^|\/)(utils?|helpers?|misc)(\/|\.[^/]*$)/.test(inside)) {
-      yield { path, message: "name the file after the idea in it" };
-    }
-    if (/\.(test|spec)\.[cm]?[jt]sx?$/.test(inside) && !/^test\/.*\.test\.tsx?$/.test(inside)) {
-      yield {
-        path,
-        message: "tests live in the package's folder test and end in .test.ts, or they never run",
-      };
-    }
-    if (/^src\/(.*\/)?index\.[cm]?tsx?$/.test(inside) && !isEntry) {
-      yield {
-        path,
-        message: "only a package's entry is called index: name the file after the idea in it",
-      };
     }
   }
 }

@@ -1,6 +1,6 @@
 // A code without a declaration, with two, or without a use is found.
 import { expect, test } from "vitest";
-import { errorCodes } from "../../../src/tidy/rules/code.ts";
+import { errorCodes } from "../../../src/tidy/rules/error-codes.ts";
 import { findingsIn } from "../fixtures.ts";
 
 const library = "packages/contracts/src/error-catalogue.ts";

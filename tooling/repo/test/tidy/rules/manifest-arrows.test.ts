@@ -27,16 +27,12 @@ test.each([
 test.each([
   ["packages/core", { dependencies: ["@quorate/contracts"] }],
   ["packages/core", { devDependencies: ["@quorate/memory"] }],
-  ["packages/core", { dependencies: ["left-pad"] }],
-  ["packages/core", { devDependencies: ["left-pad"] }],
   ["packages/contracts", { dependencies: ["@quorate/node"] }],
   ["packages/node", { dependencies: ["@quorate/storage-file"] }],
   ["packages/node", { devDependencies: ["@quorate/storage-file"] }],
   ["packages/storage-file", { dependencies: ["@quorate/memory"] }],
   ["packages/storage-file", { devDependencies: ["@quorate/node"] }],
   ["packages/transport-nats", { dependencies: ["@quorate/codec-msgpack"] }],
-  ["packages/codec-msgpack", { dependencies: ["@quorate/contracts", "msgpackr", "left-pad"] }],
-  ["packages/memory", { dependencies: ["@quorate/contracts", "left-pad"] }],
 ])("%s may not depend on %j", (folder, fields) => {
   expect(check(folder, fields)).toHaveLength(1);
 });
@@ -49,7 +45,7 @@ test("a package that the design does not know is asked for its arrows", () => {
 });
 
 test("a finding points at the dependency's line", () => {
-  expect(check("packages/core", { dependencies: ["left-pad"] })[0]).toMatch(
+  expect(check("packages/core", { dependencies: ["@quorate/node"] })[0]).toMatch(
     /^packages\/core\/package\.json:4 /,
   );
 });
