@@ -1,7 +1,7 @@
 // A caller can keep the revision of a register through a restore. It must not match another value.
 
 import { InstantState } from "@quorate/node/test/support/instant-state.ts";
-import { unwrap, encodeCall } from "@quorate/state/internal";
+import { unwrap, encodeCall } from "@quorate/state/protocol";
 import { expect, test } from "vitest";
 import type { Written } from "../src/state/registers.ts";
 import { serviceState } from "../src/state/service-state.ts";

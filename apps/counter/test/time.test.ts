@@ -1,7 +1,8 @@
 // Records expire and idempotency keys age by the time of the cluster, whatever wall clocks show.
 
 import { memoryDisk, memoryLogStorage } from "@quorate/memory";
-import { decodeCompletion, encodeBody, resolveLimits, TableEngine } from "@quorate/state/internal";
+import { resolveLimits, TableEngine } from "@quorate/state/internal";
+import { decodeCompletion, encodeBody } from "@quorate/state/protocol";
 import { expect, test } from "vitest";
 import { counters } from "../src/state/counters.ts";
 import { run } from "./cli/run.ts";

@@ -3,7 +3,7 @@
 
 import type { Clock, QuorateError, Random } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
-import type { CallResult } from "@quorate/state/internal";
+import type { CallResult } from "@quorate/state/protocol";
 import { tooManyCalls } from "./call-errors.ts";
 import { Endpoints } from "./endpoints.ts";
 import { Connection } from "./links/connection.ts";

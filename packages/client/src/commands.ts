@@ -10,23 +10,25 @@
 
 import type { Call } from "@quorate/state";
 import {
-  unwrap,
-  type CallBatch,
   CallBundler,
   CallerSession,
+  CallStart,
+  type OutgoingRequest,
+} from "@quorate/state/internal";
+import {
+  unwrap,
+  type CallBatch,
   type CallRequest,
   type CallResult,
-  CallStart,
   emptyQuery,
   encodeBody,
   encodeCall,
   encodeRequest,
   type RequestId,
-  type OutgoingRequest,
   type Request,
   TABLES,
   traceparentsOf,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import { tooManyCalls } from "./call-errors.ts";
 import type { ClientCalls } from "./calls.ts";
 import { isClientPort } from "./links/link.ts";

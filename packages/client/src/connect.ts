@@ -14,15 +14,8 @@ import type {
   State,
   Watches,
 } from "@quorate/state";
-import {
-  batchCaller,
-  encodeCall,
-  followChanges,
-  lazyCallers,
-  traced,
-  traceparentsOf,
-  unwrap,
-} from "@quorate/state/internal";
+import { batchCaller, followChanges, lazyCallers, traced } from "@quorate/state/internal";
+import { encodeCall, traceparentsOf, unwrap } from "@quorate/state/protocol";
 import { ClientCalls } from "./calls.ts";
 import { Commands } from "./commands.ts";
 import { Endpoints } from "./endpoints.ts";

@@ -2,7 +2,7 @@
 // its JSON requests about members and leadership this way.
 
 import { isQuorateError, type QuorateError } from "@quorate/contracts";
-import { encodeResult } from "@quorate/state/internal";
+import { encodeResult } from "@quorate/state/protocol";
 import { ClientCalls } from "./calls.ts";
 import type { Receiver, Sent } from "./links/link.ts";
 import { completeConnectOptions } from "./options.ts";

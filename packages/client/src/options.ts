@@ -4,7 +4,7 @@ import { type Clock, QuorateError, type Random, systemClock } from "@quorate/con
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import { consistencies } from "@quorate/contracts/internal";
 import type { ChangesOptions, WatchOptions } from "@quorate/state";
-import { type CallResult, keySchema } from "@quorate/state/internal";
+import { type CallResult, keySchema } from "@quorate/state/protocol";
 import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";
 import { baseOf, type FetchFunction, isClientPort } from "./links/link.ts";
 import { socketDial, type TlsOptions } from "./links/sockets.ts";

@@ -9,15 +9,14 @@
 
 import { backoffMs } from "@quorate/connection";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { Attempts, type CallStart } from "@quorate/state/internal";
 import {
-  Attempts,
   type CallResult,
-  type CallStart,
   decodeResult,
   dependsOnRelease,
   errorOf,
   markRetry,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import { missingClusterId, tooLarge, unreadableResponse, withOutcome } from "./call-errors.ts";
 import type { ClientCalls } from "./calls.ts";
 import type { Endpoints } from "./endpoints.ts";

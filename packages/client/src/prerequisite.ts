@@ -1,7 +1,7 @@
 // A request that must succeed before other calls can be sent, such as the request that opens a
 // session. All waiting calls share one such request.
 
-import { unwrap } from "@quorate/state/internal";
+import { unwrap } from "@quorate/state/protocol";
 import type { ClientCalls } from "./calls.ts";
 import { type CallKind, PendingCall } from "./pending-call.ts";
 import type { ClientRequest } from "./protocol/requests.ts";

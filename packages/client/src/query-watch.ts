@@ -4,7 +4,7 @@
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
 import { type Call, type Data, isSameData } from "@quorate/state";
-import { unwrap, decodeResult, encodeCall } from "@quorate/state/internal";
+import { unwrap, decodeResult, encodeCall } from "@quorate/state/protocol";
 import type { ClientCalls } from "./calls.ts";
 import { lost, type Receiver, type Sent } from "./links/link.ts";
 import type { ClientWatchOptions, WatchStatus } from "./options.ts";

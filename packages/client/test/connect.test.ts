@@ -3,10 +3,10 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
-import { encodeFailure, encodeResult } from "@quorate/state/internal";
+import { encodeFailure, encodeResult } from "@quorate/state/protocol";
 import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { connect, type ConnectOptions, type StateClient } from "../src/index.ts";
-import { contentType, encodeWatchFrame } from "../src/internal.ts";
+import { contentType, encodeWatchFrame } from "../src/protocol/index.ts";
 
 /** The type of a state, as a program gets it by `import type`. */
 type Shop = {

@@ -1,10 +1,10 @@
 // The outcome of a command that reaches its deadline.
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
-import { encodeFailure } from "@quorate/state/internal";
+import { encodeFailure } from "@quorate/state/protocol";
 import { expect, test } from "vitest";
 import { connect } from "../src/index.ts";
-import { contentType } from "../src/internal.ts";
+import { contentType } from "../src/protocol/index.ts";
 
 type Shop = {
   readonly sales: { readonly commands: { readonly add: () => void }; readonly queries: {} };

@@ -1,5 +1,5 @@
 // The bytes between clients and servers, as docs/extend/client-protocol.md describes them.
-import { encodeCall } from "@quorate/state/internal";
+import { encodeCall } from "@quorate/state/protocol";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { streamFrame, StreamReader } from "../src/protocol/http.ts";
@@ -9,7 +9,7 @@ import {
   encodeRequest,
   MessageReader,
   MessageWriter,
-} from "../src/internal.ts";
+} from "../src/protocol/index.ts";
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 const double = (value: number): string => {

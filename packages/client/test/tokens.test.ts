@@ -2,10 +2,10 @@
 // machine.
 
 import { fullCodeOf, QuorateError } from "@quorate/contracts";
-import { encodeFailure, encodeResult } from "@quorate/state/internal";
+import { encodeFailure, encodeResult } from "@quorate/state/protocol";
 import { expect, test } from "vitest";
 import { connect, type ConnectOptions } from "../src/index.ts";
-import { clusterIdHeader, contentType } from "../src/internal.ts";
+import { clusterIdHeader, contentType } from "../src/protocol/index.ts";
 
 /**
  * Returns the result of a request to a follower whose leader is on another machine, and the

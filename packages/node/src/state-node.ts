@@ -39,24 +39,20 @@ import type {
   Watches,
   WatchOptions,
 } from "@quorate/state";
+import { batchCaller, CallBundler, callers, followChanges, traced } from "@quorate/state/internal";
 import {
-  batchCaller,
   type CallBatch,
-  CallBundler,
-  callers,
   type CallRequest,
   type CallResult,
   copyCall,
   decodeRequest,
   emptyQuery,
   encodeBody,
-  followChanges,
   keySchema,
   TABLES,
-  traced,
   traceparentsOf,
   unwrap,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import type { ClientOptions } from "./calls/callers/client-requests.ts";
 import type { OwnCallOptions } from "./calls/callers/own-calls.ts";
 import { DATABASE } from "./calls/format/effect-batch.ts";

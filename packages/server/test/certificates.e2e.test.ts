@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { connect as connectSocket, type TLSSocket } from "node:tls";
 import { connect } from "@quorate/client";
-import { helloFrame } from "@quorate/client/src/protocol/frames.ts";
+import { helloFrame } from "@quorate/client/protocol";
 import {
   encodeFrame,
   FrameReader,

@@ -1,5 +1,5 @@
 // The limits of the client port. The node keeps working, whatever clients send or fail to read.
-import { maxFrameBytes } from "@quorate/client/internal";
+import { maxFrameBytes } from "@quorate/client/protocol";
 import { encodeFrame } from "@quorate/connection";
 import { afterEach, expect, test, vi } from "vitest";
 import { Cluster } from "./support/cluster.ts";

@@ -5,7 +5,7 @@ import {
   decodeRequest,
   encodeCall,
   encodeRequest,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import { Hono } from "hono";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { operation } from "../src/http/operation.ts";

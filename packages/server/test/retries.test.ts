@@ -2,7 +2,7 @@
 
 import type { StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
-import { type CallRequest, decodeRequest, rejectedWith } from "@quorate/state/internal";
+import { type CallRequest, decodeRequest, rejectedWith } from "@quorate/state/protocol";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { Cluster, hit, type Shop, type Wire } from "./support/cluster.ts";
 

@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import { get } from "node:http";
 import { connect } from "@quorate/client";
-import { clientPath, contentType } from "@quorate/client/internal";
+import { clientPath, contentType } from "@quorate/client/protocol";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode, type StateNode } from "@quorate/node";
 import { defineState } from "@quorate/state";

@@ -1,7 +1,7 @@
 // A few bytes of a request can become a large input, which a waiting query or a watch would keep.
 
 import { fullCodeOf } from "@quorate/contracts";
-import { decodeResult, encodeCall } from "@quorate/state/internal";
+import { decodeResult, encodeCall } from "@quorate/state/protocol";
 import { afterEach, expect, test } from "vitest";
 import { RequestHandler } from "../src/node/request-handler.ts";
 import { Cluster } from "./support/cluster.ts";

@@ -1,9 +1,13 @@
 // All watches and feeds of a client over HTTP share one response, also behind a load balancer.
 
 import type { ConnectOptions, WatchStatus } from "@quorate/client";
-import { clientPath, contentType, encodeRequest } from "@quorate/client/internal";
-import { encodeStreamRequest } from "@quorate/client/src/protocol/watch-streams.ts";
-import { encodeCall } from "@quorate/state/internal";
+import {
+  clientPath,
+  contentType,
+  encodeRequest,
+  encodeStreamRequest,
+} from "@quorate/client/protocol";
+import { encodeCall } from "@quorate/state/protocol";
 import { afterEach, describe, expect, test } from "vitest";
 import { hashToken } from "../src/index.ts";
 import { type Client, Cluster, hit, longNames } from "./support/cluster.ts";

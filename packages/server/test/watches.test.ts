@@ -1,7 +1,7 @@
 // Watches of clients over TCP and HTTP, while members fail.
 import type { ClientWatchOptions, WatchStatus } from "@quorate/client";
 import type { Call } from "@quorate/state";
-import { encodeCall } from "@quorate/state/internal";
+import { encodeCall } from "@quorate/state/protocol";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { EventStreams } from "../src/http/streams/event-streams.ts";
 import { RequestHandler } from "../src/node/request-handler.ts";

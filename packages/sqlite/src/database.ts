@@ -9,7 +9,7 @@ import type { StateCallOptions, StateNode } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
 import { stopped } from "@quorate/raft/internal";
 import type { State, WatchOptions } from "@quorate/state";
-import { keySchema } from "@quorate/state/internal";
+import { keySchema } from "@quorate/state/protocol";
 import { writeBackup } from "./backup.ts";
 import type { Driver, ReadOptions } from "./calls/driver.ts";
 import { checkNotWithdrawn } from "./calls/nested-calls.ts";

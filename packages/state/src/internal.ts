@@ -12,48 +12,11 @@ export { callers, lazyCallers } from "./callers/callers.ts";
 export { followChanges } from "./changes/follow.ts";
 export { checkState } from "./definition/definition.ts";
 
-// Plain data, requests and results as bytes.
+// Plain data as bytes.
 export { Decoder } from "./data/decoder.ts";
 export { bytesOf, Encoder } from "./data/encoder.ts";
 export { Hash } from "./data/hash.ts";
 export { heapBytesOf } from "./data/plain-data.ts";
-export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
-export { type CallBatch, callsIn, copyCall, emptyQuery, encodeBody } from "./protocol/call.ts";
-export {
-  type Completion,
-  decodeCompletion,
-  decodeCompletions,
-  dependsOnRelease,
-  encodeCompletion,
-  errorOf,
-  rejectedWith,
-} from "./protocol/completion.ts";
-export {
-  type CallIdentity,
-  type CallRequest,
-  callsOf,
-  decodeCall,
-  decodeRequest,
-  encodeCall,
-  encodeRequest,
-  isBundleRequest,
-  keySchema,
-  markRetry,
-  type Request,
-  type RequestId,
-  type SessionName,
-  TABLES,
-  traceBytesOf,
-  traceparentsOf,
-} from "./protocol/request.ts";
-export {
-  unwrap,
-  type CallResult,
-  decodeResult,
-  encodeFailure,
-  encodeResult,
-  resultOf,
-} from "./protocol/result.ts";
 
 // The node's side: the engine, watches and the change feed.
 export { asOwner, owningPrivateTables } from "./definition/private-tables.ts";

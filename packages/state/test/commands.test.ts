@@ -13,7 +13,7 @@ import {
   table,
   type WritableTable,
 } from "../src/index.ts";
-import { decodeCompletion, encodeBody, encodeCall } from "../src/internal.ts";
+import { decodeCompletion, encodeBody, encodeCall } from "../src/protocol/index.ts";
 import { coded } from "./coded.ts";
 import { ok, Member, type MemberOptions } from "./member.ts";
 import { counters, service } from "./service-state.ts";

@@ -3,14 +3,13 @@
 import type { EngineContext } from "@quorate/contracts";
 import type { TableEngineOptions } from "../src/engine/table-engine.ts";
 import type { Call, State, StateLimits } from "../src/index.ts";
+import { resolveLimits, TableEngine } from "../src/internal.ts";
 import {
   type CallBatch,
   type Completion,
   decodeCompletion,
   encodeBody,
-  resolveLimits,
-  TableEngine,
-} from "../src/internal.ts";
+} from "../src/protocol/index.ts";
 
 export type MemberOptions = Omit<TableEngineOptions, "limits"> & {
   readonly limits?: Partial<StateLimits>;

@@ -1,7 +1,8 @@
 // Steps of migrations: each record once, in slices, across leaders and releases.
 import { expect, test, vi } from "vitest";
 import { type Data, defineState, type Migration, type State, table } from "../src/index.ts";
-import { emptyQuery, encodeBody, migratePath } from "../src/internal.ts";
+import { migratePath } from "../src/internal.ts";
+import { emptyQuery, encodeBody } from "../src/protocol/index.ts";
 import { ok, Member, type MemberOptions } from "./member.ts";
 import { manyKeys, notes } from "./notes-state.ts";
 

@@ -1,6 +1,6 @@
 // Runs the command line without a process: arguments in, exit code and both outputs out.
 
-import { encodeRequest } from "@quorate/client/internal";
+import { encodeRequest } from "@quorate/client/protocol";
 import { program } from "../../src/main.ts";
 import { type Nodes, reaching, type Run, runProgram } from "@quorate/cli/test/support/run.ts";
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";

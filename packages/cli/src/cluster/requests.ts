@@ -1,7 +1,8 @@
 // Requests to the administrative routes, which every node has: to the leader, or to one given node.
 // The search for the leader is that of @quorate/client.
 
-import { clusterIdHeader, searchLeader } from "@quorate/client/internal";
+import { searchLeader } from "@quorate/client/internal";
+import { clusterIdHeader } from "@quorate/client/protocol";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import { baseOf, type Cli } from "../program/cli.ts";

@@ -3,10 +3,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { clientPath, clusterIdHeader, contentType } from "@quorate/client/internal";
+import { clientPath, clusterIdHeader, contentType } from "@quorate/client/protocol";
 import { errorCatalogue, QuorateError } from "@quorate/contracts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { encodeFailure, encodeResult } from "@quorate/state/internal";
+import { encodeFailure, encodeResult } from "@quorate/state/protocol";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { inVirtualTime } from "@quorate/cli/test/support/virtual-time.ts";

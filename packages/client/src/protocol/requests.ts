@@ -3,7 +3,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { type Consistency, consistencies } from "@quorate/contracts/internal";
-import { markRetry } from "@quorate/state/internal";
+import { markRetry } from "@quorate/state/protocol";
 
 /** The conditions that the state must meet before a node serves a query. */
 export type ReadConditions = {

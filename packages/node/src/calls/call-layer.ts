@@ -30,7 +30,8 @@ import {
   type EntryId,
   QuorateError,
 } from "@quorate/contracts";
-import { type CallRequest, CallStart } from "@quorate/state/internal";
+import { CallStart } from "@quorate/state/internal";
+import type { CallRequest } from "@quorate/state/protocol";
 import type { ResultsSize } from "./committed/result-cache.ts";
 import { CommittedState } from "./committed/committed-state.ts";
 import { decodeEffectBatch } from "./format/effect-batch.ts";

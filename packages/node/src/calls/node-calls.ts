@@ -8,7 +8,7 @@ import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions, NodeMonitor } from "@quorate/raft";
 import { failureOf, mayHaveRun, notLeader, type Operation, stopped } from "@quorate/raft/internal";
-import { type CallRequest, type CallResult, traceBytesOf } from "@quorate/state/internal";
+import { type CallRequest, type CallResult, traceBytesOf } from "@quorate/state/protocol";
 import type { StateRaft } from "../state/state-raft.ts";
 import { type CallLayer, tooLarge } from "./call-layer.ts";
 import { ClientRequests } from "./callers/client-requests.ts";

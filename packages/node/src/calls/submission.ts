@@ -2,7 +2,7 @@
 // runs it and reports its result.
 
 import type { EntryId, QuorateError } from "@quorate/contracts";
-import { bundleSize, type RequestId, type Request, traceBytesOf } from "@quorate/state/internal";
+import { bundleSize, type RequestId, type Request, traceBytesOf } from "@quorate/state/protocol";
 
 /** A committed completion, still as bytes. A provisional completion has the index 0. */
 export type EncodedResult = EntryId & {

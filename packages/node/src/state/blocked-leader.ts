@@ -3,7 +3,7 @@
 // load balancer would have no node left for those reads.
 
 import type { CallOptions } from "@quorate/raft";
-import { emptyQuery } from "@quorate/state/internal";
+import { emptyQuery } from "@quorate/state/protocol";
 import { callTypes } from "../peer-calls.ts";
 import type { NodeParts } from "./node-parts.ts";
 

@@ -11,7 +11,8 @@
 import { type Clock, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import type { RaftNode } from "@quorate/raft";
 import type { Call } from "@quorate/state";
-import { emptyQuery, type Watcher } from "@quorate/state/internal";
+import type { Watcher } from "@quorate/state/internal";
+import { emptyQuery } from "@quorate/state/protocol";
 import type { ReplicatedState } from "./replicated-state.ts";
 
 export type CurrentWatchesParts = {

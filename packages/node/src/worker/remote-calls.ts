@@ -9,7 +9,7 @@ import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions, Proposed, Queried, QueryOptions } from "@quorate/raft";
 import { busy, outcomeUnknown, readTimeout, tooOld, Waiting } from "@quorate/raft/internal";
 import type { Call } from "@quorate/state";
-import { emptyQuery } from "@quorate/state/internal";
+import { emptyQuery } from "@quorate/state/protocol";
 import type { LocalReplica, Task } from "./local-replica.ts";
 import { scalarsOf, withOwnBuffer } from "./port-values.ts";
 import type { Confirmed, ToWorker } from "./protocol.ts";

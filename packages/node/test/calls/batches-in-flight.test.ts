@@ -1,6 +1,7 @@
 // The rules about duplicates while three batches are pending: two in flight, and the open one. A
 // shortcut that looks only at the newest batch, or only at the oldest, fails here.
-import type { CallerSession, CallIdentity } from "@quorate/state/internal";
+import type { CallerSession } from "@quorate/state/internal";
+import type { CallIdentity } from "@quorate/state/protocol";
 import { describe, expect, test } from "vitest";
 import { add, type Attempt, type Member, ScriptedLog } from "../support/scripted-log.ts";
 

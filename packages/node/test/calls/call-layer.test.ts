@@ -1,6 +1,6 @@
 // The call layer as a state machine: its role, what it reports, and how it applies entries.
 import { defineState } from "@quorate/state";
-import { decodeCompletion } from "@quorate/state/internal";
+import { decodeCompletion } from "@quorate/state/protocol";
 import { expect, test } from "vitest";
 import { encodeEntry, restoreCommand } from "../../src/calls/format/entries.ts";
 import { task } from "../support/scripted-caller.ts";

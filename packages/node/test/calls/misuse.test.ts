@@ -1,6 +1,6 @@
 // Commands that misuse their node, or return malformed rejections.
 import { defineState, rejection } from "@quorate/state";
-import { unwrap, encodeCall } from "@quorate/state/internal";
+import { unwrap, encodeCall } from "@quorate/state/protocol";
 import { afterEach, expect, test } from "vitest";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 

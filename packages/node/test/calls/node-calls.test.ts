@@ -3,13 +3,8 @@ import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import { NodeMonitor } from "@quorate/raft";
 import { dispatchCall, stopped } from "@quorate/raft/internal";
-import {
-  bytesOf,
-  Decoder,
-  decodeResult,
-  encodeRequest,
-  type Request,
-} from "@quorate/state/internal";
+import { bytesOf, Decoder } from "@quorate/state/internal";
+import { decodeResult, encodeRequest, type Request } from "@quorate/state/protocol";
 import { expect, test, vi } from "vitest";
 import type { Log } from "../../src/calls/log.ts";
 import { NodeCalls } from "../../src/calls/node-calls.ts";

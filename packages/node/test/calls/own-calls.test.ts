@@ -3,7 +3,7 @@
 import { codeOf, type Message } from "@quorate/contracts";
 import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
 import { type Calls, defineState } from "@quorate/state";
-import { encodeCall, encodeRequest } from "@quorate/state/internal";
+import { encodeCall, encodeRequest } from "@quorate/state/protocol";
 import { afterEach, expect, test } from "vitest";
 import { callTypes } from "../../src/peer-calls.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";

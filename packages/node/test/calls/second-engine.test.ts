@@ -1,5 +1,5 @@
 // The calls of members to a second engine, on the leader and through forwarding.
-import { encodeRequest } from "@quorate/state/internal";
+import { encodeRequest } from "@quorate/state/protocol";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { NodeCalls } from "../../src/calls/node-calls.ts";
 import { Cluster, counters, hit, members, type Node } from "../support/state-cluster.ts";

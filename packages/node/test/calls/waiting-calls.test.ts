@@ -1,6 +1,6 @@
 // The leader's handling of an engine that blocks calls, responds provisionally, spreads a large
 // call over several batches, or rejects its pending writes.
-import type { CallRequest } from "@quorate/state/internal";
+import type { CallRequest } from "@quorate/state/protocol";
 import { describe, expect, test } from "vitest";
 import { add, ScriptedLog } from "../support/scripted-log.ts";
 import { LOCK, PEEK, Tape, UNLOCK } from "../support/tape.ts";

@@ -3,7 +3,8 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Transport } from "@quorate/contracts";
 import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
 import { defineState, type WatchOptions } from "@quorate/state";
-import { encodeBody, migratePath } from "@quorate/state/internal";
+import { migratePath } from "@quorate/state/internal";
+import { encodeBody } from "@quorate/state/protocol";
 import { afterEach, expect, test, vi } from "vitest";
 import { Cluster, counters, hit, members, newState } from "../support/state-cluster.ts";
 

@@ -2,13 +2,13 @@
 
 import { QuorateError, systemClock } from "@quorate/contracts";
 import type { State, StateLimits } from "@quorate/state";
+import { resolveLimits } from "@quorate/state/internal";
 import {
   type CallResult,
   decodeCompletion,
   decodeRequest,
-  resolveLimits,
   resultOf,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import { encodeEntry } from "../../src/calls/format/entries.ts";
 import { ReplicatedState } from "../../src/state/replicated-state.ts";
 

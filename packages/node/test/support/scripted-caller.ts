@@ -5,16 +5,15 @@ import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import type { CallOptions } from "@quorate/raft";
 import { Operation } from "@quorate/raft/internal";
+import { CallStart, type OpenedSession } from "@quorate/state/internal";
 import {
   type Completion,
   type CallRequest,
   type CallResult,
-  CallStart,
   encodeCompletion,
-  type OpenedSession,
   rejectedWith,
   TABLES,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import type { ForwardedSubmission } from "../../src/calls/callers/forwarding.ts";
 import { OwnCalls } from "../../src/calls/callers/own-calls.ts";
 import type { EncodedResult } from "../../src/calls/submission.ts";

@@ -11,18 +11,16 @@ import {
   type StateLimits,
   table,
 } from "@quorate/state";
+import { CallerSession, resolveLimits, TableEngine } from "@quorate/state/internal";
 import {
-  CallerSession,
   type CallIdentity,
   type CallResult,
   decodeCompletion,
   encodeBody,
   type Request,
-  resolveLimits,
   resultOf,
-  TableEngine,
   TABLES,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import { CallLayer } from "../../src/calls/call-layer.ts";
 import type { TimeLimit } from "../../src/calls/poison-guard/time-limit.ts";
 import { seededRandom } from "./seeded-random.ts";

@@ -5,7 +5,8 @@ import { type Clock, QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { Call } from "@quorate/state";
-import { emptyQuery, tableRevealedBy } from "@quorate/state/internal";
+import { tableRevealedBy } from "@quorate/state/internal";
+import { emptyQuery } from "@quorate/state/protocol";
 import { countInput } from "../node/waiting-inputs.ts";
 import type { Role } from "./rules.ts";
 

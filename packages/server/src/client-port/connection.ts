@@ -17,7 +17,7 @@ import {
   MessageWriter,
   readHello,
   welcomeFrame,
-} from "@quorate/client/internal";
+} from "@quorate/client/protocol";
 import {
   encodeFrame,
   type FrameLimits,
@@ -30,7 +30,7 @@ import {
 } from "@quorate/connection";
 import { type Clock, codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
-import { encodeFailure, isBundleRequest } from "@quorate/state/internal";
+import { encodeFailure, isBundleRequest } from "@quorate/state/protocol";
 import type { AccessControl, Caller, ClientRejection, Remote } from "../access/access-control.ts";
 import type { Permissions } from "../access/authorization.ts";
 import { permitted, watchAs } from "./permitted-requests.ts";

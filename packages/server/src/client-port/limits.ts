@@ -1,6 +1,6 @@
 // The limits of the client port.
 
-import { maxContentBytes, maxFrameBytes } from "@quorate/client/internal";
+import { maxContentBytes, maxFrameBytes } from "@quorate/client/protocol";
 import { type OptionTable, row } from "@quorate/contracts/internal";
 import { defaultsOf, limit } from "../sockets/limit-rows.ts";
 

@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import { createServer as createTcpServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
-import { channelOf } from "@quorate/client/internal";
+import { channelOf } from "@quorate/client/protocol";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { systemClock } from "@quorate/contracts";
 import type { HostPort } from "@quorate/contracts/adapter-kit";

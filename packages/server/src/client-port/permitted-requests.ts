@@ -9,7 +9,7 @@ import {
   encodeFailure,
   encodeRequest,
   TABLES,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import type {
   RequestHandler,
   SingleRequest,

@@ -1,7 +1,7 @@
 // The Hono app of a node. A request passes the middleware in the order in which it is listed here,
 // and then the first route that matches.
 
-import { clientPath } from "@quorate/client/internal";
+import { clientPath } from "@quorate/client/protocol";
 import { continueTrace, isTracing } from "@quorate/state/internal";
 import { Hono, type MiddlewareHandler } from "hono";
 import { methodNotAllowed } from "hono/method-not-allowed";

@@ -7,19 +7,21 @@ import { copyError, needsLeader, rethrowAtCaller } from "@quorate/contracts/inte
 import type { BatchOptions, Call, State } from "@quorate/state";
 import {
   batchCaller,
-  type CallBatch,
   callers,
-  callsIn,
-  type CallIdentity,
-  type CallResult,
   checkState,
-  encodeCall,
-  errorOf,
   type InputOf,
   type ResultOf,
   traced,
-  traceparentsOf,
 } from "@quorate/state/internal";
+import {
+  type CallBatch,
+  callsIn,
+  type CallIdentity,
+  type CallResult,
+  encodeCall,
+  errorOf,
+  traceparentsOf,
+} from "@quorate/state/protocol";
 import type { Context } from "hono";
 import { routePath } from "hono/route";
 import type { ContentfulStatusCode } from "hono/utils/http-status";

@@ -3,7 +3,7 @@
 // A restored or newly bootstrapped cluster repeats the sessions, indexes and revisions of the old
 // cluster. Without this check, the caller would use values that now belong to other callers.
 
-import { clusterChanged, clusterIdHeader } from "@quorate/client/internal";
+import { clusterChanged, clusterIdHeader } from "@quorate/client/protocol";
 import { QuorateError } from "@quorate/contracts";
 import type { ServiceNode } from "./service-node.ts";
 

@@ -2,23 +2,23 @@
 // port and the HTTP port both use it. Every request gets exactly one response, except that a watch
 // gets any number.
 
-import type { ClientRequest } from "@quorate/client/internal";
+import type { ClientRequest } from "@quorate/client/protocol";
 import { type Clock, codeOf, type EntryId, isQuorateError, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { Queried, QueryOptions } from "@quorate/raft";
 import type { Call, Data, State } from "@quorate/state";
+import { callSpan } from "@quorate/state/internal";
 import {
   type CallResult,
   callsIn,
   callsOf,
-  callSpan,
   decodeCall,
   decodeRequest,
   encodeFailure,
   encodeResult,
   isBundleRequest,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import type { Audit, Caller } from "../access/access-control.ts";
 import type { Stage } from "../access/audited-text.ts";
 import { checkCluster } from "./expected-cluster.ts";

@@ -5,7 +5,7 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { CurrentWatches, type WatchPatience } from "@quorate/node/internal";
 import type { Call } from "@quorate/state";
-import { decodeCall } from "@quorate/state/internal";
+import { decodeCall } from "@quorate/state/protocol";
 import type { ServiceNode } from "./service-node.ts";
 import { countInput } from "./waiting-inputs.ts";
 

@@ -2,7 +2,7 @@
 
 import { fullCodeOf } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
-import { decodeRequest } from "@quorate/state/internal";
+import { decodeRequest } from "@quorate/state/protocol";
 import { beforeEach, expect, test, vi } from "vitest";
 import { type RunningService, serve } from "../../src/index.ts";
 import type { Shop } from "../support/cluster.ts";

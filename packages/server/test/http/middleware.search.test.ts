@@ -2,10 +2,9 @@
 
 import { once } from "node:events";
 import { createRequire } from "node:module";
-import { contentType, encodeRequest } from "@quorate/client/internal";
-import { encodeStreamRequest } from "@quorate/client/src/protocol/watch-streams.ts";
+import { contentType, encodeRequest, encodeStreamRequest } from "@quorate/client/protocol";
 import { QuorateError } from "@quorate/contracts";
-import { encodeCall } from "@quorate/state/internal";
+import { encodeCall } from "@quorate/state/protocol";
 import { Hono, type MiddlewareHandler } from "hono";
 import { setCookie } from "hono/cookie";
 import { cors } from "hono/cors";

@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import { connect as connectSocket } from "node:net";
 import { connect } from "@quorate/client";
-import { contentType } from "@quorate/client/internal";
+import { contentType } from "@quorate/client/protocol";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { locks } from "@quorate/locks";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";

@@ -6,11 +6,11 @@ import {
   encodeRequest,
   MessageReader,
   MessageWriter,
-} from "@quorate/client/internal";
-import { helloFrame } from "@quorate/client/src/protocol/frames.ts";
+  helloFrame,
+} from "@quorate/client/protocol";
 import { FrameReader, readRejection } from "@quorate/connection";
 import { fullCodeOf } from "@quorate/contracts";
-import { decodeResult, encodeCall } from "@quorate/state/internal";
+import { decodeResult, encodeCall } from "@quorate/state/protocol";
 import type { Cluster } from "./cluster.ts";
 import { type End, pipe } from "./pipe.ts";
 

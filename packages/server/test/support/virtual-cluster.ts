@@ -4,7 +4,7 @@
 import type { LogStorage, Transport, TransportEvent, TransportReceiver } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage, memoryNetwork, VirtualClock } from "@quorate/memory";
 import type { NodeStatus, ServiceEvent } from "@quorate/server/http";
-import { encodeBody } from "@quorate/state/internal";
+import { encodeBody } from "@quorate/state/protocol";
 import { type RunningService, type ServiceOptions, startService } from "../../src/service.ts";
 import { type Run, run } from "../cli/run.ts";
 

@@ -2,15 +2,15 @@
 // outside client, which retries them at any later time.
 import { fullCodeOf, isQuorateError } from "@quorate/contracts";
 import type { StateCallOptions } from "@quorate/node";
+import { CallerSession } from "@quorate/state/internal";
 import {
   unwrap,
-  CallerSession,
   type CallIdentity,
   type CallResult,
   encodeCall,
   encodeRequest,
   markRetry,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import type { NodeContextOf } from "../../src/index.ts";
 import type { Records, WriteRecord } from "./records.ts";
 import type { JournalEntry, releases } from "./releases.ts";

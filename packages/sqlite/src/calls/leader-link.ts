@@ -4,7 +4,7 @@
 import type { StateCallOptions } from "@quorate/node";
 import type { DatabaseNode } from "@quorate/node/internal";
 import type { CallOptions } from "@quorate/raft";
-import { type CallResult, traceparentsOf } from "@quorate/state/internal";
+import { type CallResult, traceparentsOf } from "@quorate/state/protocol";
 import { unwrap } from "../engine/completions.ts";
 import { encodeRequest, OVERHEAD_BYTES } from "../engine/requests.ts";
 import type { SequenceMark, SqlRequest } from "../engine/requests.ts";

@@ -3,7 +3,8 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
-import { decodeCompletion, type Span } from "@quorate/state/internal";
+import type { Span } from "@quorate/state/internal";
+import { decodeCompletion } from "@quorate/state/protocol";
 import { unwrap } from "../engine/completions.ts";
 import { encodePayload } from "../engine/requests.ts";
 import type { Result, Statement } from "../sql/statement.ts";

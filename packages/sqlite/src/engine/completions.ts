@@ -2,7 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { Data } from "@quorate/state";
-import { type Completion, encodeCompletion, rejectedWith } from "@quorate/state/internal";
+import { type Completion, encodeCompletion, rejectedWith } from "@quorate/state/protocol";
 
 type Fields = Pick<QuorateError, "hint" | "outcome" | "retryable"> & {
   readonly details: Record<string, Data>;

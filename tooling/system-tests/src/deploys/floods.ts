@@ -4,7 +4,7 @@
 import { codeOf } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
 import type { Data } from "@quorate/state";
-import { unwrap, encodeRequest } from "@quorate/state/internal";
+import { unwrap, encodeRequest } from "@quorate/state/protocol";
 import type { store } from "./releases.ts";
 
 type Node = StateNode<{ app: typeof store }>;

@@ -12,9 +12,8 @@ import { entryPoints } from "./entry-points.ts";
 /** Entry points and exports that are not called. */
 const exceptions: readonly { readonly reason: string; readonly names: readonly string[] }[] = [
   {
-    reason:
-      "Only other packages of this workspace call them, for each message. They validate what arrives from the network.",
-    names: ["contracts/adapter-kit visitFields"],
+    reason: "They run for each message, and validate only what arrives from the network.",
+    names: ["client/protocol", "state/protocol", "contracts/adapter-kit visitFields"],
   },
   {
     reason:

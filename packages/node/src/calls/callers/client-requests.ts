@@ -5,14 +5,14 @@ import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions, Proposed } from "@quorate/raft";
 import { busy, type Operation, outcomeUnknown, Waiting } from "@quorate/raft/internal";
+import type { TracedNode } from "@quorate/state/internal";
 import {
   type CallResult,
   decodeCompletion,
   type Request,
   resultOf,
   TABLES,
-  type TracedNode,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import { callsIn, type Destination, type EncodedResult, type Submission } from "../submission.ts";
 import { leaderSpans } from "./leader-spans.ts";
 import { SharedTimer, type Wakeable } from "./shared-timer.ts";

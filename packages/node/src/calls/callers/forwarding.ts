@@ -7,17 +7,15 @@
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { failureOf, outcomeUnknown } from "@quorate/raft/internal";
+import { Decoder, Encoder, type TracedNode } from "@quorate/state/internal";
 import {
-  Decoder,
   decodeRequest,
   decodeResult,
   encodeFailure,
-  Encoder,
   encodeRequest,
   TABLES,
   traceBytesOf,
-  type TracedNode,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import { callTypes, type PeerCalls } from "../../peer-calls.ts";
 import type { CallLayer } from "../call-layer.ts";
 import { requestIdOf, type Submission } from "../submission.ts";

@@ -6,7 +6,8 @@
 //   keep-alive: type · the number of sessions · the sessions that wait · the cancelled calls
 
 import type { Clock } from "@quorate/contracts";
-import { bytesOf, Decoder, type RequestId } from "@quorate/state/internal";
+import { bytesOf, Decoder } from "@quorate/state/internal";
+import type { RequestId } from "@quorate/state/protocol";
 import { callTypes } from "../../peer-calls.ts";
 
 /** The fields of a request id that identify a call. */

@@ -1,19 +1,16 @@
 // Continues the traces of followers and clients on the leader. A span lasts from the arrival of a
 // request until its response. It is never active: one turn runs the commands of many callers.
 
+import { callSpan, isTracing, Span, type TracedNode } from "@quorate/state/internal";
 import {
   type CallRequest,
   type CallResult,
   callsOf,
-  callSpan,
   type Completion,
   decodeCompletions,
-  isTracing,
   type Request,
-  Span,
   TABLES,
-  type TracedNode,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 
 /** The spans of one request: one for each traced call. */
 export type LeaderSpans = {

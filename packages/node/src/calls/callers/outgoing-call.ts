@@ -4,15 +4,8 @@
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted, copyError } from "@quorate/contracts/internal";
 import { outcomeUnknown } from "@quorate/raft/internal";
-import {
-  Attempts,
-  type CallerSession,
-  type CallRequest,
-  type CallResult,
-  type CallStart,
-  type RequestId,
-  type Request,
-} from "@quorate/state/internal";
+import { Attempts, type CallerSession, type CallStart } from "@quorate/state/internal";
+import type { CallRequest, CallResult, RequestId, Request } from "@quorate/state/protocol";
 import type { Destination, EncodedResult } from "../submission.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
 import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../retry.ts";

@@ -15,17 +15,16 @@ import {
   type Operation,
   outcomeUnknown,
 } from "@quorate/raft/internal";
+import { CallerSession, type CallStart } from "@quorate/state/internal";
 import {
   unwrap,
-  CallerSession,
   type CallResult,
-  type CallStart,
   decodeCompletion,
   dependsOnRelease,
   errorOf,
   type Request,
   resultOf,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import type { CallLayer } from "../call-layer.ts";
 import { OVERHEAD_BYTES } from "../format/cache-changes.ts";
 import { callsIn, type EncodedResult } from "../submission.ts";

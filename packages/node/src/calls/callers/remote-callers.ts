@@ -7,7 +7,7 @@
 import type { Clock, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { outcomeUnknown } from "@quorate/raft/internal";
-import { decodeCompletion, type Request, resultOf } from "@quorate/state/internal";
+import { decodeCompletion, type Request, resultOf } from "@quorate/state/protocol";
 import { type EncodedResult, requestIdOf, type Submission } from "../submission.ts";
 import { type ShortRequestId, KEEP_ALIVE_MS, type KeepAlive } from "./keep-alives.ts";
 import type { LeaderSpans } from "./leader-spans.ts";

@@ -7,14 +7,14 @@
 import type { Random } from "@quorate/contracts";
 import { randomId } from "@quorate/raft/internal";
 import type { StateLimits } from "@quorate/state";
+import { tooLateForKey } from "@quorate/state/internal";
 import {
   type Completion,
   type CallRequest,
   type RequestId,
   rejectedWith,
   type SessionName,
-  tooLateForKey,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import type { ResultCache, Session } from "../committed/result-cache.ts";
 import { CacheChanges, type CachedResult, sizeOf } from "../format/cache-changes.ts";
 

@@ -12,7 +12,7 @@ import {
   rejectedWith,
   type Request,
   TABLES,
-} from "@quorate/state/internal";
+} from "@quorate/state/protocol";
 import type { CommittedState } from "../committed/committed-state.ts";
 import type { EffectBatch } from "../format/effect-batch.ts";
 import type { CachedResult } from "../format/cache-changes.ts";

@@ -1,7 +1,8 @@
 // The hash that is cached with a result. It distinguishes a duplicate from a different request
 // that uses the same sequence number or idempotency key.
 
-import { type CallRequest, Hash } from "@quorate/state/internal";
+import { Hash } from "@quorate/state/internal";
+import type { CallRequest } from "@quorate/state/protocol";
 
 type Crypto = { hash?(algorithm: string, bytes: Uint8Array, encoding: "hex"): string };
 type Runtime = { readonly process?: { getBuiltinModule?(name: string): unknown } };

@@ -9,7 +9,8 @@
 // effect.
 
 import type { Engine, EngineRun } from "@quorate/contracts";
-import { type CallRequest, Encoder, encodeCompletion } from "@quorate/state/internal";
+import { Encoder } from "@quorate/state/internal";
+import { type CallRequest, encodeCompletion } from "@quorate/state/protocol";
 import type { Submission } from "../submission.ts";
 
 /** A call that is no duplicate. */

@@ -1,6 +1,6 @@
 // Decides from the log and from the marks of its caller whether a call may have stopped a leader.
 
-import { type CallRequest, type Completion, rejectedWith } from "@quorate/state/internal";
+import { type CallRequest, type Completion, rejectedWith } from "@quorate/state/protocol";
 import type { CachedResult } from "../format/cache-changes.ts";
 import { TIME_LIMIT_MS } from "./time-limit.ts";
 

@@ -2,7 +2,7 @@
 import { VirtualClock } from "@quorate/memory";
 import type { CallOptions } from "@quorate/raft";
 import { Operation, stopped } from "@quorate/raft/internal";
-import { encodeBody, type Request } from "@quorate/state/internal";
+import { encodeBody, type Request } from "@quorate/state/protocol";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ClientRequests } from "../../../src/calls/callers/client-requests.ts";
 import type { Submission } from "../../../src/calls/submission.ts";

@@ -1,7 +1,8 @@
 // The messages in which a follower forwards requests, and the responses of its leader.
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
-import { bytesOf, encodeResult, type Request } from "@quorate/state/internal";
+import { bytesOf } from "@quorate/state/internal";
+import { encodeResult, type Request } from "@quorate/state/protocol";
 import { expect, test, vi } from "vitest";
 import {
   handleForwarded,

@@ -1,7 +1,7 @@
 // How a member opens, replaces and acknowledges its session, and how many calls it lets wait.
 import { QuorateError } from "@quorate/contracts";
 import { stopped } from "@quorate/raft/internal";
-import { type Completion, encodeCompletion } from "@quorate/state/internal";
+import { type Completion, encodeCompletion } from "@quorate/state/protocol";
 import { describe, expect, test } from "vitest";
 import { OVERHEAD_BYTES } from "../../../src/calls/format/cache-changes.ts";
 import {

@@ -1,6 +1,7 @@
 // How a leader tells new calls from duplicates, and when it opens and ends sessions.
 import type { StateLimits } from "@quorate/state";
-import { type RequestId, rejectedWith, resolveLimits } from "@quorate/state/internal";
+import { resolveLimits } from "@quorate/state/internal";
+import { type RequestId, rejectedWith } from "@quorate/state/protocol";
 import { describe, expect, test } from "vitest";
 import { ResultCache } from "../../../src/calls/committed/result-cache.ts";
 import { Deduplicator } from "../../../src/calls/leader/deduplicator.ts";

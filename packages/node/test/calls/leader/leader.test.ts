@@ -1,5 +1,5 @@
 // The phases, the limits and the turns of a leader.
-import { type CallRequest, decodeCompletion, type Request } from "@quorate/state/internal";
+import { type CallRequest, decodeCompletion, type Request } from "@quorate/state/protocol";
 import { describe, expect, test } from "vitest";
 import { decodeEntry, encodeEntry, restoreCommand } from "../../../src/calls/format/entries.ts";
 import { decodeProposal } from "../../support/call-layer.ts";

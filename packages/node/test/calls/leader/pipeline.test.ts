@@ -1,13 +1,7 @@
 // How a leader runs requests, and what its batches contain.
 import { VirtualClock } from "@quorate/memory";
-import {
-  type CallRequest,
-  Encoder,
-  decodeCompletion,
-  rejectedWith,
-  resolveLimits,
-  TABLES,
-} from "@quorate/state/internal";
+import { Encoder, resolveLimits } from "@quorate/state/internal";
+import { type CallRequest, decodeCompletion, rejectedWith, TABLES } from "@quorate/state/protocol";
 import { describe, expect, test } from "vitest";
 import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
 import { Pipeline, type PipelineDependencies } from "../../../src/calls/leader/pipeline.ts";

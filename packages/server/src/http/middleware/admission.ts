@@ -3,7 +3,7 @@
 // The checks are functions, not separate middleware. Each layer keeps several promises alive while
 // a write waits for its commit, which costs measurable time in the garbage collector.
 
-import { clientPath } from "@quorate/client/internal";
+import { clientPath } from "@quorate/client/protocol";
 import type { Hono, MiddlewareHandler } from "hono";
 import type { AccessControl } from "../../access/access-control.ts";
 import { checkCluster, expectedClusterOf } from "../../node/expected-cluster.ts";

@@ -3,7 +3,7 @@
 // Hono's `cors` does not fit here. It responds to the preflight of every origin, whereas a rejected
 // page must get the same 401 as any other client without a token.
 
-import { clusterIdHeader, keyWindowHeader } from "@quorate/client/internal";
+import { clusterIdHeader, keyWindowHeader } from "@quorate/client/protocol";
 import type { Clock } from "@quorate/contracts";
 import type { ServerEvent } from "@quorate/raft";
 import type { MiddlewareHandler } from "hono";

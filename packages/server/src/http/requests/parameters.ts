@@ -3,7 +3,7 @@
 import { consistencies, needsLeader } from "@quorate/contracts/internal";
 import type { QueryOptions } from "@quorate/raft";
 import { maxPageEntries } from "@quorate/state";
-import type { CallIdentity } from "@quorate/state/internal";
+import type { CallIdentity } from "@quorate/state/protocol";
 import type { Context } from "hono";
 import * as v from "valibot";
 import { requestError } from "../responses/problem.ts";

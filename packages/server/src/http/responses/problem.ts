@@ -1,6 +1,6 @@
 // Turns errors into problem details (RFC 9457), with the fields that every Quorate error has.
 
-import { clientPath } from "@quorate/client/internal";
+import { clientPath } from "@quorate/client/protocol";
 import { errorCatalogue, fullCodeOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { copyError } from "@quorate/contracts/internal";

@@ -8,9 +8,9 @@ import {
   decodeHttpRequest,
   keyWindowHeader,
   type StreamRequest,
-} from "@quorate/client/internal";
+} from "@quorate/client/protocol";
 import { type Clock, messageOf } from "@quorate/contracts";
-import { encodeFailure } from "@quorate/state/internal";
+import { encodeFailure } from "@quorate/state/protocol";
 import { type Context, Hono } from "hono";
 import type { Caller } from "../../access/access-control.ts";
 import { defaultClientLimits } from "../../client-port/limits.ts";

@@ -1,7 +1,7 @@
 // The list of members as one node sees it: their roles and addresses. The leader also reports how
 // far each member is behind.
 
-import { keyWindowHeader } from "@quorate/client/internal";
+import { keyWindowHeader } from "@quorate/client/protocol";
 import type { Consistency, NodeStatus } from "@quorate/raft";
 import type { Context } from "hono";
 import { formatClusterIndex } from "../requests/cluster-index.ts";

@@ -11,9 +11,10 @@ import {
   streamHeartbeat,
   type StreamRequest,
   watchKind,
-} from "@quorate/client/internal";
+} from "@quorate/client/protocol";
 import type { Clock } from "@quorate/contracts";
-import { Decoder, encodeFailure } from "@quorate/state/internal";
+import { Decoder } from "@quorate/state/internal";
+import { encodeFailure } from "@quorate/state/protocol";
 import type { Caller } from "../../access/access-control.ts";
 import { watchAs } from "../../client-port/permitted-requests.ts";
 import { liveStream, type StreamWriter } from "./live-stream.ts";

@@ -4,7 +4,8 @@
 import { type CommittedCommand, QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import { decodeProposal } from "@quorate/node/test/support/call-layer.ts";
-import { encodeBody, type OpenedSession, type Request, TABLES } from "@quorate/state/internal";
+import type { OpenedSession } from "@quorate/state/internal";
+import { encodeBody, type Request, TABLES } from "@quorate/state/protocol";
 import type { System } from "../comparison.ts";
 import { RealMember } from "./real-member.ts";
 import { type Attempt, describeName, SESSIONS, type State, type Step } from "./trace.ts";

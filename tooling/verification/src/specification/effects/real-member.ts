@@ -10,12 +10,8 @@ import {
 } from "@quorate/node/test/support/call-layer.ts";
 import { seededRandom } from "@quorate/node/test/support/seeded-random.ts";
 import { defineState, rejection, table } from "@quorate/state";
-import {
-  decodeCompletion,
-  type Request,
-  resolveLimits,
-  TableEngine,
-} from "@quorate/state/internal";
+import { resolveLimits, TableEngine } from "@quorate/state/internal";
+import { decodeCompletion, type Request } from "@quorate/state/protocol";
 import { describeName, KEYS, SESSIONS } from "./trace.ts";
 import type { MemberView, CompletionView, ProposalView } from "./view.ts";
 
