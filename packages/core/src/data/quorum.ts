@@ -2,7 +2,7 @@
 // Thesis 3.2.
 //
 // They are computed from scratch each time, which is cheap. Incremental computations in other
-// implementations have committed entries without a majority (P21 in docs/understand/pitfalls.md).
+// implementations have committed entries without a majority (P21 in test/pitfalls/README.md).
 
 import type { Configuration, NodeId } from "./types.ts";
 

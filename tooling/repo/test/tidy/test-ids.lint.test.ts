@@ -2,15 +2,15 @@
 // to the files of its tests. `vitest run test-ids -u` updates the links.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { describe, expect, test } from "vitest";
 import { root } from "../../src/workspace.ts";
 
 const filesById = findTestFiles();
 
 describe.each([
-  { letter: "S", document: "docs/understand/scenarios.md" },
-  { letter: "P", document: "docs/understand/pitfalls.md" },
+  { letter: "S", document: "packages/core/test/scenarios/README.md" },
+  { letter: "P", document: "packages/core/test/pitfalls/README.md" },
 ])("$document", ({ letter, document }) => {
   const path = join(root, document);
   const sections = readFileSync(path, "utf8").split(/^(?=#)/m);
@@ -22,7 +22,7 @@ describe.each([
   });
 
   test("links each id to the files of its tests (update with -u)", async () => {
-    const linked = sections.map((section) => `${withLinks(section).trimEnd()}\n`);
+    const linked = sections.map((section) => `${withLinks(section, { document }).trimEnd()}\n`);
     await expect(linked.join("\n")).toMatchFileSnapshot(path);
   });
 });
@@ -45,11 +45,14 @@ function idOf(section: string): string | undefined {
 }
 
 /** Replaces the list of links at the end of an id's section. */
-function withLinks(section: string): string {
+function withLinks(section: string, { document }: { document: string }): string {
   const id = idOf(section);
   if (id === undefined) return section;
   const description = section.replaceAll(/^- \[.*\n/gm, "").trimEnd();
   const files = [...(filesById.get(id) ?? [])].toSorted();
-  const links = files.map((file) => `- [${file.replace("packages/", "")}](../../${file})`);
+  const links = files.map((file) => {
+    const target = posix.relative(posix.dirname(document), file);
+    return `- [${file.replace("packages/", "")}](${target})`;
+  });
   return `${description}\n\n${links.join("\n")}`;
 }
