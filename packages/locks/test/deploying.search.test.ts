@@ -1,4 +1,4 @@
-// The cases of docs/deploy/fixed-names.md: members that restart on empty disks, one after the
+// The cases of docs/deploy/application.md: members that restart on empty disks, one after the
 // other or together.
 
 import { expect, test, vi } from "vitest";

@@ -1,4 +1,4 @@
-// Every way to send SQL, against every guard. docs/use/sqlite-tools.md has the same table.
+// Every way to send SQL, against every guard.
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { DatabaseSync } from "node:sqlite";

@@ -1,4 +1,4 @@
-// The shop Vendure. docs/use/sqlite-application.md shows this configuration.
+// The shop Vendure. docs/use/sqlite-tools.md runs this program.
 import { bootstrap } from "@vendure/core";
 
 await bootstrap({

@@ -22,7 +22,7 @@ browserTest("it finds guides by their topic, by a flag, and by an error", async 
   const page = await openSearch("/guides/", 1440);
   for (const [words, path] of [
     ["restore a backup", "/guides/operate/backup/"],
-    ["rotate secret", "/guides/operate/rotate-secret/"],
+    ["rotate secret", "/guides/operate/rotate/"],
     ["kubernetes", "/guides/deploy/kubernetes/"],
     ["k8s", "/guides/deploy/kubernetes/"],
     ["split brain", "/learn/an-old-leader/"],
@@ -42,7 +42,7 @@ browserTest("it finds Chinese words inside sentences, and guides without transla
   const page = await openSearch("/zh-cn/guides/", 360);
   for (const [words, path] of [
     ["恢复备份", "/zh-cn/guides/operate/backup/"],
-    ["密钥", "/zh-cn/guides/operate/rotate-secret/"],
+    ["密钥", "/zh-cn/guides/operate/rotate/"],
     ["脑裂", "/zh-cn/learn/an-old-leader/"],
     ["分布式锁", "/zh-cn/guides/use/locks/"],
     ["定时任务", "/zh-cn/guides/use/jobs/"],

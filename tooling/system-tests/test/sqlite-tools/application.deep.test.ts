@@ -1,4 +1,4 @@
-// A whole application from npm on three nodes, as in docs/use/sqlite-application.md.
+// A whole application from npm on three nodes, as in docs/use/sqlite-tools.md.
 
 import { join } from "node:path";
 import { findFreePorts } from "@quorate/demo/ports";
