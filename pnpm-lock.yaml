@@ -758,6 +758,9 @@ importers:
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
+      '@quorate/sqlite':
+        specifier: workspace:^
+        version: link:../sqlite
       '@quorate/testkit':
         specifier: workspace:^
         version: link:../../tooling/testkit
@@ -1355,9 +1358,6 @@ importers:
       '@opentelemetry/sdk-trace':
         specifier: 'catalog:'
         version: 3.1.2(@opentelemetry/api@1.10.0)
-      '@quorate/cli':
-        specifier: workspace:^
-        version: link:../cli
       '@quorate/locks':
         specifier: workspace:^
         version: link:../locks

@@ -8,11 +8,6 @@ export const allowList: readonly Allowance[] = [
     path: "packages/sqlite/test/store/databases.ts",
     reason: "It shares the crashing disk of the tests of storage-file, which is not published.",
   },
-  ...["command-line.e2e.test.ts", "commands.ts"].map((name) => ({
-    rule: "importArrows",
-    path: `packages/sqlite/test/operations/${name}`,
-    reason: "It runs the commands of the command line in its own process, as the tests of cli do.",
-  })),
   {
     rule: "importArrows",
     path: "packages/quorate/test/ports.ts",

@@ -2,14 +2,13 @@
 
 import { readFileSync } from "node:fs";
 import { healthOf, metricsOf } from "@quorate/raft";
-import { serve } from "@quorate/server";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Database } from "../../src/database.ts";
 import { PAGE_BYTES } from "../../src/pages/page.ts";
 import { DatabaseFiles } from "../../src/wal/database-files.ts";
+import { blockWrites } from "../support/blocked-writes.ts";
 import { immediateFileSystem } from "../support/immediate-file-system.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
-import { quorate } from "./commands.ts";
 
 const steps = ["create table orders (item)"];
 const noSpace = Object.assign(new Error("no space"), { code: "ENOSPC" });
@@ -21,16 +20,6 @@ function problemsOf({ node }: Database): string[] {
 function metricOf({ node }: Database, name: string): number[] | undefined {
   const metric = metricsOf(node).find((each) => each.name === `quorate_${name}`);
   return metric?.values.map(({ value }) => value);
-}
-
-/** Opens a transaction on a follower, and lets two writes wait for it for two seconds. */
-async function blockWrites(cluster: VirtualCluster): Promise<() => Promise<unknown>> {
-  const { leader, follower } = cluster;
-  const open = follower.driver.begin();
-  await cluster.settle(open.execute([{ sql: "insert into orders values ('tea')" }]));
-  const writes = [leader, follower].map((db) => db.sql`insert into orders values ('milk')`);
-  await cluster.clock.run(2000);
-  return () => cluster.settle(Promise.all([open.commit(), ...writes]));
 }
 
 describe("the status of a database", () => {
@@ -48,18 +37,12 @@ describe("the status of a database", () => {
     expect(healthOf(follower.node).database).toMatchObject({ walBytes: 0, checkpoints: 1 });
   });
 
-  it("names the node whose transaction keeps writes waiting, until it ends", async () => {
+  it("has the transaction that keeps writes waiting, until it ends", async () => {
     const cluster = await VirtualCluster.start(steps);
-    const { leader, follower } = cluster;
-    await using service = await serve(leader.node, {});
+    const { leader } = cluster;
     const finish = await blockWrites(cluster);
 
-    const { stdout } = await cluster.settle(quorate(["status"], service));
-
-    const waiting = `transaction of ${follower.node.id} open for 2\\.\\d s  2 writes waiting`;
-    expect(stdout).toMatch(
-      new RegExp(`^database 8\\.0 KiB  WAL .* hash \\w{16}  ${waiting}$`, "m"),
-    );
+    expect(healthOf(leader.node).database?.transaction).toBeDefined();
     expect(metricOf(leader, "database_waiting_writes")).toEqual([2]);
     await finish();
     const idle = { transaction: undefined, waitingWrites: 0 };

@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import type { Database } from "../../src/database.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
-import { nodeOf, state } from "./notes.ts";
+import { nodeOf, state } from "../support/notes.ts";
 
 const steps = ["create table orders (item)"];
 const node = { state, snapshots: { retainEntries: 0 } };

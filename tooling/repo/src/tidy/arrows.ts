@@ -59,6 +59,7 @@ const table: Readonly<Record<string, Arrows>> = {
       "quorate",
       "raft",
       "server",
+      "sqlite",
       "state",
       "storage-file",
       "storage-sqlite",
@@ -96,7 +97,7 @@ const table: Readonly<Record<string, Arrows>> = {
       "state",
       "storage-file",
     ],
-    testsMayImport: ["cli", "locks", "memory"],
+    testsMayImport: ["locks", "memory"],
   },
   "packages/better-sqlite3": { mayImport: ["archive-s3", "contracts", "locks", "sqlite"] },
   // Its templates are compiled and run with its tests.

@@ -4,21 +4,18 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { serve } from "@quorate/server";
-import { fileSnapshotStore } from "@quorate/storage-file";
 import { start } from "quorate";
 import { describe, expect, it } from "vitest";
-import { checkConfig } from "../../../cli/src/config/check.ts";
-import { convertStorage } from "../../../cli/src/service/convert-storage.ts";
-import { startServer } from "../../../cli/src/service/server.ts";
-import { openDatabase } from "../../src/index.ts";
-import { PAGE_BYTES } from "../../src/pages/page.ts";
-import { encodeRecord } from "../../src/pages/page-stream.ts";
-import { decodeManifest, encodeManifest, MANIFEST_BYTES } from "../../src/store/manifest.ts";
-import { temporaryDirectory } from "../support/directories.ts";
+import { checkConfig } from "../../src/config/check.ts";
+import { startServer } from "../../src/service/server.ts";
+import { openDatabase } from "@quorate/sqlite";
+import { corruptSecondPage, tearCheckpoint } from "@quorate/sqlite/test/support/corrupted-files.ts";
+import { temporaryDirectory } from "@quorate/sqlite/test/support/directories.ts";
 import { quorate } from "./commands.ts";
-import { state } from "./notes.ts";
-import { adapters } from "../../../cli/test/support/adapters.ts";
+import { state } from "@quorate/sqlite/test/support/notes.ts";
+import { adapters } from "../support/adapters.ts";
 
+const PAGE_BYTES = 4096;
 const found = { code: "QUORATE_STORAGE_MISMATCH", details: { reason: "database" } };
 
 /** Returns a member with "tea" in its file, and "milk" only in its log. */
@@ -48,37 +45,6 @@ function checksumsOfFilesIn(directory: string): Record<string, number> {
   const entries = readdirSync(directory, { recursive: true, withFileTypes: true });
   const paths = entries.filter((entry) => entry.isFile()).map((e) => join(e.parentPath, e.name));
   return Object.fromEntries(paths.map((path) => [path, crc32(readFileSync(path))]));
-}
-
-/** Returns the intact page. */
-function corruptSecondPage(data: string): Uint8Array {
-  const path = join(data, "sqlite", "database-0.sqlite");
-  const bytes = readFileSync(path);
-  const page = Buffer.from(bytes.subarray(PAGE_BYTES, 2 * PAGE_BYTES));
-  writeFileSync(path, bytes.fill(7, PAGE_BYTES, 2 * PAGE_BYTES));
-  return page;
-}
-
-/** Leaves the files as a crash during a checkpoint does: page 2 is torn, and in the journal. */
-async function tearCheckpoint(data: string): Promise<void> {
-  const checksum = readFileSync(join(data, "sqlite", "database-0.checksums")).readUInt32LE(4);
-  const record = encodeRecord({ pageNumber: 2, checksum, page: corruptSecondPage(data) });
-  const store = fileSnapshotStore({ directory: data });
-  const latest = await store.load();
-  const content = await (await store.openLatest())?.read(0, 2 ** 20);
-  await store.close();
-  const manifest = content && decodeManifest(content);
-  if (!latest || !content || !manifest) throw new Error("the node has no checkpoint");
-  rmSync(join(data, `snapshot-${String(latest.index).padStart(16, "0")}.bin`));
-  const rewritten = fileSnapshotStore({ directory: data });
-  await rewritten.load();
-  const writer = await rewritten.create(latest);
-  const journal = { recordCount: 1, checksum: crc32(record) };
-  await writer.write(encodeManifest({ ...manifest, journal }));
-  await writer.write(content.subarray(MANIFEST_BYTES));
-  await writer.commit();
-  await rewritten.close();
-  writeFileSync(join(data, "sqlite", `journal-${latest.index}`), record);
 }
 
 describe("snapshot save and restore", () => {
@@ -197,11 +163,11 @@ describe("a corrupted page", () => {
 });
 
 describe("a directory with a database", () => {
-  it("is rejected unchanged by start, and by the command start even with --rebuild", async () => {
+  it("is rejected unchanged by start, and by the command start", async () => {
     const data = await stoppedShop();
     const before = checksumsOfFilesIn(data);
     const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
-    const storage = { type: "file", onCorruption: "rebuild" };
+    const storage = { type: "file" };
     const config = checkConfig({ cluster: "quorate", id: "n1", data, members, storage }, "test", {
       adapters,
     });
@@ -211,16 +177,5 @@ describe("a directory with a database", () => {
     await expect(service).rejects.toMatchObject(found);
     await expect(start({ data, state })).rejects.toMatchObject(found);
     expect(checksumsOfFilesIn(data)).toEqual(before);
-  });
-
-  it("keeps it when its storage is converted", async () => {
-    const data = await stoppedShop();
-
-    for (const type of ["sqlite", "file"] as const) {
-      const storage = { type, convert: true, onCorruption: "halt" } as const;
-      await convertStorage({ data, storage }, () => {});
-    }
-
-    expect(await itemsIn(data)).toEqual(["tea", "milk"]);
   });
 });

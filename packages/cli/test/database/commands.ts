@@ -1,7 +1,7 @@
 // Runs the command line in the test's process.
 
 import type { RunningService } from "@quorate/server";
-import { reaching, type Run, runProgram } from "../../../cli/test/support/run.ts";
+import { reaching, type Run, runProgram } from "../support/run.ts";
 
 /** The commands that ask a node reach `service`. */
 export function quorate(argv: readonly string[], service?: RunningService): Promise<Run> {

@@ -1,13 +1,12 @@
-// Restores of a database from its archive, as a new cluster and as an ordinary file. The command
-// line has its own reader of this package's formats, which these tests compare with the engine.
+// Restores of a database from its archive, as a new cluster and as an ordinary file.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { serve } from "@quorate/server";
 import { start } from "quorate";
 import { expect, it } from "vitest";
-import { temporaryDirectory } from "../support/directories.ts";
+import { temporaryDirectory } from "@quorate/sqlite/test/support/directories.ts";
 import { quorate } from "./commands.ts";
-import { state } from "./notes.ts";
+import { state } from "@quorate/sqlite/test/support/notes.ts";
 import {
   clusterAt,
   contentsOf,

@@ -4,8 +4,8 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { expect } from "vitest";
-import { type Database, type DatabaseOptions, openDatabase } from "../../src/index.ts";
-import { temporaryDirectory } from "../support/directories.ts";
+import { type Database, type DatabaseOptions, openDatabase } from "@quorate/sqlite";
+import { temporaryDirectory } from "@quorate/sqlite/test/support/directories.ts";
 import { quorate } from "./commands.ts";
 
 /** A transaction of a few pages has several parts, and each part has several fragments. */

@@ -1,0 +1,20 @@
+// The line that `status` prints for a database.
+
+import { serve } from "@quorate/server";
+import { blockWrites } from "@quorate/sqlite/test/support/blocked-writes.ts";
+import { VirtualCluster } from "@quorate/sqlite/test/support/virtual-cluster.ts";
+import { expect, it } from "vitest";
+import { quorate } from "./commands.ts";
+
+it("names the node whose transaction keeps writes waiting", async () => {
+  const cluster = await VirtualCluster.start(["create table orders (item)"]);
+  const { leader, follower } = cluster;
+  await using service = await serve(leader.node, {});
+  const finish = await blockWrites(cluster);
+
+  const { stdout } = await cluster.settle(quorate(["status"], service));
+
+  const waiting = `transaction of ${follower.node.id} open for 2\\.\\d s  2 writes waiting`;
+  expect(stdout).toMatch(new RegExp(`^database 8\\.0 KiB  WAL .* hash \\w{16}  ${waiting}$`, "m"));
+  await finish();
+});
