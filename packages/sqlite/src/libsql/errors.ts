@@ -5,14 +5,10 @@ import { isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { fieldsOf } from "@quorate/contracts/internal";
 import { SESSION_CLOSED } from "../sessions/session.ts";
 import { ABORTED, primaryCodeOf } from "../sql/errors.ts";
-import { extendRealClasses } from "./real-classes.ts";
-
-let hasExtendedRealClasses = false;
 
 /**
  * An error of the libsql client. It has the fields of the `LibsqlError` of `@libsql/client`, and
  * those of a `QuorateError`, such as `outcome`. `code` is a primary code: `SQLITE_CONSTRAINT`.
- * If `@libsql/client` is installed, `instanceof` is also true for the classes of that package.
  */
 export class LibsqlError extends QuorateError {
   /** The detailed code of an error of SQLite, such as `SQLITE_CONSTRAINT_UNIQUE`. */
@@ -33,7 +29,6 @@ export class LibsqlError extends QuorateError {
     this.rawCode = typeof errcode === "number" ? errcode : undefined;
     this.extendedCode = this.rawCode === undefined ? undefined : cause.code;
     this.statementIndex = statementIndex;
-    extendRealClassesOnce();
   }
 }
 
@@ -79,16 +74,6 @@ export function transactionClosed(): LibsqlError {
   return new LibsqlError(
     new QuorateError({ code: "TRANSACTION_CLOSED", message, hint, outcome: "none" }),
   );
-}
-
-/** Runs at the first error, so that a program without errors loads nothing. */
-function extendRealClassesOnce(): void {
-  if (hasExtendedRealClasses) return;
-  hasExtendedRealClasses = true;
-  extendRealClasses({
-    LibsqlError: (value) => value instanceof LibsqlError,
-    LibsqlBatchError: (value) => value instanceof LibsqlError && value.statementIndex !== undefined,
-  });
 }
 
 function isCoded(error: unknown): error is QuorateError {

@@ -1,7 +1,5 @@
 // The classes and codes by which programs recognise an error.
 
-import { createRequire } from "node:module";
-import { LibsqlBatchError, LibsqlError } from "@libsql/client";
 import { describe, expect, it } from "vitest";
 import { QuorateError } from "../../src/index.ts";
 import { clientClosed } from "../../src/libsql/errors.ts";
@@ -11,28 +9,12 @@ import { isCorruptionReport, mayBeForLackOfSpace, sqlErrorOf } from "../../src/s
 const errorOf = (errcode: number) => sqlErrorOf({ code: "ERR_SQLITE_ERROR", errcode });
 
 describe("an error of the libsql client", () => {
-  it("is an instance of the imported and of the required class, and a QuorateError", () => {
-    const required = createRequire(import.meta.url)("@libsql/client");
+  it("is a QuorateError with the name that libsql uses", () => {
+    const named = expect.objectContaining({ name: "LibsqlError" });
 
-    const error = clientClosed();
-
-    expect(required.LibsqlError).not.toBe(LibsqlError);
-    expect(error).toBeInstanceOf(LibsqlError);
-    expect(error).toBeInstanceOf(required.LibsqlError);
-    expect(error).toBeInstanceOf(QuorateError);
-    expect(() => statementOf("select ?")).toThrow(LibsqlError);
-  });
-
-  it("changes instanceof for no other class or value", () => {
-    class Special extends LibsqlError {}
-
-    const error = clientClosed();
-
-    expect(error).not.toBeInstanceOf(Special);
-    expect(error).not.toBeInstanceOf(LibsqlBatchError);
-    expect(new Special("", "")).toBeInstanceOf(LibsqlError);
-    expect(new LibsqlError("", "")).not.toBeInstanceOf(Special);
-    expect(errorOf(1)).not.toBeInstanceOf(LibsqlError);
+    expect(clientClosed()).toBeInstanceOf(QuorateError);
+    expect(clientClosed()).toEqual(named);
+    expect(() => statementOf("select ?")).toThrow(named);
   });
 });
 

@@ -1,13 +1,7 @@
 // Runs each case with the real `@libsql/client` on its own SQLite, and with a cluster: through the
 // client in the process, and through the real client over Hrana.
 
-import {
-  type Client,
-  createClient,
-  LibsqlBatchError,
-  LibsqlError,
-  type ResultSet,
-} from "@libsql/client";
+import { type Client, createClient, type ResultSet } from "@libsql/client";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { libsql } from "../../src/libsql/index.ts";
 import { HranaService } from "../support/hrana-service.ts";
@@ -154,10 +148,10 @@ async function observeAll(open: () => Client, steps: Record<string, Step>, hasDe
 async function observe(client: Client, step: Step, hasDetails: boolean): Promise<unknown> {
   const result = await step(client).then(comparable, (error) => {
     const { name, code, statementIndex, extendedCode, rawCode } = error;
-    const classes = [LibsqlError, LibsqlBatchError, RangeError, TypeError];
+    const classes = [RangeError, TypeError];
     const isInstance = classes.map((each) => error instanceof each);
     // Here, even the error for a wrong value has a code.
-    if (!(error instanceof LibsqlError)) return { name, isInstance };
+    if (!name.startsWith("Libsql")) return { name, isInstance };
     return { name, isInstance, code, statementIndex, ...(hasDetails && { extendedCode, rawCode }) };
   });
   return { result, afterwards: comparable(await client.execute(contents)) };
