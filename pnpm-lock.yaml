@@ -471,9 +471,6 @@ importers:
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server
-      '@quorate/simulator':
-        specifier: workspace:^
-        version: link:../../packages/simulator
       astro:
         specifier: 'catalog:'
         version: 7.5.1(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1)
@@ -520,9 +517,6 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
-      rolldown:
-        specifier: 'catalog:'
-        version: 1.2.19
       ultrahtml:
         specifier: 'catalog:'
         version: 1.7.0

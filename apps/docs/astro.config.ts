@@ -4,8 +4,6 @@ import { defineConfig, passthroughImageService } from "astro/config";
 import { guidesSidebar, packagesSidebar, projectSidebar } from "./src/documents/sidebar.ts";
 import { learnSidebar } from "./src/learn/sidebar.ts";
 import { referenceSidebar } from "./src/reference/sidebar.ts";
-import { omitErrorTexts } from "./src/replay/omit-error-texts.ts";
-import { omitUnusedOptions } from "./src/replay/omit-unused-options.ts";
 
 /** The public address of the site, with its base path, such as https://example.org/quorate. */
 const home = URL.parse(process.env["SITE_URL"] ?? "");
@@ -17,11 +15,8 @@ const onServer = { resolve: { conditions: [...conditions, "node"], noExternal: [
 export default defineConfig({
   ...(home === null ? {} : { site: home.origin, base: home.pathname }),
   trailingSlash: "always",
-  // The simulator's links to failed runs point to this port by default.
   server: { port: 7420 },
   image: { service: passthroughImageService() },
-  // The replay forbids styles inside its HTML.
-  build: { inlineStylesheets: "never" },
   devToolbar: { enabled: false },
   // Starlight would add a script to every page that loads each link under the pointer.
   prefetch: false,
@@ -63,14 +58,5 @@ export default defineConfig({
       astro: onServer,
     },
     oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
-    // Astro builds a worker like a library, and would keep the comments for further bundlers.
-    worker: {
-      format: "es",
-      plugins: () => [omitErrorTexts, omitUnusedOptions],
-      rolldownOptions: {
-        optimization: { inlineConst: { mode: "all" } },
-        output: { minify: true, comments: false },
-      },
-    },
   },
 });

@@ -15,7 +15,7 @@ import { type CliTask, loadBuilds, type SeedReport } from "./cli/worker.ts";
 import { describeClasses } from "./faults/fault-classes.ts";
 import { faultKinds, type FaultChoice } from "./faults/fault-options.ts";
 import { SimulationFailure } from "./run/failure.ts";
-import { isPlaygroundLink, parseScenario, readPlaygroundLink } from "./run/scenario.ts";
+import { parseScenario } from "./run/scenario.ts";
 import { simulate } from "./simulate.ts";
 import { registers } from "./workload/registers.ts";
 
@@ -33,7 +33,7 @@ Simulates clusters of registers under faults and checks every property.
   --rerun N          run every N-th seed twice and compare the traces (default 100, 0 for never)
   --keep-going       do not stop at the first failure
   --goals N          fail unless every fault and rare situation occurred N times, and list them
-  --script SCENARIO  run the scenario that a failure printed: a file, or a playground link
+  --script FILE      run the scenario that a failure printed
   --builds FILE      a module that exports \`builds\`; nodes are upgraded and rolled back
   --deploys          simulate deploys of nodes with peers and voters, instead of registers
   -o, --output json  print the summary as one line of JSON
@@ -88,9 +88,7 @@ async function main(): Promise<number> {
 }
 
 async function runScript(script: string, { builds }: CliTask): Promise<void> {
-  const settings = isPlaygroundLink(script)
-    ? await readPlaygroundLink(script)
-    : parseScenario(readFileSync(script, "utf8"));
+  const settings = parseScenario(readFileSync(script, "utf8"));
   const { traceHash } = await simulate({
     ...settings,
     ...(await loadBuilds(builds)),

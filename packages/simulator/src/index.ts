@@ -20,11 +20,9 @@ export {
 export type { StepName as DeployStep } from "./deploys/steps.ts";
 export { simulate } from "./simulate.ts";
 export { SimulationFailure } from "./run/failure.ts";
-export { playgroundLink, readPlaygroundLink } from "./run/scenario.ts";
 export type { SimulationResult } from "./run/run.ts";
 export type { ReachedCounters } from "./world/reached.ts";
 export type { Settings, SimulationOptions, SnapshotSettings } from "./options/options.ts";
-export type { NodeView, SimulationStep, StepEvent } from "./run/step.ts";
 export type { Action, LinkName, TimedAction } from "./faults/action.ts";
 export type { LastingDelay } from "./options/lasting-delay.ts";
 export { describeClasses, faultClasses } from "./faults/fault-classes.ts";

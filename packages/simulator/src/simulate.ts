@@ -8,11 +8,11 @@ import { expandOptions } from "./options/defaults.ts";
 import type { Settings, SimulationOptions } from "./options/options.ts";
 import { SimulationFailure } from "./run/failure.ts";
 import { execute, type SimulationResult } from "./run/run.ts";
-import { playgroundLink } from "./run/scenario.ts";
 import { shrink } from "./run/shrink.ts";
-import { watch } from "./run/watch.ts";
 import { Clients } from "./workload/clients.ts";
 import { SeededRandom } from "./world/random.ts";
+
+type UntypedOptions = SimulationOptions<unknown, unknown, unknown>;
 
 /** The two required functions. `expandOptions` validates the other options. */
 const code = schema.object({ stateMachine: schema.callback, workload: schema.callback });
@@ -30,28 +30,28 @@ export async function simulate<Query, QueryResult, Result>(
 ): Promise<SimulationResult> {
   check(code, { name: "", value: options, hint: "correct this option of simulate" });
   // A run only passes queries and results between the state machine and its workload.
-  const { onStep, ...unwatched } = options as SimulationOptions<unknown, unknown, unknown>;
+  const untyped = options as UntypedOptions;
   try {
-    return await runOnce(unwatched, onStep);
+    return await runOnce(untyped);
   } catch (error) {
-    const { shrinkRuns: maxRuns = 60, playgroundUrl, builds } = options;
+    const { shrinkRuns: maxRuns = 60 } = options;
     if (!(error instanceof SimulationFailure) || maxRuns === 0) throw error;
     const fails = (settings: Settings): Promise<boolean> =>
-      runOnce({ ...unwatched, ...settings }).then(
+      runOnce({ ...untyped, ...settings }).then(
         () => false,
         (other: unknown) => other instanceof SimulationFailure && other.property === error.property,
       );
     const shrunk = await shrink({ ...error.settings, script: error.script }, { fails, maxRuns });
-    // The playground can run only the present build.
-    const link = builds === undefined ? await playgroundLink(shrunk, playgroundUrl) : undefined;
-    throw error.withShrunk(shrunk, link);
+    throw error.withShrunk(shrunk);
   }
 }
 
-async function runOnce(
-  options: SimulationOptions<unknown, unknown, unknown>,
-  onStep?: typeof options.onStep,
-) {
+async function runOnce(options: UntypedOptions): Promise<SimulationResult> {
+  return execute(prepareRun(options));
+}
+
+/** Creates the cluster, its faults and its clients. */
+export function prepareRun(options: UntypedOptions): Parameters<typeof execute>[0] {
   const { seed, stateMachine, workload, builds = [presentBuild] } = options;
   checkBuilds(builds);
   const random = new SeededRandom(seed);
@@ -60,8 +60,7 @@ async function runOnce(
   const cluster = new Cluster(settings, { stateMachine: newMachine, builds }, random);
   const nemesis = new Nemesis(cluster, random.fork());
   const clients = new Clients(cluster, workload, random);
-  if (onStep !== undefined) watch(cluster.world, cluster.machines, onStep);
-  return execute({ cluster, nemesis, clients });
+  return { cluster, nemesis, clients };
 }
 
 /** The node sees only the simulator's wrapper, so it would not report a missing method. */

@@ -1,8 +1,11 @@
 // Adaptive timing in whole clusters: overload, failover, and faults in idle clusters. In these
 // scripts, n1 wins the first election.
+import type { Message } from "@quorate/contracts";
 import { checkHistory, register } from "@quorate/linearizability";
 import { expect, test } from "vitest";
-import { registers, simulate, type TimedAction } from "../src/index.ts";
+import { registers, simulate, type SimulationOptions, type TimedAction } from "../src/index.ts";
+import { execute } from "../src/run/run.ts";
+import { prepareRun } from "../src/simulate.ts";
 import { SeededRandom } from "../src/world/random.ts";
 
 const calm = { faults: "none", raft: { adaptive: true }, clients: 2, thinkMs: 100 } as const;
@@ -46,17 +49,12 @@ test.each([
   for (const seed of seeds) {
     let electedMs = Number.POSITIVE_INFINITY;
     const options = { ...calm, seed, clients, durationMs: 3000, script: [action], ...registers() };
-    await simulate({
-      ...options,
-      onStep: ({ atMs, events }) => {
-        const messages = events.flatMap((event) =>
-          event.type === "message" ? [event.message] : [],
-        );
-        if (messages.some(({ type, from }) => type === "heartbeatRequest" && from !== "n1")) {
-          electedMs = Math.min(electedMs, atMs);
-        }
-      },
-    });
+    const run = prepareRun(options as SimulationOptions<unknown, unknown, unknown>);
+    run.cluster.world.trace.onNote = ({ atMs, kind, detail }) => {
+      const isOfNewLeader = kind === "heartbeatRequest" && (detail as Message).from !== "n1";
+      if (isOfNewLeader) electedMs = Math.min(electedMs, atMs);
+    };
+    await execute(run);
     failoversMs.push(electedMs - action.atMs);
   }
   // Compare the median, because a split vote costs another timeout.

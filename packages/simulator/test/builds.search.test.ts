@@ -120,13 +120,12 @@ describe("an incompatible build is detected", () => {
     expect(failure?.property).toBe("liveness");
   });
 
-  test("and the failure names the builds, but has no playground link", async () => {
+  test("and the failure names the builds", async () => {
     const broken = secondWith({
       onRead: (fields) => ({ ...fields, term: 1 + Number(fields["term"]) }),
     });
     const failure = await failureOf(broken);
     expect(failure?.message).toContain("  builds, // first, second");
-    expect(failure?.message).not.toContain("playground");
   });
 });
 

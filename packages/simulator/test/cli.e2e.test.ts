@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { playgroundLink, registers, simulate } from "../src/index.ts";
+import { registers, simulate } from "../src/index.ts";
 import { scenarioText } from "../src/run/scenario.ts";
 import { addTotals, describeTotals, emptyTotals, missedGoals } from "../src/cli/totals.ts";
 import { type Ended, runProgram } from "./support/run-program.ts";
@@ -76,21 +76,6 @@ describe("quorate-simulate", () => {
       code: 2,
       stderr: expect.stringContaining("not a scenario"),
     });
-  });
-
-  test("runs a scenario from a link to the playground, whole or from the # on", async () => {
-    const { settings, script, traceHash } = await simulate({
-      seed: 8,
-      faults: "all",
-      ...registers(),
-    });
-    const link = await playgroundLink({ ...settings, script }, "https://example.org/play/");
-    expect(link).toMatch(/^https:\/\/example\.org\/play\/#v1\.[\w-]+$/);
-    const good = { code: 0, stdout: `every property held; trace ${traceHash}\n` };
-    expect(await run("--script", link)).toMatchObject(good);
-    expect(await run("--script", link.slice(link.indexOf("#")))).toMatchObject(good);
-    const words = expect.stringContaining("corrupted");
-    expect(await run("--script", link.slice(0, -20))).toMatchObject({ code: 2, stderr: words });
   });
 
   test("rolls clusters between the builds of a module, and exits with 2 if it has none", async () => {

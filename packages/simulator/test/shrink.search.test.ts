@@ -1,14 +1,6 @@
-// A failed run is shrunk, and can be repeated as a test, from a file and from a link.
+// A failed run is shrunk, and can be repeated as a test and from a file.
 import { describe, expect, test } from "vitest";
-import {
-  noFaults,
-  playgroundLink,
-  readPlaygroundLink,
-  registers,
-  Registers,
-  simulate,
-  SimulationFailure,
-} from "../src/index.ts";
+import { noFaults, registers, Registers, simulate, SimulationFailure } from "../src/index.ts";
 import { parseScenario, scenarioText } from "../src/run/scenario.ts";
 
 /** Ignores snapshots, so its state is wrong after a restore. */
@@ -52,23 +44,12 @@ describe("a failure", () => {
     expect(again.shrunk).toBeUndefined();
   });
 
-  test("prints the smaller run as a call, as a file and as a link", async () => {
-    const failure = await failureOf(
-      simulate({ seed: 5, playgroundUrl: "https://example.org/play", ...options }),
-    );
+  test("prints the smaller run as a call and as a file", async () => {
+    const failure = await failureOf(simulate({ seed: 5, ...options }));
     expect(failure.message).toContain("A smaller run with the same failure");
     expect(failure.message).toContain("  script: [");
-    const [link = ""] = /https:\/\/example\.org\/play#v1\.[\w-]+/.exec(failure.message) ?? [];
-    expect(await readPlaygroundLink(link)).toEqual(failure.shrunk);
     const [line = ""] = failure.message.split("\n").filter((each) => each.startsWith('{"version"'));
     expect(parseScenario(line)).toEqual(failure.shrunk);
-  });
-
-  test("says how the playground is served where links lead by default", async () => {
-    const { message } = await failureOf(simulate({ seed: 5, ...options }));
-    expect(message).toMatch(
-      /http:\/\/localhost:7420\/playground\/replay\/#v1\.[\w-]+\n\(served by `pnpm docs:build && pnpm docs:serve`/,
-    );
   });
 
   test("is not shrunk with shrinkRuns: 0", async () => {
@@ -87,40 +68,8 @@ describe("a scenario", () => {
     expect(() => parseScenario(text)).toThrow(words);
   });
 
-  test.each([
-    { link: "https://example.org/play", words: "not a playground link" },
-    { link: "#q80qLk7NSy1RyEnMS1eoTFUoSFUqBgA", words: "not a playground link" },
-    { link: "#v2.q80qLk7NSy1R", words: "version 2: expected 1" },
-    { link: "#v1.!", words: "corrupted" },
-    { link: "#v1.AAAA", words: "corrupted" },
-    { link: "#v1.", words: "corrupted" },
-  ])("is not read from an invalid link: $link", async ({ link, words }) => {
-    const error: unknown = await readPlaygroundLink(link).catch((reason: unknown) => reason);
-    expect(error).toBeInstanceOf(RangeError);
-    expect(error).toMatchObject({ code: "QUORATE_OPTIONS_INVALID", outcome: "none" });
-    expect(String(error)).toContain(words);
-  });
-
-  test("is not read from a link that was cut short", async () => {
-    const { settings } = await simulate({ seed: 3, durationMs: 100, ...registers() });
-    const link = await playgroundLink(settings);
-    await expect(readPlaygroundLink(link.slice(0, -10))).rejects.toThrow("corrupted");
-  });
-
-  test("is not read from a link that unpacks to more than a scenario can be", async () => {
-    const { settings } = await simulate({ seed: 3, durationMs: 100, ...registers() });
-    const script = Array.from(
-      { length: 40_000 },
-      () => ({ fault: "crash", node: "n1", downMs: 1, atMs: 1 }) as const,
-    );
-    await expect(readPlaygroundLink(await playgroundLink({ ...settings, script }))).rejects.toThrow(
-      "corrupted",
-    );
-  });
-
-  test("is unchanged after a round trip through a file and through a link", async () => {
+  test("is unchanged after a round trip through a file", async () => {
     const { settings } = await simulate({ seed: 3, durationMs: 100, ...registers() });
     expect(parseScenario(scenarioText(settings))).toEqual(settings);
-    expect(await readPlaygroundLink(await playgroundLink(settings))).toEqual(settings);
   });
 });

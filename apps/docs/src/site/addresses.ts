@@ -36,7 +36,7 @@ export function sourcePage(repositoryPath: string): string {
 
 /** Returns true for a page, such as `source/LICENSE`, that has no twin under `/zh-cn/`. */
 export function hasOneLanguage(page: string): boolean {
-  return page === "404" || page === "playground/replay" || page.startsWith("source/");
+  return page === "404" || page.startsWith("source/");
 }
 
 /** Returns the address of a file of the site, such as `llms.txt`. */

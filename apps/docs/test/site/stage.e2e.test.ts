@@ -149,11 +149,10 @@ browserTest("a message and a node open with the fields of the paper", async () =
   expect(await violationsIn(page)).toEqual([]);
 });
 
-browserTest("the playground opens on a running story, one click from the replay", async () => {
+browserTest("the playground opens on a running story", async () => {
   const page = await openPage("/playground/");
-  await page.getByText("The leader s1 commits x = 4.").waitFor();
-  const replay = page.getByRole("link", { name: "replay a run of the simulator" });
-  expect(await replay.getAttribute("href")).toBe("/playground/replay/");
+  const caption = page.getByText("The leader s1 commits x = 4.");
+  await expect(caption.waitFor()).resolves.toBeUndefined();
 });
 
 browserTest("with reduced motion, the cluster waits for the reader", async () => {

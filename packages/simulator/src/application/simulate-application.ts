@@ -9,7 +9,6 @@ import { Cluster } from "../cluster/cluster.ts";
 import { Nemesis } from "../faults/nemesis.ts";
 import { expandOptions } from "../options/defaults.ts";
 import { execute, type SimulationResult } from "../run/run.ts";
-import { watch } from "../run/watch.ts";
 import { Clients } from "../workload/clients.ts";
 import { SeededRandom } from "../world/random.ts";
 import { Application } from "./application.ts";
@@ -59,7 +58,6 @@ export async function simulateApplication(given: unknown): Promise<ApplicationRe
   for (const state of options.releases) emptyState(options, state);
   const cluster = new Cluster(expandOptions(ofRun, random), code, random);
   const application = new Application(options, { cluster, faults: own, random: random.fork() });
-  if (options.onStep !== undefined) watch(cluster.world, cluster.machines, options.onStep);
   const result = await execute({
     cluster,
     nemesis: new Nemesis(cluster, random.fork()),

@@ -130,7 +130,7 @@ function expandForwarding(
   throw invalidOption("forwardsProposals is not a boolean");
 }
 
-/** Validates a script, which may come from a file or a link. */
+/** Validates a script, which may come from a file. */
 function checkScript(script: unknown): void {
   if (!Array.isArray(script)) throw invalidOption("script is not a list of actions");
   for (const action of script as readonly (Partial<TimedAction> | null)[]) {

@@ -1,5 +1,4 @@
-// The error for an invalid option, scenario or link. It is not a `QuorateError`, so that the
-// playground's page does not have to load the error catalogue.
+// The error for an invalid option or scenario.
 
 /** Returns a `RangeError` with the code `QUORATE_OPTIONS_INVALID`. */
 export function invalidOption(message: string, cause?: unknown): RangeError {

@@ -6,7 +6,6 @@ import type { RaftTuning } from "@quorate/raft";
 import type { Build } from "../builds/build.ts";
 import type { TimedAction } from "../faults/action.ts";
 import type { FaultChoice, FaultOptions } from "../faults/fault-options.ts";
-import type { SimulationStep } from "../run/step.ts";
 import type { Workload } from "../workload/operation.ts";
 import type { LastingDelay } from "./lasting-delay.ts";
 
@@ -79,11 +78,6 @@ export type SimulationOptions<Query, QueryResult, Result> = {
   readonly snapshots?: SnapshotSettings | false;
   /** Maximum number of runs for shrinking a failed one; 0 disables shrinking. Default 60. */
   readonly shrinkRuns?: number;
-  /**
-   * The address of the playground, for links to failed runs. Default
-   * `http://localhost:7420/playground/replay/`.
-   */
-  readonly playgroundUrl?: string;
   /** Faults with their times, to inject instead of random faults. See `result.script`. */
   readonly script?: readonly TimedAction[];
   /** Number of concurrent clients. Default 4. */
@@ -103,8 +97,6 @@ export type SimulationOptions<Query, QueryResult, Result> = {
   readonly stateMachine: () => StateMachine<Query, QueryResult, Result>;
   /** Creates the operations of the clients. */
   readonly workload: Workload<Query, QueryResult, Result>;
-  /** Called after every visible event. Not called while a failed run is shrunk. */
-  readonly onStep?: (step: SimulationStep) => void;
 };
 
 /** How often a node takes snapshots, and how many entries it retains in the log. */

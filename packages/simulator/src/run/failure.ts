@@ -4,7 +4,7 @@
 import type { TimedAction } from "../faults/action.ts";
 import type { Settings } from "../options/options.ts";
 import type { HistoryEvent } from "../workload/history.ts";
-import { PLAYGROUND_URL, scenarioText } from "./scenario.ts";
+import { scenarioText } from "./scenario.ts";
 
 /** The error with which a simulation rejects if a property is violated. */
 export class SimulationFailure extends Error {
@@ -45,12 +45,12 @@ export class SimulationFailure extends Error {
   }
 
   /**
-   * Returns a copy of this failure with a smaller run, and with a playground link to that run.
+   * Returns a copy of this failure with a smaller run.
    *
    * @internal
    */
-  withShrunk(settings: Settings, link: string | undefined): SimulationFailure {
-    return new SimulationFailure({ ...this.#details, shrunk: settings, link });
+  withShrunk(settings: Settings): SimulationFailure {
+    return new SimulationFailure({ ...this.#details, shrunk: settings });
   }
 }
 
@@ -59,19 +59,13 @@ type FailureDetails = Omit<SimulationFailure, keyof Error | "code" | "seed" | "w
   readonly nodes: readonly string[];
   /** Names of the builds in the cluster. */
   readonly builds: readonly string[];
-  readonly link?: string | undefined;
   readonly isApplication?: boolean;
   /** The error of the user's check. */
   readonly cause?: unknown;
 };
 
-/** Follows a link to the default address of the playground, which is on the local machine. */
-const whereToServe =
-  "(served by `pnpm docs:build && pnpm docs:serve` in Quorate's repository; " +
-  "set the option playgroundUrl to use another address)";
-
 function describeFailure(details: FailureDetails): string {
-  const { property, finding, atMs, settings, trace, nodes, builds, shrunk, link } = details;
+  const { property, finding, atMs, settings, trace, nodes, builds, shrunk } = details;
   const paragraphs = [
     `${property} does not hold after ${atMs.toFixed(3)} ms (seed ${settings.seed}): ${finding}`,
     ["The latest events:", ...trace.slice(-25)].join("\n"),
@@ -85,11 +79,6 @@ function describeFailure(details: FailureDetails): string {
       `A smaller run with the same failure, as a test:\n${describeSettings(shrunk, builds)}`,
       `As a file for quorate-simulate --script FILE:\n${scenarioText(shrunk)}`,
     );
-  }
-  if (link !== undefined) {
-    const lines = ["As a link to the playground:", link];
-    if (link.startsWith(PLAYGROUND_URL)) lines.push(whereToServe);
-    paragraphs.push(lines.join("\n"));
   }
   return paragraphs.join("\n\n");
 }

@@ -7,7 +7,7 @@ import { getOrInsert } from "./get-or-insert.ts";
 const KEPT_EVENTS = 120;
 
 /** One event. */
-export type Note = Readonly<{
+type Note = Readonly<{
   atMs: number;
   kind: string;
   subject: string;
@@ -65,7 +65,7 @@ export class Trace {
 }
 
 /** Formats an event as one line, without its time. */
-export function describeNote({ kind, subject, detail }: Note): string {
+function describeNote({ kind, subject, detail }: Note): string {
   const words =
     typeof detail === "object" && detail !== null
       ? Object.entries(detail).map(([name, value]) => `${name}=${describeValue(value)}`)

@@ -36,8 +36,6 @@ export class World {
   readonly injected: Record<FaultKind, number> = { ...noFaults };
   readonly reached: ReachedCounters = { ...nothingReached };
   readonly trace: Trace = new Trace(this);
-  /** Called before the first event, and after each event and its microtasks. */
-  afterEvent: (() => void) | undefined;
   /**
    * Sorted by time, the next event last. Events of the same time happen in the order of their
    * scheduling.
@@ -91,7 +89,6 @@ export class World {
   async run(untilMs: number): Promise<void> {
     this.#isStopped = false;
     await this.#settle();
-    this.afterEvent?.();
     while (true) {
       const event = this.#queue.at(-1);
       if (event === undefined || event.atMs > untilMs) break;
@@ -103,7 +100,6 @@ export class World {
       event.run();
       // Most events settle no promise, and an `await` costs as much as a whole event.
       if (this.#hopsDue > 0) await this.#settle();
-      this.afterEvent?.();
       if (this.#isStopped) return;
     }
     this.nowMs = Math.max(this.nowMs, untilMs);

@@ -130,16 +130,7 @@ const table: Readonly<Record<string, Arrows>> = {
     bundles: ["preact", "rolldown"],
   },
   "apps/docs": {
-    mayImport: [
-      "core",
-      "contracts",
-      "simulator",
-      "dashboard",
-      "server",
-      "cli",
-      "counter",
-      "memory",
-    ],
+    mayImport: ["core", "contracts", "dashboard", "server", "cli", "counter", "memory"],
   },
 };
 
