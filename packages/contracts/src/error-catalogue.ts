@@ -274,8 +274,8 @@ const descriptions = {
   QUORATE_LOG_CORRUPT: permanent(
     "The log is corrupted",
     "Durable data was lost, so this node must not vote or acknowledge with the remaining data. " +
-      "Move the directory aside, and start the node again. " +
-      "If a majority of the nodes is intact, they readmit this node and send it the log.",
+      "If a majority of the nodes is intact, move the directory aside, and start the node again: " +
+      "they readmit it and send it the log. Otherwise use quorate restore or quorate recover.",
   ),
   QUORATE_SNAPSHOT_CORRUPT: permanent(
     "The snapshot is corrupted",

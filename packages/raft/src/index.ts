@@ -24,7 +24,6 @@ export type { MembersOptions, PeersOptions } from "./members/peers/peer-options.
 // Tools for the stores of stopped nodes
 export {
   clusterDataFromSnapshot,
-  copyStores,
   readClusterData,
   writeNewCluster,
 } from "./restore/new-cluster.ts";

@@ -1,7 +1,7 @@
-// A node must stop if its files are corrupted or lack entries that it has acknowledged. On request,
-// it is rebuilt from the other nodes, and no write is lost.
+// A node must stop if its files are corrupted or lack entries that it has acknowledged. Once its
+// directory is moved aside, it is rebuilt from the other nodes, and no write is lost.
 
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Ledger } from "../../src/ledger.ts";
@@ -23,19 +23,17 @@ describe.each(transports)("over %s, a node with a flipped bit in its log", (tran
     await acknowledge(ledger, 100);
     const victim = (await observer.leader()).id;
     await cluster.kill(victim);
-    const { data, configFile } = cluster.member(victim);
+    const { data } = cluster.member(victim);
     flipBit(join(data, "segment-0000000001.log"));
 
     const rejected = cluster.launch(victim);
     await expect(rejected.exited).resolves.toEqual({ code: 1, signal: null });
     expect(rejected.output).toContain("QUORATE_LOG_CORRUPT");
     expect(rejected.output).toContain("segment-0000000001.log is corrupted at offset");
-    expect(rejected.output).toContain("--rebuild");
+    expect(rejected.output).toContain("move the directory aside");
 
-    changeStorage(configFile, { onCorruption: "rebuild" });
-    const rebuilt = await cluster.start(victim);
-    expect(rebuilt.output).toContain('"msg":"rebuilding"');
-    expect(readdirSync(data).filter((name) => name.startsWith("corrupted-"))).toHaveLength(1);
+    moveAside(data);
+    await cluster.start(victim);
     await acknowledge(ledger, 50);
     await toBeVoter({ cluster, observer }, victim);
 
@@ -65,20 +63,14 @@ describe("flipped bits on two nodes of three", () => {
     files.forEach(flipBit);
     const corrupted = files.map((file) => readFileSync(file));
 
-    for (const id of [first, second]) {
-      changeStorage(cluster.member(id).configFile, { onCorruption: "rebuild" });
-    }
     const rejected = [first, second].map((id) => cluster.launch(id));
     for (const { exited } of rejected) {
       await expect(exited).resolves.toEqual({ code: 1, signal: null });
     }
     for (const { output } of rejected) {
-      expect(output).toContain("QUORATE_REBUILD_IMPOSSIBLE");
-      expect(output).toContain("requires 2 of 3 nodes with intact files");
+      expect(output).toContain("QUORATE_LOG_CORRUPT");
       expect(output).toContain("segment-0000000001.log is corrupted at offset");
-      expect(output).toMatch(
-        /keep .* and the directories of the other nodes.*-counter restore.*-counter recover/,
-      );
+      expect(output).toMatch(/If a majority .* Otherwise .* restore .* recover/);
     }
     expect(files.map((file) => readFileSync(file))).toEqual(corrupted);
 
@@ -100,8 +92,8 @@ describe("flipped bits on two nodes of three", () => {
     // Repair one of the two nodes. That restores a majority, which readmits the other node.
     writeFileSync(files[0] ?? "", intact[0] ?? "");
     await cluster.start(first);
-    const rebuilt = await cluster.start(second);
-    expect(rebuilt.output).toContain('"msg":"rebuilding"');
+    moveAside(cluster.member(second).data);
+    await cluster.start(second);
     await toBeVoter({ cluster, observer }, second);
     await expect(client.call.counters.add({ name: "hits", by: 1 })).resolves.toBe(31);
   });
@@ -119,7 +111,7 @@ describe("a node whose directory was replaced by an older copy of itself", () =>
       for (const { configFile } of cluster.members) changeStorage(configFile, { type });
       await cluster.startAll();
       await client.call.counters.add({ name: "hits", by: 1 });
-      const { data, configFile } = cluster.member("n2");
+      const { data } = cluster.member("n2");
       await cluster.kill("n2");
       cpSync(data, `${data}-copy`, { recursive: true, filter: (path) => !path.endsWith(".sock") });
       await cluster.start("n2");
@@ -136,11 +128,8 @@ describe("a node whose directory was replaced by an older copy of itself", () =>
         await client.call.counters.add({ name: "hits", by: 1 });
       }
       await Promise.all([cluster.kill("n1"), cluster.kill("n2")]);
-      const putBack = (): void => {
-        rmSync(data, { recursive: true });
-        cpSync(`${data}-copy`, data, { recursive: true });
-      };
-      putBack();
+      rmSync(data, { recursive: true });
+      cpSync(`${data}-copy`, data, { recursive: true });
       const third = cluster.launch("n3");
       const outdated = cluster.launch("n2");
       await expect(outdated.exited).resolves.toEqual({ code: 1, signal: null });
@@ -151,21 +140,22 @@ describe("a node whose directory was replaced by an older copy of itself", () =>
       const again = cluster.launch("n2");
       await expect(again.exited).resolves.toEqual({ code: 1, signal: null });
       expect(again.output).toContain("older copy of itself");
-      expect(again.output).toContain("The node did not start");
+      expect(again.output).not.toContain('"msg":"ready"');
+      expect(again.output).toContain("Move the directory aside");
 
       await cluster.start("n1");
       await third.ready;
-      putBack();
-      changeStorage(configFile, { onCorruption: "rebuild" });
-      const told = cluster.launch("n2");
-      await expect(told.exited).resolves.toEqual({ code: 1, signal: null });
-      expect(told.output).toContain("the next start gets everything from the other nodes");
+      moveAside(data);
       await cluster.start("n2");
       await toBeVoter({ cluster, observer }, "n2");
       await expect(client.call.counters.add({ name: "hits", by: 1 })).resolves.toBe(22);
     },
   );
 });
+
+function moveAside(data: string): void {
+  renameSync(data, `${data}-aside`);
+}
 
 function changeStorage(configFile: string, change: Readonly<Record<string, unknown>>): void {
   const config = JSON.parse(readFileSync(configFile, "utf8")) as Record<string, object>;

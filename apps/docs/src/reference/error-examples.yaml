@@ -97,9 +97,6 @@ QUORATE_PROPOSAL_DROPPED: >-
 QUORATE_PROPOSAL_TIMEOUT: index 42 (term 3) was not committed in time; the outcome is unknown
 QUORATE_RATE_LIMITED: a client with a limit of requests must send each call on its own
 QUORATE_READ_TIMEOUT: the read was not confirmed and applied within 5000 ms
-QUORATE_REBUILD_IMPOSSIBLE: >-
-  The files of n1 are corrupted, and the other nodes have no leader. Rebuilding n1 requires 2 of 3
-  nodes with intact files. corrupt store: the last entry has term 7, but the saved term is 5
 QUORATE_RELEASE_OUTDATED: >-
   this release lacks a breaking migration that has begun: shop.splitNames
 QUORATE_REQUEST_INVALID: The content type is "text/plain", expected application/json.

@@ -41,9 +41,9 @@ test("commands of the command line and of the service are listed, but no hidden 
   expect(parametersOf("complete")).toBeUndefined();
 });
 
-test("every flag of start is a key of the configuration, except two", () => {
+test("every flag of start is a key of the configuration, except --config", () => {
   const others = parametersOf("start")?.filter((flag) => !keyFlags.has(flag));
-  expect(others).toEqual(["--config <file>", "--rebuild"]);
+  expect(others).toEqual(["--config <file>"]);
   expect(keysBySection().flatMap(([, keys]) => keys)).toHaveLength(keyFlags.size);
 });
 

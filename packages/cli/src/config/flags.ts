@@ -32,10 +32,6 @@ export function configOptions(): readonly Option[] {
   return [
     new Option("--config <file>", "configuration file in JSON (default: QUORATE_CONFIG)"),
     ...configKeys.map(flagOf),
-    new Option(
-      "--rebuild",
-      "if this node's files are corrupted, set them aside and copy all data from the other nodes",
-    ),
   ];
 }
 
@@ -58,9 +54,6 @@ export function override(file: Unchecked, env: Environment, flags: Unchecked): U
     merged = withValue(merged, key.path, value);
   }
   problems.throwIfAny();
-  if (flags["rebuild"] === true) {
-    return withValue(merged, ["storage", "onCorruption"], "rebuild");
-  }
   return merged;
 }
 

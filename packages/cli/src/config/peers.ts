@@ -34,13 +34,6 @@ export function checkPeers(
       hint: 'A certificate names its node, but with peers ids are random. Set "secret" instead.',
     });
   }
-  if (settings.storage.onCorruption === "rebuild") {
-    problems.add({
-      path: "storage.onCorruption",
-      message: "cannot be rebuild with peers",
-      hint: "Move the directory of a corrupted node aside. The node then joins as a new member.",
-    });
-  }
   if (settings.listen.http === undefined) {
     const hint = 'With peers, set the address for HTTP, such as "0.0.0.0:8101".';
     problems.add({ path: "listen.http", message: "is missing", hint });

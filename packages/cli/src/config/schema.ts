@@ -147,9 +147,7 @@ const http = section({
     section({
       cert: described(file, "certificate for HTTPS, for the host that clients use (PEM)"),
       key: described(file, "private key for HTTPS"),
-      ca: v.exactOptional(
-        described(file, "authorities of client certificates and of other nodes' HTTPS ports"),
-      ),
+      ca: v.exactOptional(described(file, "authorities of client certificates")),
     }),
   ),
   hosts: v.optional(
@@ -162,20 +160,8 @@ const http = section({
 /** The storages whose files the command line can handle itself: see ../offline/storages.ts. */
 export const storageTypes = ["file", "sqlite"] as const;
 
-export function isOwnStorage(type: string): boolean {
-  return storageTypes.some((own) => own === type);
-}
-
 const storage = adapterSection({
   type: v.optional(described(text("type"), "storage of the log and the snapshots"), "file"),
-  convert: v.optional(
-    described(v.boolean(), "convert the data of another storage at the start"),
-    false,
-  ),
-  onCorruption: v.optional(
-    described(v.picklist(["halt", "rebuild"]), "what to do if this node's files are corrupted"),
-    "halt",
-  ),
 });
 
 const log = section({

@@ -4,7 +4,7 @@
 import type { Adapters } from "../adapters.ts";
 import { quote } from "./parse.ts";
 import type { Problems } from "./problems.ts";
-import { isOwnStorage, type Settings } from "./schema.ts";
+import type { Settings } from "./schema.ts";
 import type { Rows } from "./types.ts";
 
 /** The node supplies these options, from the named keys. A value in the section would be lost. */
@@ -41,13 +41,5 @@ export function checkSections(settings: Settings, problems: Problems): void {
     if (!(option in settings[section])) continue;
     const hint = `Set ${key} instead, outside this section.`;
     problems.add({ path: section, message: `unknown key "${option}"`, hint });
-  }
-  const { type, convert, onCorruption } = settings.storage;
-  if (!isOwnStorage(type) && (convert || onCorruption === "rebuild")) {
-    problems.add({
-      path: convert ? "storage.convert" : "storage.onCorruption",
-      message: "works only with the storages file and sqlite",
-      hint: "Remove it. Move the data of this node aside instead, while a majority runs.",
-    });
   }
 }

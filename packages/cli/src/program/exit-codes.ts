@@ -41,11 +41,6 @@ const ownErrors: Readonly<Record<string, Description>> = {
     "The certificates were not copied",
     "Correct the command of --copy, and run this command again.",
   ),
-  QUORATE_REBUILD_IMPOSSIBLE: entry(
-    failure,
-    "The other nodes cannot rebuild this node",
-    "Start the other nodes: a majority with intact files is required.",
-  ),
 };
 
 const systemError = entry(
@@ -72,7 +67,6 @@ const systemHints: Readonly<Record<string, string>> = {
  * Remedies that name commands and configuration keys. They replace the remedies for HTTP callers.
  */
 const hints: Readonly<Record<string, string>> = {
-  QUORATE_STORE_OUTDATED: "Start the node with --rebuild: the others send it everything.",
   QUORATE_STATE_DIVERGED:
     "Start all voters. The node that differs from the majority, which may be the leader, " +
     "then stops. Move its data directory aside, and start it again. If none stops, transfer " +

@@ -34,7 +34,7 @@ export function composeStores(
   checked: CheckedConfig,
   context: StorageContext,
 ): Promise<NodeStores> {
-  const { type: _type, convert: _convert, onCorruption: _on, ...options } = checked.config.storage;
+  const { type: _type, ...options } = checked.config.storage;
   return create(checked, "storage", () => checked.rows.storage({ ...context, options }));
 }
 

@@ -14,7 +14,6 @@ import { escapeControls } from "../program/terminal.ts";
 import { tuneHeap } from "./heap.ts";
 import { prettyLine } from "./log.ts";
 import { LogOutput } from "./log-output.ts";
-import { isCorruption, setCorruptFilesAside } from "./rebuild.ts";
 import { type LogDestination, type ServerDefinition, startServer } from "./server.ts";
 
 /** A node needs up to 10 s to hand over its vote. Process managers should allow 15 s. */
@@ -52,18 +51,12 @@ export async function runNode<S extends State>(
   tuneHeap(memoryOfProcess().processBytes);
 
   const failure = await server.failed;
-  const { code, detail, hint } = failure;
+  const { detail, hint } = failure;
   tell(
     `error: ${fullCodeOf(failure)}: ${detail}\n  ${hint}\n  The node has stopped; see its log.\n`,
   );
   signalHandlers.uninstall();
   await server.close();
-  if (isCorruption({ code }) && checked.config.storage.onCorruption === "rebuild") {
-    const { keptIn } = await setCorruptFilesAside(checked, { code, message: detail });
-    tell(
-      `  Its files are kept in ${keptIn}; the next start gets everything from the other nodes.\n`,
-    );
-  }
   return exitCodes.failure;
 }
 

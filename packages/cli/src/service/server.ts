@@ -16,10 +16,8 @@ import { composeStores, composeTransport } from "./compose.ts";
 import { DatabaseFolder } from "../offline/storages.ts";
 import { offeredRows } from "../config/library-options.ts";
 import type { CheckedConfig, Config, Member } from "../config/types.ts";
-import { convertStorage } from "./convert-storage.ts";
 import { createLogger, logEvent } from "./log.ts";
 import { makeStoreFilesPrivate } from "./private-files.ts";
-import { startOrRebuild } from "./rebuild.ts";
 import { type RunningService, type ServiceDefinition, startService } from "./start-service.ts";
 
 export type ServerDefinition<S extends State> = ServiceDefinition<S> & {
@@ -69,14 +67,16 @@ export async function startServer<S extends State>(
   // Audit lines and `ready` are written at every `log.level`.
   const audit = logger.child({}, { level: "info" });
   const access = new AccessFiles(checked, audit, monitor);
-  const start = async (): Promise<RunningService<S>> => {
+  let service: RunningService<S>;
+  try {
+    await access.load();
     const transport = await composeTransport(checked);
-    return startService(definition, {
+    service = await startService(definition, {
       ...sharedOptionsOf(config),
       ...placeOptionsOf(config),
       name: nameForHost(hostname()),
       version: definition.version,
-      ...(await storeOptionsOf(checked, logger, monitor)),
+      ...(await storeOptionsOf(checked, logger)),
       transport: wrapTransport(transport),
       ...portOptionsOf(config, access, logger),
       access: config.access,
@@ -88,11 +88,6 @@ export async function startServer<S extends State>(
         if (event.type === "failed") failed.resolve(event);
       },
     });
-  };
-  let service: RunningService<S>;
-  try {
-    await access.load();
-    service = await startOrRebuild({ config, logger }, start);
   } catch (error) {
     access.close();
     throw error;
@@ -113,13 +108,8 @@ export async function startServer<S extends State>(
   return { url, clientUrl, failed: failed.promise, close, [Symbol.asyncDispose]: close };
 }
 
-/** Also converts the data directory, if the configuration asks for that. */
-async function storeOptionsOf(checked: CheckedConfig, logger: Logger, monitor: NodeMonitor) {
-  const { data, storage, snapshots } = checked.config;
-  await convertStorage({ data, storage }, (details) => logger.info(details, "convertingStorage"), {
-    onWaiting: (incident) => monitor.onEvent({ type: "incident", ...incident }),
-  });
-  // A conversion keeps the database, and this command is the only one that converts.
+async function storeOptionsOf(checked: CheckedConfig, logger: Logger) {
+  const { data, snapshots } = checked.config;
   new DatabaseFolder(data).checkUnmarked();
   const stores = await composeStores(checked, {
     directory: data,

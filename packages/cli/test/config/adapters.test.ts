@@ -67,12 +67,6 @@ test("a row that returns only a log is rejected with its name", async () => {
   );
 });
 
-test("a storage whose files are unknown cannot be rebuilt", async () => {
-  const storage = { type: "mine", onCorruption: "rebuild" };
-  const storages = { mine: () => sqlite("d") };
-  await expect(check({ storage }, { storages })).rejects.toThrow("only with the storages file and");
-});
-
 test("NATS beyond loopback causes a warning, unless it has TLS", async () => {
   const transport = { type: "nats", servers: ["nats://10.0.0.9"], subjectPrefix: "prod.raft" };
   const warnings = [expect.stringContaining("NATS without tls:// beyond this machine")];

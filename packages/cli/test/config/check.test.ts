@@ -1,9 +1,7 @@
 // Valid configurations with their defaults, and invalid configurations with their exact errors.
 
-import { Command } from "commander";
 import { expect, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
-import { configOptions, override } from "../../src/config/flags.ts";
 import type { Unchecked } from "../../src/config/json.ts";
 import { adapters } from "../support/adapters.ts";
 
@@ -45,7 +43,7 @@ test("a minimal configuration gets the defaults of its own keys, and leaves the 
   expect(config).toMatchObject({
     listen: { peer: { host: "127.0.0.1", port: 7101 }, http: { host: "127.0.0.1", port: 8101 } },
     transport: { type: "tcp" },
-    storage: { type: "file", convert: false, onCorruption: "halt" },
+    storage: { type: "file" },
   });
   expect(config.raft).toBeUndefined();
   expect(warnings).toEqual([]);
@@ -94,7 +92,7 @@ test("the complete form is accepted", () => {
     listen: { peer: "0.0.0.0:7101", http: "[::1]:0" },
     access: "open",
     transport: { type: "tcp", insecure: true },
-    storage: { type: "sqlite", convert: false, onCorruption: "rebuild" },
+    storage: { type: "sqlite" },
     raft: {
       electionTimeoutMs: [300, 600],
       heartbeatMs: 100,
@@ -105,24 +103,10 @@ test("the complete form is accepted", () => {
   };
   expect(check(config).config).toMatchObject({
     listen: { peer: { host: "0.0.0.0", port: 7101 }, http: { host: "::1", port: 0 } },
-    storage: { type: "sqlite", convert: false, onCorruption: "rebuild" },
+    storage: { type: "sqlite" },
     raft: { electionTimeoutMs: [300, 600], preVote: false },
   });
 });
-
-test.each([["--rebuild"], ["--storage-on-corruption", "rebuild"]])(
-  "%s makes a node rebuild corrupted files",
-  (...flags) => {
-    const command = new Command();
-    for (const option of configOptions()) command.addOption(option);
-    const values = command.parse(flags, { from: "user" }).opts();
-    expect(check(override(valid(), {}, values)).config.storage).toEqual({
-      type: "file",
-      convert: false,
-      onCorruption: "rebuild",
-    });
-  },
-);
 
 const bad: readonly {
   path: readonly string[];
@@ -133,9 +117,9 @@ const bad: readonly {
   reason?: string;
 }[] = [
   {
-    path: ["storage", "onCorruption"],
+    path: ["log", "level"],
     value: "ignore",
-    text: 'n1.json: storage.onCorruption: "ignore" is unknown',
+    text: 'n1.json: log.level: "ignore" is unknown',
   },
   { path: ["data"], value: undefined, text: "n1.json: data: is missing, must be a string" },
   { path: ["members"], value: [], text: "n1.json: members: must be an object, found []" },

@@ -98,7 +98,7 @@ test("every key can be a flag, and no file is needed", () => {
     },
     transport: { type: "tcp", insecure: true },
     codec: { type: "msgpack" },
-    storage: { type: "sqlite", convert: false, onCorruption: "halt" },
+    storage: { type: "sqlite" },
     raft: expect.objectContaining({
       electionTimeoutMs: [300, 900],
       heartbeatMs: 60,

@@ -99,7 +99,6 @@ test.each([
   [{ access: undefined }, "access: is missing"],
   [{ data: "data/{id}" }, "data: contains {id}"],
   [{ data: undefined }, "data: is missing"],
-  [{ storage: { onCorruption: "rebuild" } }, "joins as a new member"],
   [{ secret: undefined }, "the option secret is missing"],
   [{ secret: undefined, transport: { type: "tcp", tls } }, "tls: cannot be combined with peers"],
   [{ transport: { type: "tcp", insecure: true } }, "insecure has no meaning together with secret"],

@@ -105,11 +105,7 @@ test("config check accepts a shared file for every member, and ignores the varia
 });
 
 test.each([
-  [
-    { QUORATE_STORAGE_CONVERT: "yes" },
-    2,
-    'variables: storage.convert: must be true or false, found "yes"',
-  ],
+  [{ QUORATE_RAFT_PRE_VOTE: "yes" }, 2, "variables: raft.preVote"],
   [{ QUORATE_MEMBERS: "{" }, 2, "QUORATE_MEMBERS: is invalid"],
   [{ QUORATE_RAFT_HEARTBEAT_MS: "0" }, 2, "variables: raft.heartbeatMs is 0, which is invalid"],
   [{ QUORATE_ID: "n4" }, 2, '"n4" is not a member'],

@@ -10,7 +10,6 @@ import { program } from "../src/main.ts";
 import { runCommand } from "@quorate/cli/src/program/program.ts";
 import { checkConfig } from "@quorate/cli/src/config/check.ts";
 import { loadConfig } from "@quorate/cli/src/config/load.ts";
-import { setCorruptFilesAside } from "@quorate/cli/src/service/rebuild.ts";
 import { startServer } from "@quorate/cli/src/service/server.ts";
 import { definition } from "../src/definition.ts";
 import { run } from "./cli/run.ts";
@@ -167,16 +166,6 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
     );
     expect(await quorate(command, { QUORATE_ENDPOINTS: server.url })).toContain("--ca-file");
   }
-
-  // A node with corrupted files looks for a leader before it sets them aside.
-  const members = {
-    ...at(server.url).members,
-    n2: { peer: "127.0.0.1:1", http: "https://127.0.0.1:2" },
-  };
-  const corrupted = loadConfig(file, { id: "n2", members, data: directory }, { env: {} });
-  expect(await setCorruptFilesAside(corrupted, { code: "", message: "" })).toMatchObject({
-    keptIn: expect.stringContaining("corrupted-"),
-  });
 
   const [second = ""] = (
     await quorate("token create operator --role admin --config ~/n1.json")

@@ -1,5 +1,4 @@
-// How a start, a conversion and a recovery treat a data directory that a peer has recognized as an
-// older copy.
+// How a start and a recovery treat a data directory that a peer has recognized as an older copy.
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -48,20 +47,9 @@ async function rejectedDirectory(type: StorageType): Promise<string> {
 test("a start on a rejected copy names the remedy, and does not suggest a search for corruption", async () => {
   await expect(startOn(await rejectedDirectory("file"), { type: "file" })).rejects.toMatchObject({
     code: "QUORATE_STORE_OUTDATED",
-    hint: expect.stringMatching(/^(?!.*(verify|corruption)).*--rebuild/),
+    hint: expect.stringMatching(/^(?!.*(verify|corruption))Move the directory aside/),
   });
 });
-
-test.each([
-  ["file", "sqlite"],
-  ["sqlite", "file"],
-] as const)(
-  "a rejected copy stays rejected after a conversion from %s to %s",
-  async (from, type) => {
-    const started = startOn(await rejectedDirectory(from), { type, convert: true });
-    await expect(started).rejects.toMatchObject({ code: "QUORATE_STORE_OUTDATED" });
-  },
-);
 
 test.each(["file", "sqlite"] as const)(
   "a new cluster can be recovered from a rejected copy (%s)",

@@ -60,9 +60,8 @@ export function checkStorageKind(options: StorageDirectory): void {
         `which the storage "${kind}" cannot read.`,
       hint:
         `Nothing was changed. Open the directory with the storage "${storage}". ` +
-        "To change the storage of a node, convert its data " +
-        "(start --storage-convert of the service, or copyStores of @quorate/raft), " +
-        "or move the directory aside while a majority runs.",
+        "To change the storage of a node, move the directory aside while a majority runs, " +
+        "or restore a backup with --storage-type.",
       details: { directory, file, storage },
     });
   }

@@ -4,10 +4,7 @@
 // saved snapshot. That loses the committed entries which this node never received, so only an
 // operator may decide it. The new store has another cluster id, and the old store is not changed.
 //
-// `copyStores` loses nothing. It keeps the member, its vote and its cluster, and changes only the
-// adapters.
-//
-// Both write the identity last. No node starts from data without an identity, so a partly written
+// It writes the identity last. No node starts from data without an identity, so a partly written
 // store is rejected. With the identity first, a node could start without its entries or its vote.
 
 import {
@@ -16,7 +13,6 @@ import {
   type Random,
   type SnapshotStore,
   type StoredSnapshot,
-  type StoredState,
   type StoreIdentity,
 } from "@quorate/contracts";
 import { alreadyInitialised, checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -197,41 +193,6 @@ export async function writeNewCluster(
   await storage.writeMetadata(JSON.stringify(metadata));
   await storage.initialise({ clusterName, nodeId, incarnation });
   return { clusterId, index, term };
-}
-
-/**
- * Copies everything that a stopped node has stored, so that it can continue with
- * other adapters. `from.stored` is the result of `from.storage.load()`. The other three stores must
- * not be loaded yet. Resolves when the copy is durable.
- *
- * Never start a node from the original afterwards: its vote would be outdated.
- *
- * Rejects with `QUORATE_STORAGE_REJECTED/alreadyInitialised` if `to` is not empty, and with
- * `QUORATE_CLUSTER_MISMATCH` if snapshot and log are of different clusters. After a failure, delete
- * the copy.
- */
-export async function copyStores(stores: {
-  readonly from: Stores & { readonly stored: StoredState };
-  readonly to: Stores;
-}): Promise<void> {
-  checkArgument(schema.object({ from: storesSchema, to: storesSchema }), "stores", stores);
-  const { from, to } = stores;
-  checkArgument(schema.anyObject, "stores.from.stored", from.stored);
-  const { identity, hardState, log, metadata } = from.stored;
-  const snapshot = await from.snapshots.load();
-  if (identity === undefined) throw unusedStore();
-  const clusterId = clusterIdOf(from.stored, snapshot);
-  await loadFresh(to);
-  if (snapshot !== undefined && clusterId !== undefined) {
-    await writeSnapshot(to.snapshots, sourceOf(snapshot, from.snapshots), clusterId);
-  }
-  await to.storage.write({ hardState, entries: [] });
-  if (log.base.index > 0) await to.storage.compact(log.base);
-  for await (const entries of entriesOf(from.storage, log.base.index + 1, log.lastIndex)) {
-    await to.storage.write({ entries });
-  }
-  if (metadata !== undefined) await to.storage.writeMetadata(metadata);
-  await to.storage.initialise(identity);
 }
 
 /** Loads the stores, and throws unless they are empty. New data would be mixed with their data. */

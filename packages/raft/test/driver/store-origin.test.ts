@@ -7,7 +7,7 @@ import {
   memorySnapshotStore,
 } from "@quorate/memory";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { copyStores, readClusterData, type Stores, writeNewCluster } from "../../src/index.ts";
+import { readClusterData, type Stores, writeNewCluster } from "../../src/index.ts";
 import { membersOf, rejectionOf, TestCluster, word } from "../support/cluster.ts";
 
 type Disk = MemoryDisk | undefined;
@@ -48,10 +48,6 @@ async function stoppedNode(cluster: TestCluster, words: number) {
   return { disk, clusterId };
 }
 
-async function copy(from: Stores, to: Stores): Promise<void> {
-  await copyStores({ from: { ...from, stored: await from.storage.load() }, to });
-}
-
 async function restore(from: Stores, to: Stores) {
   return writeNewCluster(await readClusterData(from), initialVoter, to);
 }
@@ -60,7 +56,6 @@ describe("the snapshot of another cluster with the same name", () => {
   const uses = {
     "a start": start,
     readClusterData: (_: TestCluster, stores: Stores) => readClusterData(stores),
-    copyStores: (_: TestCluster, stores: Stores) => copy(stores, storesOn(memoryDisk())),
   };
 
   describe.each([
@@ -165,20 +160,17 @@ function recordedStores(disk: MemoryDisk, copies: MemoryDisk[]): Stores {
   return { storage: { ...storage, ...changes }, snapshots };
 }
 
-describe.each([
-  { name: "writeNewCluster", fill: restore },
-  { name: "copyStores", fill: copy },
-])("$name", ({ fill }) => {
+describe("writeNewCluster", () => {
   test.each([2, 12])("of %i words leaves no store that starts, wherever it ends", async (words) => {
     const cluster = newCluster(1);
     const { disk } = await stoppedNode(cluster, words);
     const copies: MemoryDisk[] = [];
-    await fill(storesOn(disk), recordedStores(memoryDisk(), copies));
+    await restore(storesOn(disk), recordedStores(memoryDisk(), copies));
     // Before the first change of the log, the target may still be untouched.
     for (const partial of copies.slice(1)) {
       const rejection = await rejectionOf(start(cluster, storesOn(partial)));
       expect(rejection).toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
-      const repeated = await rejectionOf(fill(storesOn(disk), storesOn(partial)));
+      const repeated = await rejectionOf(restore(storesOn(disk), storesOn(partial)));
       expect(repeated).toMatchObject({
         code: "QUORATE_STORAGE_REJECTED",
         details: { reason: "alreadyInitialised" },
@@ -191,7 +183,9 @@ describe.each([
     const cluster = newCluster(1);
     const { disk } = await stoppedNode(cluster, 2);
     const other = await stoppedNode(cluster, 12);
-    const rejection = await rejectionOf(fill(storesOn(disk), storesOn(memoryDisk(), other.disk)));
+    const rejection = await rejectionOf(
+      restore(storesOn(disk), storesOn(memoryDisk(), other.disk)),
+    );
     expect(rejection).toMatchObject({
       code: "QUORATE_STORAGE_REJECTED",
       details: { reason: "alreadyInitialised" },

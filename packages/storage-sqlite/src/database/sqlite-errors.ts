@@ -24,7 +24,7 @@ const resultCodes = {
 /**
  * Translates an error that SQLite, the system or this package has thrown.
  *
- * Only a clear sign of corruption is reported as corruption, because a rebuild then sets the files
+ * Only a clear sign of corruption is reported as corruption, because its remedy moves the files
  * aside. Any other error, such as a full disk, fails the store but leaves its data in use.
  */
 export function translateError(

@@ -4,7 +4,7 @@
 // calls. A smaller result shows a lost write, and a larger result shows a duplicated write.
 
 import { X509Certificate } from "node:crypto";
-import { globSync, readFileSync, rmSync } from "node:fs";
+import { globSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@quorate/client";
 import { codeOf } from "@quorate/contracts";
@@ -15,7 +15,7 @@ import { Site, until } from "./support/site.ts";
 
 const config = "~/cluster.json";
 const all = ["n1", "n2", "n3", "n4", "n5"];
-const sqlite = "--storage sqlite --storage-convert";
+const sqlite = "--storage sqlite";
 let site: Site;
 
 test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }, async () => {
@@ -134,8 +134,9 @@ async function exchangeAuthority(): Promise<void> {
 async function changeStorage(ids: readonly string[]): Promise<void> {
   for (const id of ids) {
     await site.stop([id]);
+    renameSync(site.path(`~/data/${id}`), site.path(`~/data/${id}-old`));
     await site.start([id], config, sqlite);
-    expect(site.logs[id]).toContain('"from":"file","to":"sqlite"');
+    expect(readdirSync(site.path(`~/data/${id}`))).toContain("raft-log.sqlite");
     await site.quorate(`members wait ${id}`);
   }
 }
