@@ -1,5 +1,5 @@
 // The command line of the shop: start, status, doctor, members, backups and recovery, and one
-// command of its own. Try `node shop-cli.ts --help`. Its variables begin with SHOP_.
+// command of its own. Try `node shop-cli.ts --help`.
 
 import { runCli } from "@quorate/cli";
 import { shop } from "./shop.ts";

@@ -18,10 +18,10 @@ test("the shop is started, inspected, backed up and recovered", async () => {
   const [peer, http] = await freeAddresses(3);
   const env = {
     NODE_COMPILE_CACHE: join(cwd, "cache"),
-    SHOP_CLUSTER: "shop",
-    SHOP_ID: "n1",
-    SHOP_MEMBERS: `n1=${peer},${http}`,
-    SHOP_ENDPOINTS: http,
+    QUORATE_CLUSTER: "shop",
+    QUORATE_ID: "n1",
+    QUORATE_MEMBERS: `n1=${peer},${http}`,
+    QUORATE_ENDPOINTS: http,
   };
 
   /** Resolves with the output of a command, and rejects if the command fails. */
@@ -67,7 +67,7 @@ test("the shop is started, inspected, backed up and recovered", async () => {
   await stop();
 
   const steps = await shop("recover --data first --into second --id n1 --yes");
-  expect(steps).toContain("shop members add");
+  expect(steps).toContain("quorate members add");
   await start("second");
   expect(await shop("sell tea")).toBe("2\n");
 });

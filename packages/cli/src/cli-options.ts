@@ -12,11 +12,7 @@ import type { ServiceDefinition } from "./service/start-service.ts";
 export type CliOptions<S extends State> = Omit<ServiceDefinition<S>, "state"> & {
   /** The state that `start` runs. Without it, the program only operates other programs' nodes. */
   readonly state?: S;
-  /**
-   * The name of the program: lowercase letters, digits and hyphens. It is also the prefix of the
-   * environment variables, so `my-shop` reads `MY_SHOP_ENDPOINTS`. A name that begins with
-   * `quorate-` keeps the prefix `QUORATE_`.
-   */
+  /** The name of the program in its help: lowercase letters, digits and hyphens. */
   readonly name: string;
   /** The first line of the help. Default: none. */
   readonly description?: string;

@@ -9,7 +9,6 @@ import { loadConfig } from "./config/load.ts";
 import { isLockCommand } from "./lock/flags.ts";
 import { ownProcess } from "./lock/own-process.ts";
 import { type CliIo, UsageError } from "./program/cli.ts";
-import { ProgramName } from "./program/program-name.ts";
 import { hasLocks, runCommand } from "./program/program.ts";
 import { checkAdapters } from "./service/compose.ts";
 import { nodeVersionProblem } from "./service/node-version.ts";
@@ -70,10 +69,9 @@ async function startNode<S extends State>(
   }
   // The other commands do not need the server, and start faster without it.
   const { runNode } = await import("./service/run-node.ts");
-  const name = new ProgramName(options.name, process.env);
-  const checked = loadConfig(file, flags, { env: name.variables, adapters });
+  const checked = loadConfig(file, flags, { adapters });
   const { warnings } = await checkAdapters(checked);
-  return runNode({ ...options, state }, { ...checked, warnings }, name);
+  return runNode({ ...options, state }, { ...checked, warnings });
 }
 
 /** Node still prints the exception and ends the process. Only the exit code changes. */

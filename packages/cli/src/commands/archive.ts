@@ -34,8 +34,8 @@ export function addArchiveCommands(cli: Cli): void {
 }
 
 /** Returns the archive that `start` and `openDatabase` would use in this environment. */
-export function defaultArchive({ variables }: Cli): string {
-  const location = variables["QUORATE_ARCHIVE"];
+export function defaultArchive({ io }: Cli): string {
+  const location = io.env["QUORATE_ARCHIVE"];
   if (location) return location;
   const hint = "Pass its URL or path as the argument, or set QUORATE_ARCHIVE.";
   throw new UsageError("no archive or backup is named", hint);

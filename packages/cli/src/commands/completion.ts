@@ -27,14 +27,15 @@ complete -c ${name} -f -a '(__${name})'
 
 /** Adds `completion`, and the hidden command `complete`, which the scripts call. */
 export function addCompletion({ program, io }: Cli): void {
+  const name = program.name();
   program
     .command("completion")
     .addArgument(new Argument("<shell>").choices(Object.keys(scripts)))
     .description("print the script that completes commands in bash, zsh or fish")
-    .addHelpText("after", '\nIn ~/.bashrc:   eval "$(quorate completion bash)"')
-    .addHelpText("after", 'In ~/.zshrc:    eval "$(quorate completion zsh)"   (after compinit)')
-    .addHelpText("after", "In config.fish: quorate completion fish | source")
-    .action((shell: keyof typeof scripts) => io.stdout(scripts[shell](program.name())));
+    .addHelpText("after", `\nIn ~/.bashrc:   eval "$(${name} completion bash)"`)
+    .addHelpText("after", `In ~/.zshrc:    eval "$(${name} completion zsh)"   (after compinit)`)
+    .addHelpText("after", `In config.fish: ${name} completion fish | source`)
+    .action((shell: keyof typeof scripts) => io.stdout(scripts[shell](name)));
 
   program.command("complete [words...]", { hidden: true }).action((words: readonly string[]) => {
     const word = words.at(-1) ?? "";

@@ -36,7 +36,7 @@ export function addConfigCommands(cli: Cli, adapters: Adapters): void {
         "without an id, the configuration of all",
     )
     .action((file: string | undefined, flags: Flags) => {
-      const program = { env: cli.variables, adapters };
+      const program = { env: cli.io.env, adapters };
       return check(cli, loadConfigs(file ?? fileOf(cli, flags), flags, program));
     });
   config
@@ -44,7 +44,7 @@ export function addConfigCommands(cli: Cli, adapters: Adapters): void {
     .description("print the JSON schema of the configuration file, for editors")
     .action(() => {
       const schema = JSON.stringify(fileJsonSchema(), undefined, 2);
-      cli.io.stdout(`${cli.programName.translate(schema)}\n`);
+      cli.io.stdout(`${schema}\n`);
     });
 }
 
@@ -75,8 +75,8 @@ async function check(
   cli.report({ nodes, warnings, mayBootstrap }, verdict + line);
 }
 
-function fileOf({ variables }: Cli, flags: Flags): string | undefined {
-  return flags.config ?? (variables["QUORATE_CONFIG"] || undefined);
+function fileOf({ io }: Cli, flags: Flags): string | undefined {
+  return flags.config ?? (io.env["QUORATE_CONFIG"] || undefined);
 }
 
 function addConfigOptions(command: Command, adapters: Adapters): Command {

@@ -18,8 +18,8 @@ export type NodeFlags = Addresses & {
 };
 
 /** Returns the option `--data`, with the default that `start` and `openDatabase` have. */
-export function dataOption({ variables }: Cli, description: string): Option {
-  const directory = variables["QUORATE_DATA"] || "./data";
+export function dataOption({ io }: Cli, description: string): Option {
+  const directory = io.env["QUORATE_DATA"] || "./data";
   const option = new Option("--data <directory>", description);
   return option.default(directory, "QUORATE_DATA, or ./data");
 }

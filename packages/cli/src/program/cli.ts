@@ -10,7 +10,6 @@ import { wrongPortHintOf } from "../cluster/http.ts";
 import type { Environment } from "../config/flags.ts";
 import type { OwnProcess } from "../lock/own-process.ts";
 import { exitCodes } from "./exit-codes.ts";
-import { ProgramName } from "./program-name.ts";
 import { escapeControls } from "./terminal.ts";
 
 /** The parts of the process that the command line uses. Tests replace them. */
@@ -54,7 +53,6 @@ export class UsageError extends Error {
 export class Cli {
   /** The root command. It collects the shared options, before or after the name of a command. */
   readonly program: Command;
-  readonly programName: ProgramName;
   /** The streams escape control characters, unless stdout is a pipe or a file. */
   readonly io: CliIo;
   /** Writes to stdout with colours and cursor movements. The caller must escape foreign text. */
@@ -82,18 +80,12 @@ export class Cli {
 
   constructor(name: string, io: CliIo) {
     this.program = new Command(name);
-    this.programName = new ProgramName(name, io.env);
     this.draw = (text) => io.stdout(text);
     this.io = {
       ...io,
       stdout: (text) => io.stdout(io.isTerminal ? escapeControls(text) : text),
       stderr: (text) => io.stderr(escapeControls(this.forPeople(text))),
     };
-  }
-
-  /** The environment variables of the program. Their names begin with `QUORATE_` here. */
-  get variables(): Environment {
-    return this.programName.variables;
   }
 
   get isJson(): boolean {
@@ -109,7 +101,7 @@ export class Cli {
   endpoints(): readonly string[] {
     const list: string =
       this.program.getOptionValue("endpoints") ??
-      (this.variables["QUORATE_ENDPOINTS"] || this.#adminEndpoint());
+      (this.io.env["QUORATE_ENDPOINTS"] || this.#adminEndpoint());
     const addresses = list
       .split(",")
       .map((address) => address.trim())
@@ -126,7 +118,7 @@ export class Cli {
 
   /** Returns the address at which this machine reaches a node with the same `QUORATE_ADMIN`. */
   #adminEndpoint(): string {
-    const admin = this.variables["QUORATE_ADMIN"]?.trim() || this.defaultAdmin;
+    const admin = this.io.env["QUORATE_ADMIN"]?.trim() || this.defaultAdmin;
     const port = /^(?:0\.0\.0\.0:|\[::\]:)?(\d+)$/.exec(admin)?.[1];
     return port === undefined ? admin : `127.0.0.1:${port}`;
   }
@@ -174,9 +166,9 @@ export class Cli {
     return this.#names.get(id) ?? id;
   }
 
-  /** Returns a text with the name of this program, and with display names in place of ids. */
+  /** Returns a text with display names in place of ids. */
   forPeople(text: string): string {
-    return replaceIds(this.programName.translate(text), (id) => this.nameOf(id));
+    return replaceIds(text, (id) => this.nameOf(id));
   }
 
   /** Prints `json` as one line with `-o json`, and `text` otherwise. */
@@ -191,7 +183,7 @@ export class Cli {
 
   /** Sends a request with the token and the certificates. The first request reads their files. */
   readonly fetch: FetchFunction = async (url, init) => {
-    const sources = { flags: this.program.opts(), variables: this.variables };
+    const sources = { flags: this.program.opts(), variables: this.io.env };
     this.#fetch ??= fetchWithCredentials(sources, this.io.fetch);
     return this.#fetch(url, init).catch((error: unknown) => {
       this.wrongPortHint ??= wrongPortHintOf(url, error);

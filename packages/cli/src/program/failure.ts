@@ -48,7 +48,7 @@ async function printError(cli: Cli, error: unknown): Promise<number> {
   // The errors of other libraries may have a `hint` and `details` too, but of any type.
   const details = isOurError(error) ? error : { message: error.message };
   const fullCode = fullCodeOf(error);
-  const hint = cli.programName.translate(hintOf(cli, fullCode, details));
+  const hint = hintOf(cli, fullCode, details);
   if (cli.isJson) await printJson(cli, details, { code, hint });
   // The message of a system error begins with its code.
   const hasCode = error.message.startsWith(`${code}: `);

@@ -41,11 +41,10 @@ export async function runCommand<S extends State>(
   const cli = new Cli(options.name, io);
   if (options.state === undefined) cli.defaultAdmin = TEMPLATE_ADMIN;
   io.onCrash?.((exitCode) => exitCodeOfFailure(cli, exitCode));
-  const translate = (text: string): string => cli.programName.translate(text);
   // A subcommand copies these settings when it is created, so they come first.
   cli.program.exitOverride().configureOutput({
-    writeOut: (text) => io.stdout(translate(text)),
-    writeErr: (text) => io.stderr(translate(text)),
+    writeOut: (text) => io.stdout(text),
+    writeErr: (text) => io.stderr(text),
     getOutHasColors: () => false,
     getErrHasColors: () => false,
   });

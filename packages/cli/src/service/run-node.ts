@@ -9,7 +9,6 @@ import { memoryOfProcess } from "@quorate/node/internal";
 import closeWithGrace from "close-with-grace";
 import type { CheckedConfig, Config } from "../config/types.ts";
 import { exitCodes } from "../program/exit-codes.ts";
-import type { ProgramName } from "../program/program-name.ts";
 import { escapeControls } from "../program/terminal.ts";
 import { tuneHeap } from "./heap.ts";
 import { prettyLine } from "./log.ts";
@@ -26,14 +25,13 @@ const SHUTDOWN_MS = 14_000;
 export async function runNode<S extends State>(
   definition: ServerDefinition<S>,
   checked: CheckedConfig,
-  name: ProgramName,
 ): Promise<number> {
   const tell = (text: string): void => {
-    process.stderr.write(escapeControls(name.translate(text)));
+    process.stderr.write(escapeControls(text));
   };
   for (const warning of checked.warnings) tell(`warning: ${warning}\n`);
   const waiting = Promise.withResolvers<undefined>();
-  const log = { ...logToStdout(checked.config, name), onWaiting: () => waiting.resolve(undefined) };
+  const log = { ...logToStdout(checked.config), onWaiting: () => waiting.resolve(undefined) };
   const starting = startServer(definition, checked, log);
   // The handlers are installed at once, so that a signal during the start also closes the node.
   const signalHandlers = closeWithGrace({ delay: SHUTDOWN_MS, logger: false }, async ({ err }) => {
@@ -60,7 +58,7 @@ export async function runNode<S extends State>(
   return exitCodes.failure;
 }
 
-function logToStdout({ cluster, id, log }: Config, name: ProgramName): LogDestination {
+function logToStdout({ cluster, id, log }: Config): LogDestination {
   const isPretty = log.format === "auto" ? isatty(1) : log.format === "pretty";
   const usesColor = isatty(1) && (process.env["NO_COLOR"] ?? "") === "";
   const format = (line: string): string => (isPretty ? prettyLine(line, usesColor) : line);
@@ -68,12 +66,5 @@ function logToStdout({ cluster, id, log }: Config, name: ProgramName): LogDestin
     const details = { level: "warn", time: new Date().toISOString(), cluster, node: id, lines };
     return format(`${JSON.stringify({ ...details, msg: "logLinesDropped" })}\n`);
   });
-  return {
-    metrics: output.metrics,
-    write(line) {
-      // An audit line quotes the input of a client, which must stay exact.
-      const isAudit = line.endsWith('"msg":"audit"}\n');
-      output.write(format(isAudit ? line : name.translate(line)));
-    },
-  };
+  return { metrics: output.metrics, write: (line) => output.write(format(line)) };
 }
