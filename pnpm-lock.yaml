@@ -538,9 +538,6 @@ importers:
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../packages/contracts
-      '@quorate/demo':
-        specifier: workspace:^
-        version: link:../apps/demo
       '@quorate/locks':
         specifier: workspace:^
         version: link:../packages/locks
@@ -939,15 +936,15 @@ importers:
       '@quorate/conformance':
         specifier: workspace:^
         version: link:../conformance
-      '@quorate/demo':
-        specifier: workspace:^
-        version: link:../../apps/demo
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
       '@quorate/sqlite':
         specifier: workspace:^
         version: link:../sqlite
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -996,6 +993,9 @@ importers:
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1095,6 +1095,9 @@ importers:
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1196,6 +1199,9 @@ importers:
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1294,6 +1300,9 @@ importers:
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1361,6 +1370,9 @@ importers:
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1414,6 +1426,9 @@ importers:
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

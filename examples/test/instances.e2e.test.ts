@@ -2,11 +2,11 @@
 // @quorate/locks, and a deploy of container.ts.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdtempSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { findFreePorts } from "@quorate/demo/ports";
+import { findFreePorts } from "@quorate/testkit/ports";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFinished, test, vi } from "vitest";
 
@@ -18,8 +18,7 @@ const freeAddresses = async (count: number) =>
 const ids = ["a", "b", "c"];
 
 function processes() {
-  const directory = mkdtempSync(join(tmpdir(), "instances-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   const lines: string[] = [];
   const stoppers = new Map<string, (signal: NodeJS.Signals) => Promise<unknown>>();
   const stop = (id: string, signal: NodeJS.Signals) => stoppers.get(id)?.(signal);

@@ -2,19 +2,17 @@
 
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, onTestFinished, test } from "vitest";
 import { freeAddresses } from "../free-addresses.ts";
 
 const program = ["--conditions=quorate-source", join(import.meta.dirname, "../shop-cli.ts")];
 
 test("the shop is started, inspected, backed up and recovered", async () => {
-  const cwd = mkdtempSync(join(tmpdir(), "quorate-shop-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  const cwd = temporaryDirectory();
   const [peer, http] = await freeAddresses(3);
   const env = {
     NODE_COMPILE_CACHE: join(cwd, "cache"),

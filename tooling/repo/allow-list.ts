@@ -9,16 +9,6 @@ export const allowList: readonly Allowance[] = [
     reason: "It shares the crashing disk of the tests of storage-file, which is not published.",
   },
   {
-    rule: "importArrows",
-    path: "packages/quorate/test/ports.ts",
-    reason: "The demo depends on this package, so a dependency on the demo would form a cycle.",
-  },
-  {
-    rule: "importArrows",
-    path: "packages/better-sqlite3/test/processes.e2e.test.ts",
-    reason: "It shares the search for free ports of the demo, which does not export it.",
-  },
-  {
     rule: "manifests",
     path: "packages/storage-sqlite/package.json",
     reason: "It needs Node 22.13: in 22.12, node:sqlite exists only behind a flag.",

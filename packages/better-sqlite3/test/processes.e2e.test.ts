@@ -4,18 +4,16 @@ import { randomBytes } from "node:crypto";
 import {
   existsSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { start } from "@quorate/testkit/processes";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { findFreePorts } from "../../../apps/demo/src/ports.ts";
 
 const PRELUDE = `
   const Database = require("better-sqlite3");
@@ -33,8 +31,7 @@ const PRELUDE = `
  * warnings about a slow machine would be a part of the output.
  */
 function newProject(options = "export default { onEvent() {} }") {
-  const cwd = mkdtempSync(join(tmpdir(), "quorate-driver-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const cwd = temporaryDirectory();
   mkdirSync(join(cwd, "node_modules"));
   symlinkSync(join(import.meta.dirname, ".."), join(cwd, "node_modules/better-sqlite3"));
   writeFileSync(join(cwd, "options.mjs"), options);

@@ -2,11 +2,11 @@
 // expiry.
 
 import { X509Certificate } from "node:crypto";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CertificateFiles } from "@quorate/connection/certificates";
 import { Authority } from "@quorate/testkit/certificates";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, onTestFinished, test } from "vitest";
 
 test("an option that is undefined has its default", async () => {
@@ -22,8 +22,7 @@ test("a renewed certificate in the same file takes over when it becomes valid", 
   const authority = new Authority();
   const { cert, key } = authority.issue({ name: "a", validDays: [-1, 5] });
   const renewed = authority.issue({ name: "a", validDays: [2, 90], key }).cert;
-  const directory = mkdtempSync(join(tmpdir(), "quorate-files-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   const file = join(directory, "all.pem");
   writeFileSync(file, renewed + key + cert);
   let nowMs = Date.now();

@@ -1,6 +1,6 @@
 // Runs the applications of the templates as processes, and tests their routes, their input checks
 // and their stop.
-import { findFreePorts } from "@quorate/demo/ports";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { expect, test } from "vitest";
 import { launch } from "./launch.ts";
 

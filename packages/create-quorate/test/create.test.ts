@@ -1,14 +1,13 @@
 // The command writes a package or explains why not.
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, expect, test } from "vitest";
 
 let cwd = "";
 beforeEach(() => {
-  cwd = mkdtempSync(join(tmpdir(), "create-quorate-"));
-  return () => rmSync(cwd, { recursive: true });
+  cwd = temporaryDirectory();
 });
 
 const node = (...args: string[]) =>

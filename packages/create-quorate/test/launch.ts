@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { findFreePorts } from "@quorate/demo/ports";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { expect, onTestFinished } from "vitest";
 
 export async function launch(template: string, variables: Readonly<Record<string, string>> = {}) {

@@ -1,11 +1,12 @@
 // Follows the README of a generated application: three nodes, a dead host, a backup, the loss of
 // all disks, and a restore. Each command has only the variables of one node.
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
-import { hostname, tmpdir } from "node:os";
+import { readdirSync, rmSync } from "node:fs";
+import { hostname } from "node:os";
 import { join } from "node:path";
 import { runProgram } from "@quorate/cli/test/support/run.ts";
-import { findFreePorts } from "@quorate/demo/ports";
-import { expect, onTestFinished, test } from "vitest";
+import { findFreePorts } from "@quorate/testkit/ports";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { launch } from "./launch.ts";
 
 const patiently = { timeout: 120_000, interval: 250 };
@@ -28,8 +29,7 @@ async function startAll(variables: readonly Record<string, string>[]) {
 }
 
 test("an operator finds the dead host, and restores a backup after losing all disks", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorate-operate-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryDirectory();
   const variables = await prepareNodes(folder);
   const quorate = (...argv: string[]) =>
     runProgram({ name: "quorate", version: "1" }, argv, { env: variables[0] ?? {} });

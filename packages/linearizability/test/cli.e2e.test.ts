@@ -1,15 +1,14 @@
 // Runs the command in a process, and checks its exit codes and output.
 
 import { spawnSync } from "node:child_process";
-import { lstatSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { lstatSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import type { HistoryEvent } from "../src/index.ts";
 import { story } from "./support/story.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "linearizability-"));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = temporaryDirectory();
 
 const fine = story("0 invoke write 1", "0 ok", "0 invoke read", "0 ok 1");
 const wrong = story("0 invoke write 1", "0 ok", "0 invoke read", "0 ok 2");

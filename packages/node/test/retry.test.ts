@@ -1,6 +1,7 @@
 // The timeouts of retried attempts, and the error that their caller gets.
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { expect, test } from "vitest";
 import { LeaderChanges } from "../src/leader-changes.ts";
 import { retry } from "../src/retry.ts";
@@ -79,10 +80,3 @@ test("an abort ends the pause between two attempts", async () => {
   controller.abort();
   expect(await ended).toMatchObject({ code: "QUORATE_ABORTED", outcome: "unknown" });
 });
-
-function rejectionOf(promise: Promise<unknown>): Promise<unknown> {
-  return promise.then(
-    () => Promise.reject(new Error("resolved, but a rejection was expected")),
-    (error: unknown) => error,
-  );
-}

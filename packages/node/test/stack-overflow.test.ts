@@ -1,7 +1,7 @@
 // A call can overflow its caller's stack at any point. The node must still serve later calls.
 
+import { callWithOverflow } from "@quorate/testkit/overflow";
 import { describe, expect, test } from "vitest";
-import { callWithOverflow } from "./support/overflow.ts";
 import { Cluster, hit, members, type Node } from "./support/state-cluster.ts";
 import { ThreadedCluster } from "./support/threads.ts";
 

@@ -2,9 +2,9 @@
 // if leaders fail and messages are lost.
 import { memorySnapshotStore } from "@quorate/memory";
 import { encodeAddress } from "@quorate/raft";
-import { rejectionOf as failureOf } from "@quorate/raft/test/support/cluster.ts";
 import { rejectionOf } from "@quorate/state";
 import { encodeCall } from "@quorate/state/protocol";
+import { rejectionOf as failureOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
 import { Cluster, counters, hit, members, newState } from "./support/state-cluster.ts";
 

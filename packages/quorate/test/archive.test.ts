@@ -6,11 +6,11 @@ import { pathToFileURL } from "node:url";
 import { inspect } from "node:util";
 import { directoryArchive } from "@quorate/archive-directory";
 import { listArchive } from "@quorate/raft";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { build } from "rolldown";
 import { afterEach, expect, test, vi } from "vitest";
 import { archiveAt } from "../src/archive.ts";
 import { start } from "../src/index.ts";
-import { newFolder } from "./processes.ts";
 
 const state = {};
 const module = import.meta.resolve("@quorate/archive-directory");
@@ -26,18 +26,18 @@ test.each<[string, (path: string) => object]>([
     (options) => ({ archive: { module, export: "directoryArchive", options }, worker: true }),
   ],
 ])("a node uploads to an archive that is %s", async (_, optionsOf) => {
-  const path = newFolder();
-  const node = await start({ state, data: newFolder(), ...optionsOf(path) });
+  const path = temporaryDirectory();
+  const node = await start({ state, data: temporaryDirectory(), ...optionsOf(path) });
   await node.ready();
   await node.close();
   expect(await listArchive(directoryArchive(path))).toHaveLength(1);
 });
 
 test("QUORATE_ARCHIVE is the default, except for a private node", async () => {
-  const path = newFolder();
+  const path = temporaryDirectory();
   vi.stubEnv("QUORATE_ARCHIVE", path);
   vi.stubEnv("QUORATE_ARCHIVE_RETENTION_MS", "86400000");
-  await using node = await start({ state, data: newFolder() });
+  await using node = await start({ state, data: temporaryDirectory() });
   await using privateNode = await start({ state, data: ":memory:" });
   expect(node.raft.currentStatus().archive?.name).toBe(path);
   expect(privateNode.raft.currentStatus().archive).toBeUndefined();
@@ -49,7 +49,7 @@ test.each([
   ["QUORATE_ARCHIVE_RETENTION_MS", "7d"],
 ])("the error for %s=%s names the variable", async (variable, value) => {
   vi.stubEnv(variable, value);
-  await expect(start({ state, data: newFolder() })).rejects.toMatchObject({
+  await expect(start({ state, data: temporaryDirectory() })).rejects.toMatchObject({
     details: { variable },
   });
 });
@@ -66,14 +66,14 @@ test.each<unknown>([
   new URL("s3://key:hunter2@shop"),
   { bucket: "shop", secretAccessKey: "hunter2" },
 ])("the archive %j is rejected, without its secret", async (archive) => {
-  const starting = start({ state, data: newFolder(), archive: archive as string });
+  const starting = start({ state, data: temporaryDirectory(), archive: archive as string });
   const error = await starting.catch((thrown: unknown) => thrown);
   expect(error).toMatchObject({ code: "QUORATE_OPTIONS_INVALID" });
   expect(inspect(error, { depth: null })).not.toContain("hunter2");
 });
 
 test("an archive must outlive the data of its node", async () => {
-  const data = newFolder();
+  const data = temporaryDirectory();
   const inside = directoryArchive(join(data, "archive"));
   await expect(start({ state, data, archive: data })).rejects.toThrow("inside the data");
   await expect(start({ state, data, archive: inside })).rejects.toThrow("inside the data");
@@ -86,7 +86,7 @@ test("a URL of S3 loads its package", async () => {
 });
 
 test("a bundle omits the package for S3, and says how to install it", async () => {
-  const dir = newFolder();
+  const dir = temporaryDirectory();
   await build({
     input: join(import.meta.dirname, "../src/archive.ts"),
     platform: "node",

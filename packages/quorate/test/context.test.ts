@@ -5,9 +5,9 @@ import { systemClock } from "@quorate/contracts";
 import { applyCommands } from "@quorate/contracts/internal";
 import { serve } from "@quorate/server";
 import { checked, localState } from "@quorate/state";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, expect, test } from "vitest";
 import { defineState, locks, start, table } from "../src/index.ts";
-import { newFolder } from "./processes.ts";
 
 const user = new AsyncLocalStorage<string>();
 const seen = new Set<string>();
@@ -50,7 +50,13 @@ test.each([false, true])(
     await user.run("ada", async () => {
       const state = { notes, locks: locks.state };
       const onEvent = () => void note("event");
-      const node = await start({ state, data: newFolder(), worker, onEvent, closeTimeoutMs: 0 });
+      const node = await start({
+        state,
+        data: temporaryDirectory(),
+        worker,
+        onEvent,
+        closeTimeoutMs: 0,
+      });
       await using service = await serve(node, {
         access: "open",
         authorize: { allow: () => !note("allow") },

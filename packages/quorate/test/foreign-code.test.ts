@@ -5,10 +5,11 @@ import { randomBytes } from "node:crypto";
 import { inspect } from "node:util";
 import { jsonCodec } from "@quorate/codec-json";
 import { systemClock } from "@quorate/contracts";
-import { findFreePorts } from "./ports.ts";
 import { faultyNetwork, memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { files } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
+import { findFreePorts } from "@quorate/testkit/ports";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { nats } from "@quorate/transport-nats";
 import { tcp } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -25,7 +26,6 @@ import {
 import { oncePer } from "../src/interval.ts";
 import { coordinator } from "../src/node-cron.ts";
 import { serve } from "../src/server.ts";
-import { newFolder } from "./processes.ts";
 
 const secret = randomBytes(32).toString("hex");
 const state = { locks: locks.state };
@@ -98,8 +98,8 @@ test("a client survives foreign code, and sends no call", async () => {
 });
 
 test.each<[string, () => object]>([
-  ["on files", () => ({ data: newFolder() })],
-  ["in a worker thread", () => ({ data: newFolder(), worker: true })],
+  ["on files", () => ({ data: temporaryDirectory() })],
+  ["in a worker thread", () => ({ data: temporaryDirectory(), worker: true })],
 ])("a node %s, its parts and its service survive foreign code", async (_name, optionsOf) => {
   const [port] = await findFreePorts(1);
   const place = { peers: [`127.0.0.1:${port}`], voters: 1, secret, ...optionsOf() };
@@ -113,7 +113,7 @@ test.each<[string, () => object]>([
 });
 
 test("locks, their results and the guards of jobs survive foreign code", async () => {
-  await using node = await start({ state, data: newFolder() });
+  await using node = await start({ state, data: temporaryDirectory() });
   const api = locks(node);
   const lock = await api.acquire("x");
   const work = vi.fn<(run: object) => void>();
@@ -140,7 +140,7 @@ test("foreign code does not run a command with the name inspect", async () => {
 test("adapters and a local state survive foreign code", async () => {
   const codec = jsonCodec();
   const network = memoryNetwork();
-  const stores = [files(newFolder()), sqlite(newFolder())];
+  const stores = [files(temporaryDirectory()), sqlite(temporaryDirectory())];
   const transports = [
     tcp({ codec, secret })("127.0.0.1:1"),
     nats({ servers: ["nats://127.0.0.1:1"], codec }),

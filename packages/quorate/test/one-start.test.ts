@@ -6,12 +6,12 @@ import { QuorateError } from "@quorate/contracts";
 import { RaftNode } from "@quorate/raft";
 import { files } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
+import { findFreePorts } from "@quorate/testkit/ports";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { tcp } from "@quorate/transport-tcp";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { defineState, locks, type Logger, start, type StartOptions } from "../src/index.ts";
 import { oncePer } from "../src/interval.ts";
-import { findFreePorts } from "./ports.ts";
-import { newFolder } from "./processes.ts";
 
 const defect = new Error("a defect");
 const fail = (): void => {
@@ -35,7 +35,7 @@ const loggerOf = (log: Logger["info"]) => ({ debug: log, info: log, warn: log, e
 
 beforeEach(() => {
   const before = process.cwd();
-  process.chdir(newFolder());
+  process.chdir(temporaryDirectory());
   return () => {
     process.chdir(before);
     vi.unstubAllEnvs();

@@ -6,10 +6,10 @@ import { inspect } from "node:util";
 import { jsonCodec } from "@quorate/codec-json";
 import { memoryLogStorage } from "@quorate/memory";
 import { files } from "@quorate/storage-file";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { nats } from "@quorate/transport-nats";
 import { beforeEach, expect, test, vi } from "vitest";
 import { locks, start } from "../src/index.ts";
-import { newFolder } from "./processes.ts";
 
 const secret = Buffer.alloc(32, "0123456789abcdefghijklmnopqrstuv").toString("base64");
 const peers = "app.internal:7100";
@@ -21,7 +21,7 @@ const innerFunctions = /startNode|RaftNode|tcpTransport|fileLogStorage/;
 
 beforeEach(() => {
   const before = process.cwd();
-  process.chdir(newFolder());
+  process.chdir(temporaryDirectory());
   return () => process.chdir(before);
 });
 

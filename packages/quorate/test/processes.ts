@@ -2,25 +2,18 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { onTestFinished } from "vitest";
-
-/** Returns a folder that is removed at the end of the test. */
-export function newFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), "quorate-start-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  return folder;
-}
 
 /**
  * Creates a project with this program. The returned `lines` collects the output of all its
  * instances.
  */
 export function newProject(program: string) {
-  const folder = newFolder();
+  const folder = temporaryDirectory();
   mkdirSync(join(folder, "node_modules"));
   symlinkSync(join(import.meta.dirname, ".."), join(folder, "node_modules/quorate"));
   writeFileSync(join(folder, "app.mjs"), program);

@@ -3,10 +3,11 @@
 import { randomBytes } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { jsonCodec } from "@quorate/codec-json";
-import { findFreePorts } from "./ports.ts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { fileLogStorage } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
+import { findFreePorts } from "@quorate/testkit/ports";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { nats } from "@quorate/transport-nats";
 import { tcp } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -18,7 +19,6 @@ import {
   type StartOptions,
   table,
 } from "../src/index.ts";
-import { newFolder } from "./processes.ts";
 
 const hits = defineState({
   tables: { counts: table<number>("counts") },
@@ -66,7 +66,7 @@ test.each<[string, (directory: string) => Options]>([
   ["files in a worker thread", (data) => ({ data, worker: true })],
   ["SQLite", (directory) => ({ storage: sqlite(directory) })],
 ])("a node alone keeps its data and its snapshots in %s", async (_name, optionsIn) => {
-  const directory = newFolder();
+  const directory = temporaryDirectory();
   await countOnce(optionsIn(directory));
   expect(await countOnce(optionsIn(directory))).toEqual({ count: 2, hasSnapshot: true });
 });
@@ -82,7 +82,7 @@ test.each<[string, Options]>([
   ["TCP in a worker", { transport: tcp({ codec: jsonCodec() }), worker: true }],
   ["a network in memory", { transport: memoryNetwork().transport("a") }],
 ])("a node with %s and without peers does not run alone", async (_name, options) => {
-  const data = newFolder();
+  const data = temporaryDirectory();
   await expect(member({ ...options, data })).rejects.toThrow("no way to find the other nodes");
   expect(readdirSync(data)).toEqual([]);
 });
@@ -98,21 +98,24 @@ test("without peers, the options of a cluster are ignored, and a secret is repor
   const onEvent = (event: NodeEvent) => void events.push(event);
   const warnings = () => events.filter(({ type }) => type === "condition");
 
-  await countOnce({ ...place, data: newFolder(), secret: undefined, onEvent });
+  await countOnce({ ...place, data: temporaryDirectory(), secret: undefined, onEvent });
   expect(warnings()).toEqual([]);
-  await countOnce({ ...place, data: newFolder(), secret, onEvent });
+  await countOnce({ ...place, data: temporaryDirectory(), secret, onEvent });
   expect(warnings()).toMatchObject([{ code: "QUORATE_RUNS_ALONE" }]);
 });
 
 test.each<[string, () => Promise<Options>]>([
-  ["QUORATE_RUNS_ALONE", async () => ({ data: newFolder(), secret })],
-  ["QUORATE_NO_SNAPSHOTS", async () => ({ storage: fileLogStorage({ directory: newFolder() }) })],
+  ["QUORATE_RUNS_ALONE", async () => ({ data: temporaryDirectory(), secret })],
+  [
+    "QUORATE_NO_SNAPSHOTS",
+    async () => ({ storage: fileLogStorage({ directory: temporaryDirectory() }) }),
+  ],
   [
     "QUORATE_PLAIN_TEXT",
     async () => {
       const [address = ""] = await threeAddresses();
       const transport = tcp({ codec: jsonCodec(), insecure: true });
-      return { data: newFolder(), id: "a", members: { a: address }, transport };
+      return { data: temporaryDirectory(), id: "a", members: { a: address }, transport };
     },
   ],
 ])("the health lists %s for as long as the node runs", async (code, optionsOf) => {
@@ -122,7 +125,7 @@ test.each<[string, () => Promise<Options>]>([
 });
 
 test("the data of a node alone grows into a cluster of three voters", async () => {
-  const folders = [newFolder(), newFolder(), newFolder()];
+  const folders = [temporaryDirectory(), temporaryDirectory(), temporaryDirectory()];
   await countOnce({ data: folders[0] });
   const peers = await threeAddresses();
 
@@ -136,11 +139,11 @@ test("the data of a node alone grows into a cluster of three voters", async () =
 });
 
 test.each<[string, () => Options]>([
-  ["without a secret on loopback", () => ({ data: newFolder() })],
-  ["in worker threads", () => ({ data: newFolder(), secret, worker: true })],
+  ["without a secret on loopback", () => ({ data: temporaryDirectory() })],
+  ["in worker threads", () => ({ data: temporaryDirectory(), secret, worker: true })],
   [
     "with two secrets",
-    () => ({ data: newFolder(), secret: `${secret},${randomBytes(32).toString("hex")}` }),
+    () => ({ data: temporaryDirectory(), secret: `${secret},${randomBytes(32).toString("hex")}` }),
   ],
 ])("three nodes find each other %s", async (_name, more) => {
   const peers = await threeAddresses();
@@ -150,7 +153,11 @@ test.each<[string, () => Options]>([
 
 test("a port from the environment is sufficient as the address to listen at", async () => {
   const peers = await threeAddresses();
-  const members = peers.map((peer) => ({ peers, listen: peer.split(":")[1], data: newFolder() }));
+  const members = peers.map((peer) => ({
+    peers,
+    listen: peer.split(":")[1],
+    data: temporaryDirectory(),
+  }));
   expect(await countAtEach(members)).toEqual([1, 2, 3]);
 });
 
@@ -159,7 +166,7 @@ test("named members use the codec of the options", async () => {
   const json = jsonCodec();
   const encode = vi.fn<typeof json.encode>((envelope) => json.encode(envelope));
   const shared = { members: { a, b, c }, secret, codec: { ...json, encode } };
-  const members = ["a", "b", "c"].map((id) => ({ ...shared, id, data: newFolder() }));
+  const members = ["a", "b", "c"].map((id) => ({ ...shared, id, data: temporaryDirectory() }));
   expect(await countAtEach(members)).toEqual([1, 2, 3]);
   expect(encode).toHaveBeenCalled();
 });
@@ -168,13 +175,13 @@ test("named members use the transport of the options", async () => {
   const network = memoryNetwork();
   const members = { a: "a", b: "b", c: "c" };
   const placeOf = (id: string) => ({ id, members, transport: network.transport(id) });
-  const all = Object.keys(members).map((id) => ({ ...placeOf(id), data: newFolder() }));
+  const all = Object.keys(members).map((id) => ({ ...placeOf(id), data: temporaryDirectory() }));
   expect(await countAtEach(all)).toEqual([1, 2, 3]);
 });
 
 test.each<[string, () => Options]>([
-  ["on files", () => ({ data: newFolder() })],
-  ["in a worker thread", () => ({ data: newFolder(), worker: true })],
+  ["on files", () => ({ data: temporaryDirectory() })],
+  ["in a worker thread", () => ({ data: temporaryDirectory(), worker: true })],
 ])("the waits of a node %s reject only when close() has ended", async (_name, more) => {
   const peers = await threeAddresses();
   const node = await member({ peers, listen: peers[0], onEvent: () => {}, ...more() });
@@ -188,7 +195,7 @@ test.each<[string, () => Options]>([
 });
 
 test("a node warns if the stored name of a table seems to have changed", async () => {
-  const data = newFolder();
+  const data = temporaryDirectory();
   await countOnce({ data });
   const renamed = { hits: defineState({ tables: { totals: table<number>("totals") } }) };
   const onEvent = vi.fn<(event: NodeEvent) => void>();

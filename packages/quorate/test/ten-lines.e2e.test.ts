@@ -2,7 +2,7 @@
 
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
-import { findFreePorts } from "./ports.ts";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { expect, test } from "vitest";
 import { newProject } from "./processes.ts";
 

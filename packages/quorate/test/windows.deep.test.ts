@@ -3,10 +3,10 @@
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { startWindowsNode } from "@quorate/testkit/windows-node";
 import { build } from "rolldown";
 import { afterAll, expect, test } from "vitest";
-import { newFolder } from "./processes.ts";
 
 const windows = await startWindowsNode();
 afterAll(() => windows[Symbol.dispose]());
@@ -32,7 +32,7 @@ async function readmeProject(): Promise<string> {
   const blocks = readme.match(/(?<=^```ts\n).*?(?=^```$)/gms) ?? [];
   const program = blocks.find((block) => block.includes("defineState"));
   if (program === undefined) throw new Error("README.md has no block of ts with defineState");
-  const folder = newFolder();
+  const folder = temporaryDirectory();
   writeFileSync(join(folder, "app.ts"), program);
   await bundle(join(folder, "app.ts"), folder, "app.mjs");
   return folder;
@@ -69,7 +69,7 @@ test("a second process is rejected, and starts from the snapshot after a kill", 
 });
 
 test("the log and the snapshots pass their conformance suites", async () => {
-  const folder = newFolder();
+  const folder = temporaryDirectory();
   await bundle("./windows/conformance.ts", folder, "suites.mjs");
 
   const { exitCode, output } = await windows.run(["--test-reporter=tap", "suites.mjs"], folder);

@@ -1,10 +1,10 @@
 // The program `quorate-simulate`: many seeds on several threads, the summary line and the exit
 // code.
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { describe, expect, test } from "vitest";
 import { registers, simulate } from "../src/index.ts";
 import { scenarioText } from "../src/run/scenario.ts";
 import { addTotals, describeTotals, emptyTotals, missedGoals } from "../src/cli/totals.ts";
@@ -58,8 +58,7 @@ describe("quorate-simulate", () => {
   });
 
   test("runs a scenario from a file, and exits with 2 if there is none in it", async () => {
-    const folder = mkdtempSync(join(tmpdir(), "quorate-scenario-"));
-    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    const folder = temporaryDirectory();
     const { settings, script, traceHash } = await simulate({
       seed: 8,
       faults: "all",

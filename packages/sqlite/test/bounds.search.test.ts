@@ -3,9 +3,9 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, it, vi } from "vitest";
 import { FRAME_BYTES } from "../src/wal/database-files.ts";
-import { temporaryDirectory } from "./support/directories.ts";
 import { expectEqualFiles } from "./support/equal-files.ts";
 import { sleep } from "./support/steps.ts";
 import { VirtualCluster } from "./support/virtual-cluster.ts";

@@ -1,11 +1,11 @@
 // The stack of an error names the function that awaits the call, at every entrance.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { start } from "quorate";
 import { describe, expect, test } from "vitest";
 import { openDatabase } from "../src/index.ts";
 import { libsql } from "../src/libsql/index.ts";
-import { temporaryDirectory } from "./support/directories.ts";
 import { type Shop, startShop } from "./support/shop.ts";
 
 type Calls = Record<string, () => Promise<unknown>>;

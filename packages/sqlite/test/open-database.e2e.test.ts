@@ -3,10 +3,10 @@
 import { readdirSync, rmdirSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { healthOf, locks, start } from "quorate";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { type Database, openDatabase } from "../src/index.ts";
-import { temporaryDirectory } from "./support/directories.ts";
 import { sqliteFile } from "./support/plain-sqlite.ts";
 import { VirtualCluster } from "./support/virtual-cluster.ts";
 

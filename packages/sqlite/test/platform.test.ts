@@ -6,11 +6,11 @@ import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { promisify } from "node:util";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { start } from "quorate";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { openDatabase } from "../src/index.ts";
 import { checkPlatform, checkRuntime, type Runtime } from "../src/start/platform.ts";
-import { temporaryDirectory } from "./support/directories.ts";
 
 const unsupported = (reason: string) =>
   expect.objectContaining({

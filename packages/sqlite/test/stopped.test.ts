@@ -2,8 +2,8 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { memoryLogStorage } from "@quorate/memory";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, it } from "vitest";
-import { temporaryDirectory } from "./support/directories.ts";
 import { VirtualCluster } from "./support/virtual-cluster.ts";
 
 const cause = { code: "QUORATE_STORAGE_FAILED", message: expect.stringContaining("I/O error") };

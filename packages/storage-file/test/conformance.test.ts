@@ -1,10 +1,10 @@
 // Runs the conformance suites of both stores. The segments are small, so that a log spans many.
 
 import { snapshotStoreConformance, logStorageConformance } from "@quorate/conformance";
+import { readOnlyDirectory, temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, test } from "vitest";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
 import { directoryFiles } from "./directory-files.ts";
-import { readOnlyDirectory, temporaryDirectory } from "./temporary-directory.ts";
 
 logStorageConformance(
   { describe, test },

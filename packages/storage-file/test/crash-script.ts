@@ -4,6 +4,7 @@
 
 import { crc32 } from "node:zlib";
 import type { LogStorage, SnapshotStore, StoreIdentity } from "@quorate/contracts";
+import { mulberry } from "@quorate/testkit/random";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
 import { openFileSnapshotStore } from "../src/snapshots/file-snapshot-store.ts";
 import type { FileSystem } from "../src/disk/file-system.ts";
@@ -11,7 +12,6 @@ import {
   apply,
   type Change,
   emptyState,
-  mulberry,
   randomBase,
   randomWrite,
   type State,

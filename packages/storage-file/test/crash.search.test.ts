@@ -2,9 +2,10 @@
 // recover every acknowledged write, and no partial write.
 
 import type { LogStorage } from "@quorate/contracts";
+import { mulberry } from "@quorate/testkit/random";
 import { expect, test } from "vitest";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
-import { apply, emptyState, mulberry, randomBase, randomWrite, type State } from "./histories.ts";
+import { apply, emptyState, randomBase, randomWrite, type State } from "./histories.ts";
 import { findIn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 

@@ -3,7 +3,7 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { StoreFiles } from "@quorate/conformance";
-import { temporaryDirectory } from "./temporary-directory.ts";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 
 export const directoryFiles: StoreFiles<string> = {
   list: (directory) => readdirSync(directory),

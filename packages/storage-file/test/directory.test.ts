@@ -3,10 +3,10 @@
 
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
 import { codeOfRejection, command, findIn } from "./logs.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 const identity = {
   clusterName: "c1",

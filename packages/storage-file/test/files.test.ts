@@ -1,7 +1,7 @@
 // `files(directory)` keeps the log and the snapshots of a server in one directory.
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import { files } from "../src/index.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 test("a directory keeps the log and the snapshots of a node", async () => {
   const { storage, snapshots } = files(temporaryDirectory());

@@ -13,6 +13,7 @@ import {
   type LogStorage,
   type SnapshotStore,
 } from "@quorate/contracts";
+import { mulberry } from "@quorate/testkit/random";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
 import { openFileSnapshotStore } from "../src/snapshots/file-snapshot-store.ts";
@@ -23,7 +24,6 @@ import {
   apply,
   type Change,
   emptyState,
-  mulberry,
   randomBase,
   randomWrite,
   type State,

@@ -68,14 +68,3 @@ export function randomWrite(
   });
   return { hardState: { term, votedFor: `n${count}` }, truncateFrom, entries };
 }
-
-/** Returns a seeded generator of numbers from 0 to 1. */
-export function mulberry(seed: number): () => number {
-  let state = seed;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  };
-}

@@ -1,11 +1,11 @@
 // An inspection reports the contents and the corruption of a directory, and never changes a byte.
 
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, describe, expect, test } from "vitest";
 import { fileLogStorage } from "../src/log/file-log-storage.ts";
 import { inspectFileLog, inspectFileSnapshots, type ReportedEntry } from "../src/inspect.ts";
 import { codeOfRejection, command, commands, findOn, storageOn } from "./logs.ts";
 import { snapshotsOn, take } from "./snapshots.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 import { TestDisk } from "./test-disk.ts";
 
 const identity = {

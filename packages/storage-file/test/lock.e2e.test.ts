@@ -5,11 +5,11 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { afterEach, describe, expect, test } from "vitest";
 import { fileLogStorage } from "../src/index.ts";
 import { lockDirectory } from "../src/disk/lock.ts";
 import { codeOfRejection, command } from "./logs.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 const children: ChildProcess[] = [];
 

@@ -13,12 +13,12 @@ import {
 } from "node:fs";
 import { createServer } from "node:net";
 import { dirname, join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { socketClaims } from "../src/disk/socket-claims.ts";
 import { withSocketPath } from "../src/disk/socket-path.ts";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
 import { codeOfRejection } from "./logs.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 beforeEach(() => {
   const { platform } = process;

@@ -3,9 +3,9 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { checkStorageKind } from "@quorate/contracts/adapter-kit";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import { fileLogStorage } from "../src/index.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 test("the log of another storage is rejected, and nothing is written beside it", async () => {
   const directory = temporaryDirectory();

@@ -3,10 +3,10 @@
 // may follow.
 
 import type { LogStorage } from "@quorate/contracts";
+import { mulberry } from "@quorate/testkit/random";
 import { expect, test } from "vitest";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
 import type { FileSystem } from "../src/disk/file-system.ts";
-import { mulberry } from "./histories.ts";
 import { codeOfRejection, command, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 

@@ -3,11 +3,11 @@
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, test } from "vitest";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
 import { codeOfRejection, command } from "./logs.ts";
 import { contentOf, findSnapshotOn, positionAt, snapshotsOn, take } from "./snapshots.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 import { TestDisk } from "./test-disk.ts";
 
 const name = (index: number): string => `snapshot-${String(index).padStart(16, "0")}.bin`;

@@ -4,9 +4,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { build } from "rolldown";
 import type * as Package from "../src/index.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 /** Bundles the current sources, and returns their exports. */
 export async function bundledPackage(): Promise<typeof Package> {

@@ -3,7 +3,7 @@
 
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { temporaryDirectory } from "./temporary-directory.ts";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 
 /** A copy in which a file has other bytes. */
 export function copyWith(

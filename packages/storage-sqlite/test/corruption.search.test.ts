@@ -1,9 +1,11 @@
 // Corruption of durable data is never mistaken for a torn write, and never returned as data.
 
 import { fullCodeOf } from "@quorate/contracts";
+import { rejectionOf } from "@quorate/testkit/rejection";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeAll, describe, expect, test } from "vitest";
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { logCorrupt } from "@quorate/contracts/adapter-kit";
@@ -13,8 +15,7 @@ import { sqliteLogStorage } from "../src/index.ts";
 import { translateError } from "../src/database/sqlite-errors.ts";
 import { findWalCorruption } from "../src/database/file-checks.ts";
 import { copyOf, copyWith, flipped } from "./copies.ts";
-import { codeOfRejection, command, findIn, rejectionOf } from "./logs.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
+import { codeOfRejection, command, findIn } from "./logs.ts";
 
 const identity = {
   clusterName: "c",
@@ -23,11 +24,10 @@ const identity = {
 };
 
 /** A closed log, and one whose process died with five commits in its write-ahead log. */
-let closedLog: string;
-let crashedLog: string;
+const closedLog = temporaryDirectory();
+const crashedLog = temporaryDirectory();
 
 beforeAll(async () => {
-  closedLog = temporaryDirectory();
   const storage = sqliteLogStorage({ directory: closedLog, sealAfterMs: 60_000 });
   await storage.load();
   await storage.initialise(identity);
@@ -39,7 +39,7 @@ beforeAll(async () => {
   for (let index = 3; index <= 5; index += 1) {
     await storage.write({ entries: [command(index, 2, 100)] });
   }
-  crashedLog = copyOf(closedLog);
+  cpSync(closedLog, crashedLog, { recursive: true });
   await storage.close();
 });
 

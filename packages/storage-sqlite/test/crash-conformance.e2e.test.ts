@@ -9,11 +9,11 @@ import {
   type StorageCrash,
   type TestFramework,
 } from "@quorate/conformance";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, test } from "vitest";
 import { sqliteLogStorage, sqliteSnapshotStore } from "../src/index.ts";
 import { crashImages } from "./crash-images.ts";
 import { traceScript } from "./system-calls.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 /** The suites try only every nth crash. This package's own test of crashes tries them all. */
 const crashEvery = 80;

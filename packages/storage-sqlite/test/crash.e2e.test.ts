@@ -6,6 +6,8 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { mulberry } from "@quorate/testkit/random";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { LogEngine } from "../src/log/log-engine.ts";
 import { unpackEntries } from "../src/log/log-protocol.ts";
@@ -13,18 +15,18 @@ import { type CrashImage, crashImages } from "./crash-images.ts";
 import { crashSteps, statesOf } from "./crash-steps.ts";
 import type { Found } from "./logs.ts";
 import { type SystemCall, traceScript } from "./system-calls.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 /** A directory in memory, if there is one. The copies need no real syncs. */
 const fastPlace = existsSync("/dev/shm") ? "/dev/shm" : tmpdir();
 
+const traced = temporaryDirectory();
 let calls: readonly SystemCall[];
 let place: string;
 
 beforeAll(async () => {
   place = mkdtempSync(join(fastPlace, "quorate-crash-"));
   if (process.platform === "linux") {
-    calls = await traceScript("crash-script.ts", temporaryDirectory());
+    calls = await traceScript("crash-script.ts", traced);
   }
 });
 
@@ -85,13 +87,3 @@ describe.runIf(process.platform === "linux")("a crash", () => {
     expect(seen.size).toBeGreaterThan(400);
   });
 });
-
-function mulberry(seed: number): () => number {
-  let state = seed;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  };
-}

@@ -5,12 +5,13 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { Worker } from "node:worker_threads";
+import { rejectionOf } from "@quorate/testkit/rejection";
+import { readOnlyDirectory, temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, test, vi } from "vitest";
 import { sqliteLogStorage, sqliteSnapshotStore } from "../src/index.ts";
 import { openSqliteLogStorage } from "../src/log/log-storage.ts";
 import { openSqliteSnapshotStore } from "../src/snapshots/snapshot-store.ts";
-import { codeOfRejection, command, findIn, rejectionOf } from "./logs.ts";
-import { readOnlyDirectory, temporaryDirectory } from "./temporary-directory.ts";
+import { codeOfRejection, command, findIn } from "./logs.ts";
 
 const fewPages = 40;
 

@@ -3,10 +3,10 @@
 
 import { cpSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import { sqliteLogStorage, sqliteSnapshotStore } from "../src/index.ts";
 import { command, findIn } from "./logs.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 const configuration = { voters: ["n1", "n2"], learners: ["n3"] };
 const identity = { clusterName: "golden", nodeId: "n1", incarnation: "i1" };

@@ -5,10 +5,11 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { rejectionOf } from "@quorate/testkit/rejection";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { afterEach, describe, expect, test } from "vitest";
 import { sqliteLogStorage, sqliteSnapshotStore } from "../src/index.ts";
-import { codeOfRejection, command, rejectionOf } from "./logs.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
+import { codeOfRejection, command } from "./logs.ts";
 
 const children: ChildProcess[] = [];
 

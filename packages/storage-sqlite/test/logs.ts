@@ -34,16 +34,10 @@ export function command(index: number, term: number, bytes = 40): Entry {
   };
 }
 
-/** The error that a promise rejects with; undefined if it resolves. */
-export async function rejectionOf(promise: Promise<unknown>): Promise<unknown> {
-  return promise.then(
-    () => undefined,
-    (error: unknown) => error,
-  );
-}
-
 /** Returns the code with which a promise rejects, or undefined if it resolves. */
 export async function codeOfRejection(promise: Promise<unknown>): Promise<unknown> {
-  const error = await rejectionOf(promise);
-  return fullCodeOf(error) || error;
+  return promise.then(
+    () => undefined,
+    (error: unknown) => fullCodeOf(error) || error,
+  );
 }

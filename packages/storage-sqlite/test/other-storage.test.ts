@@ -3,10 +3,10 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { checkStorageKind } from "@quorate/contracts/adapter-kit";
+import { rejectionOf } from "@quorate/testkit/rejection";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import { sqliteLogStorage } from "../src/index.ts";
-import { rejectionOf } from "./logs.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 test("the log of another storage is rejected, and nothing is written beside it", async () => {
   const directory = temporaryDirectory();

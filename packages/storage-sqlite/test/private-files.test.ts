@@ -2,10 +2,10 @@
 
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import { sqliteLogStorage, sqliteSnapshotStore } from "../src/index.ts";
 import { command } from "./logs.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 test("no other user can read the directory and the files that a store makes", async () => {
   const directory = join(temporaryDirectory(), "data");

@@ -6,10 +6,10 @@ import {
   snapshotStoreConformance,
   type TestFramework,
 } from "@quorate/conformance";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, test } from "vitest";
 import { bundledPackage } from "./bundled-package.ts";
 import { directoryFiles } from "./medium.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 const { sqliteLogStorage, sqliteSnapshotStore } = await bundledPackage();
 const common = { newLocation: temporaryDirectory, files: directoryFiles, flipsPerFile: 30 };

@@ -2,12 +2,12 @@
 
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, test } from "vitest";
 import { sqliteLogStorage } from "../src/index.ts";
 import { copyOf } from "./copies.ts";
 import { command } from "./logs.ts";
 import { directoryName, traceScript } from "./system-calls.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
 
 /** Counts the syncs between each line that the script prints and the next line. */
 async function countSyncs(): Promise<Readonly<Record<string, number>>> {

@@ -1,8 +1,8 @@
 // The broker is killed, paused or started late. Each of these failures affects all servers at once.
 
+import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, expect, test } from "vitest";
-import { eventually } from "./eventually.ts";
 import { append, beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);

@@ -4,10 +4,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/conformance";
+import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { nats } from "../src/index.ts";
-import { eventually } from "./eventually.ts";
 import { beat, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);

@@ -2,10 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { connect } from "@nats-io/transport-node";
+import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, expect, test, vi } from "vitest";
 import { nats } from "../src/index.ts";
-import { eventually } from "./eventually.ts";
 import { type Actor, eventsOf, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);

@@ -2,9 +2,9 @@
 
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/conformance";
+import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, expect, test } from "vitest";
-import { eventually } from "./eventually.ts";
 import { beat, eventsOf, type Message, plainRoundsOf, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);

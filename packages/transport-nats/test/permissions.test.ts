@@ -4,9 +4,9 @@
 import { readFileSync } from "node:fs";
 import { connect } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/conformance";
+import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { eventually } from "./eventually.ts";
 import { beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);

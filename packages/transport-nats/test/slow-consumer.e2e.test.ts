@@ -2,9 +2,9 @@
 
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
+import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { eventually } from "./eventually.ts";
 import { append, beat, eventsOf, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);

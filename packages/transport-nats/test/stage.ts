@@ -2,6 +2,7 @@
 
 import { plainCodec } from "@quorate/conformance";
 import type { TransportEvent, TransportIdentity } from "@quorate/contracts";
+import { eventually } from "@quorate/testkit/eventually";
 import {
   type NatsTransport,
   nats,
@@ -9,7 +10,6 @@ import {
   type NatsOwnConnection,
 } from "../src/index.ts";
 import { NatsServer } from "../src/test-server.ts";
-import { eventually } from "./eventually.ts";
 
 export type Message = Parameters<NatsTransport["send"]>[0];
 

@@ -4,10 +4,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { createInterface } from "node:readline";
+import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { NatsServer } from "../src/test-server.ts";
-import { eventually } from "./eventually.ts";
 
 beforeEach(skipWithoutNatsServer);
 

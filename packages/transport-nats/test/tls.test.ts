@@ -1,21 +1,20 @@
 // A broker that requires TLS and identifies its users by their certificates, as the README
 // describes.
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/conformance";
 import { Authority } from "@quorate/testkit/certificates";
+import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
-import { afterAll, beforeEach, expect, onTestFinished, test } from "vitest";
-import { eventually } from "./eventually.ts";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);
 
-const directory = mkdtempSync(join(tmpdir(), "quorate-nats-tls-"));
-afterAll(() => rmSync(directory, { recursive: true, force: true }));
+const directory = temporaryDirectory();
 
 const authority = new Authority();
 const ca = authority.pem;

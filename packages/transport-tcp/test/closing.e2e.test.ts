@@ -2,8 +2,8 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
-import { eventually } from "./eventually.ts";
 import { addressOf, append, beat, Stage } from "./stage.ts";
 
 test("a process whose transports are closed ends by itself", async () => {

@@ -1,8 +1,8 @@
 // Servers whose limits and timeouts differ, as during every change of them, keep their connections.
 
 import { VirtualClock } from "@quorate/memory";
+import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
-import { eventually } from "./eventually.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 
 /** The receiver needs an address of its peer, but not a connection to it. */

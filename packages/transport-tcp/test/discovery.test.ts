@@ -3,10 +3,10 @@
 import { networkInterfaces } from "node:os";
 import { systemClock } from "@quorate/contracts";
 import { type DnsServer, startDnsServer } from "@quorate/testkit/dns-server";
+import { eventually } from "@quorate/testkit/eventually";
 import { describe, expect, test } from "vitest";
 import { Names } from "../src/names.ts";
 import type { SystemNames } from "../src/system-names.ts";
-import { eventually } from "./eventually.ts";
 import { addressOf, beat, discoveryOf, Stage } from "./stage.ts";
 
 const timeouts = { handshakeMs: 60_000, keepAliveMs: 1, idleMs: 2, frameMs: 1 };

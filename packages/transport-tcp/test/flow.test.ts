@@ -3,8 +3,8 @@
 import { Socket } from "node:net";
 import type { Lane } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
+import { eventually } from "@quorate/testkit/eventually";
 import { afterEach, expect, test, vi } from "vitest";
-import { eventually } from "./eventually.ts";
 import { type RawPeer, RawServer } from "./raw-peer.ts";
 import { type Actor, append, beat, chunk, eventOf, Stage } from "./stage.ts";
 

@@ -3,8 +3,8 @@
 import { plainCodec } from "@quorate/conformance";
 import { encodeFrame } from "@quorate/connection";
 import { fullCodeOf } from "@quorate/contracts";
+import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
-import { eventually } from "./eventually.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 import { helloBytes, messageBytes, RawPeer, RawServer } from "./raw-peer.ts";
 

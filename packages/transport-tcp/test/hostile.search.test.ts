@@ -4,10 +4,10 @@ import * as fc from "fast-check";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { crc32 } from "node:zlib";
+import { eventually } from "@quorate/testkit/eventually";
 import { beforeAll, expect, test } from "vitest";
 import { encodeFrame } from "@quorate/connection";
 import type { TcpAddress } from "../src/index.ts";
-import { eventually } from "./eventually.ts";
 import { helloBytes, messageBytes, RawPeer } from "./raw-peer.ts";
 import { type Actor, addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 

@@ -1,10 +1,10 @@
 // Detects dead connections by silence or slow frames, but not if this process was paused itself.
 
 import { VirtualClock } from "@quorate/memory";
+import { eventually } from "@quorate/testkit/eventually";
 import { describe, expect, test } from "vitest";
 import { encodeFrame } from "@quorate/connection";
 import { Cutter } from "./cutter.ts";
-import { eventually } from "./eventually.ts";
 import { helloBytes, messageBytes, RawPeer, RawServer } from "./raw-peer.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 

@@ -1,8 +1,8 @@
 // `setPeers` changes the peers while servers run. Peers are dialled, and any server may connect.
 
 import { formatHostPort } from "@quorate/contracts/adapter-kit";
+import { eventually } from "@quorate/testkit/eventually";
 import { describe, expect, test } from "vitest";
-import { eventually } from "./eventually.ts";
 import { RawServer } from "./raw-peer.ts";
 import { type Actor, addressOf, beat, eventOf, Stage } from "./stage.ts";
 

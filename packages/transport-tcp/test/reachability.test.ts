@@ -3,8 +3,8 @@
 
 import { createServer } from "node:net";
 import { VirtualClock } from "@quorate/memory";
+import { eventually } from "@quorate/testkit/eventually";
 import { describe, expect, test, vi } from "vitest";
-import { eventually } from "./eventually.ts";
 import { RawServer } from "./raw-peer.ts";
 import { addressOf, beat, eventOf, Stage } from "./stage.ts";
 

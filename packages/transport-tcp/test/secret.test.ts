@@ -5,10 +5,10 @@ import { once } from "node:events";
 import { connect, createServer } from "node:tls";
 import { inspect } from "node:util";
 import { plainCodec } from "@quorate/conformance";
+import { eventually } from "@quorate/testkit/eventually";
 import { describe, expect, test } from "vitest";
 import { tcp, type TcpSecret } from "../src/index.ts";
 import { Authority } from "./authority.ts";
-import { eventually } from "./eventually.ts";
 import { helloBytes } from "./raw-peer.ts";
 import { type Actor, addressOf, beat, discoveryOf, eventOf, Stage } from "./stage.ts";
 

@@ -1,9 +1,9 @@
 // Servers find the valid chain in a bundle, in any order, and keep it while other chains expire.
 
 import { renewedBundles } from "@quorate/testkit/certificates/bundles";
+import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
 import { Files } from "./authority.ts";
-import { eventually } from "./eventually.ts";
 import { type Actor, beat, Stage } from "./stage.ts";
 
 const dayMs = 24 * 60 * 60 * 1000;

@@ -1,10 +1,10 @@
 // Certificates and authorities are replaced, or expire, while the servers run.
 
 import { fullCodeOf } from "@quorate/contracts";
+import { eventually } from "@quorate/testkit/eventually";
 import { afterAll, describe, expect, test } from "vitest";
 import type { TcpTls } from "../src/options.ts";
 import { Authority, Files } from "./authority.ts";
-import { eventually } from "./eventually.ts";
 import { type Actor, beat, eventOf, Stage } from "./stage.ts";
 import { Caller } from "./tls-caller.ts";
 

@@ -4,9 +4,9 @@
 import { connect as connectPlain } from "node:net";
 import { connect } from "node:tls";
 import { fullCodeOf } from "@quorate/contracts";
+import { eventually } from "@quorate/testkit/eventually";
 import { afterAll, describe, expect, test } from "vitest";
 import { Authority, Files, type CertificateSpec } from "./authority.ts";
-import { eventually } from "./eventually.ts";
 import { Caller } from "./tls-caller.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 

@@ -1,11 +1,11 @@
 // The command runs real benchmarks, writes their results to a file, and rejects invalid arguments.
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { byDepth } from "@quorate/repo/depth";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { loadBenchmarks } from "../src/all-benchmarks.ts";
 
 const allBenchmarks = await loadBenchmarks({ keys: 1000, databaseMiB: 1 });
@@ -38,8 +38,7 @@ const chosen = allBenchmarks.filter(
 );
 
 test("benchmarks run, and their results are in the file", () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorate-bench-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryDirectory();
   const file = join(folder, "results.json");
 
   const names = chosen.map(({ name }) => name);

@@ -1,8 +1,8 @@
 // The report shows the measured values, and changes only the marked part of a document.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { serviceBenchmarks } from "../src/benchmarks/service.ts";
 import { sqliteBenchmarks } from "../src/benchmarks/sqlite.ts";
 import { figuresOf, sections } from "../src/figures.ts";
@@ -75,8 +75,7 @@ test("the bars of the picture have the ratio of their values", () => {
 });
 
 test("figures replace the text between the marks, and a document without marks is rejected", () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorate-report-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryDirectory();
   const file = join(folder, "README.md");
   writeFileSync(file, "a\n<!-- bench:start -->\nold\n<!-- bench:end -->\nb");
   replaceFigures(file, "new");

@@ -1,10 +1,10 @@
 // Commands that outlive their cluster, and endpoints that belong to two clusters.
 
 import { QuorateError } from "@quorate/contracts";
+import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { fakeClusterId, FakeService } from "../http/fake-node.ts";
-import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
 import { isCall, oneNode, run } from "./run.ts";
 

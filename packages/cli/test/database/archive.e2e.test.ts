@@ -2,9 +2,9 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { serve } from "@quorate/server";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { start } from "quorate";
 import { expect, it } from "vitest";
-import { temporaryDirectory } from "@quorate/sqlite/test/support/directories.ts";
 import { quorate } from "./commands.ts";
 import { state } from "@quorate/sqlite/test/support/notes.ts";
 import {

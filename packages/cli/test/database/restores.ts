@@ -3,9 +3,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect } from "vitest";
 import { type Database, type DatabaseOptions, openDatabase } from "@quorate/sqlite";
-import { temporaryDirectory } from "@quorate/sqlite/test/support/directories.ts";
 import { quorate } from "./commands.ts";
 
 /** A transaction of a few pages has several parts, and each part has several fragments. */

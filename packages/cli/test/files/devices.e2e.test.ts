@@ -1,15 +1,14 @@
 // Output to devices. These tests need Linux, and the first needs root.
 
 import { spawnSync } from "node:child_process";
-import { existsSync, lstatSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, lstatSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { writeOutputFile } from "../../src/files/output-file.ts";
 
 test("a device stays", async ({ skip }) => {
-  const directory = mkdtempSync(join(tmpdir(), "quorate-device-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   const device = join(directory, "null");
   if (spawnSync("mknod", [device, "c", "1", "3"]).status !== 0) {
     skip("only the system's administrator can make a device");

@@ -1,18 +1,12 @@
 // The messages for failures of the operating system and of `fetch`: their cause, path and remedy.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { readAuthority } from "../../src/tls/authority.ts";
 import { run } from "../support/run.ts";
 import { inVirtualTime } from "../support/virtual-time.ts";
-
-function temporaryDirectory(): string {
-  const directory = mkdtempSync(join(tmpdir(), "quorate-failure-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  return directory;
-}
 
 test("restore names a directory that was passed in place of a file", async () => {
   const backups = temporaryDirectory();

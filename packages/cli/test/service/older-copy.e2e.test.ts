@@ -3,13 +3,13 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { eventually } from "@quorate/testkit/eventually";
 import { expect, onTestFinished, test } from "vitest";
 import { type StorageType, storesIn } from "@quorate/cli/src/offline/storages.ts";
 import { checkConfig } from "@quorate/cli/src/config/check.ts";
 import { recoverInto } from "@quorate/cli/src/offline/new-cluster.ts";
 import { startServer } from "@quorate/cli/src/service/server.ts";
 import { definition } from "../src/definition.ts";
-import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { adapters } from "../src/adapters.ts";
 
 /** Starts a cluster of one and closes it again. */

@@ -15,6 +15,7 @@ import { join } from "node:path";
 import { connect as connectTls } from "node:tls";
 import { connect } from "@quorate/client";
 import { Authority } from "@quorate/testkit/certificates";
+import { eventually } from "@quorate/testkit/eventually";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { ServiceState } from "../src/index.ts";
 import { checkConfig } from "@quorate/cli/src/config/check.ts";
@@ -23,7 +24,6 @@ import { type RunningServer, startServer } from "@quorate/cli/src/service/server
 import { definition } from "../src/definition.ts";
 import { initTls } from "@quorate/cli/src/tls/init.ts";
 import { replyOf } from "./http/fake-node.ts";
-import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { adapters } from "../src/adapters.ts";
 
 const hit = { name: "hits", by: 1 };

@@ -1,6 +1,6 @@
 // A caller gives up in each phase of its call. The outcome is `none` only before the call begins.
-import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
 import { defineState } from "@quorate/state";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { describe, expect, test } from "vitest";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 

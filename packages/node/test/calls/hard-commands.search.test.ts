@@ -1,8 +1,8 @@
 // Commands that fail, use random numbers, or write a lot. No member stops, and all members have the
 // same records.
 
-import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
 import { defineState, table } from "@quorate/state";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { StateNode } from "../../src/index.ts";
 import { Cluster, members } from "../support/state-cluster.ts";

@@ -1,6 +1,6 @@
 // A retry with an idempotency key begins within the window of that key, and is then delayed.
 import type { Message } from "@quorate/contracts";
-import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { expect, test } from "vitest";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 

@@ -1,9 +1,9 @@
 // The calls that a member makes itself: how they are forwarded and retried, and which outcome they
 // report.
 import { codeOf, type Message } from "@quorate/contracts";
-import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
 import { type Calls, defineState } from "@quorate/state";
 import { encodeCall, encodeRequest } from "@quorate/state/protocol";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
 import { callTypes } from "../../src/peer-calls.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";

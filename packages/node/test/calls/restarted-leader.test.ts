@@ -1,7 +1,7 @@
 // A leader runs a forwarded request, and stops before it responds. A duplicate of the request then
 // reaches its next process, which must not claim that the request has no effect.
 import type { Message } from "@quorate/contracts";
-import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { expect, test } from "vitest";
 import { Cluster, counters, hit, members, type Node } from "../support/state-cluster.ts";
 

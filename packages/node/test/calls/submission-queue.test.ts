@@ -1,8 +1,8 @@
 // The queue behaves like an array. A withdrawn call that stayed in it would run despite `none`.
+import { seededRandom } from "@quorate/testkit/random";
 import { expect, test } from "vitest";
 import { sizeOf, type Submission, SubmissionQueue } from "../../src/calls/submission.ts";
 import { callOf, RecordedSubmission } from "../support/leader-parts.ts";
-import { seededRandom } from "../support/seeded-random.ts";
 
 test("removals keep the order and the size of the other submissions", () => {
   const random = seededRandom(1);

@@ -1,10 +1,10 @@
 // Watches inside a member: each is current, or ends with an error that says why it is not.
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Transport } from "@quorate/contracts";
-import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
 import { defineState, type WatchOptions } from "@quorate/state";
 import { migratePath } from "@quorate/state/internal";
 import { encodeBody } from "@quorate/state/protocol";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test, vi } from "vitest";
 import { Cluster, counters, hit, members, newState } from "../support/state-cluster.ts";
 

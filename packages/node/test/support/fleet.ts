@@ -13,8 +13,8 @@ import {
 } from "@quorate/memory";
 import type { NodeEvent } from "@quorate/raft";
 import { ListedConditions } from "@quorate/raft/test/support/listed-conditions.ts";
+import { seededRandom } from "@quorate/testkit/random";
 import { startNode, type StartNodeOptions } from "../../src/index.ts";
-import { seededRandom } from "./seeded-random.ts";
 import { WALL_START } from "./site.ts";
 import { counters, hit, type Node } from "./state-cluster.ts";
 

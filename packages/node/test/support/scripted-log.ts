@@ -21,9 +21,9 @@ import {
   resultOf,
   TABLES,
 } from "@quorate/state/protocol";
+import { seededRandom } from "@quorate/testkit/random";
 import { CallLayer } from "../../src/calls/call-layer.ts";
 import type { TimeLimit } from "../../src/calls/poison-guard/time-limit.ts";
-import { seededRandom } from "./seeded-random.ts";
 
 const numbers = table<number>("numbers");
 const texts = table<string>("texts");

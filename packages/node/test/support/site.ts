@@ -16,8 +16,8 @@ import {
   VirtualClock,
 } from "@quorate/memory";
 import type { NodeEvent } from "@quorate/raft";
+import { seededRandom } from "@quorate/testkit/random";
 import { startNode, type StartNodeOptions } from "../../src/index.ts";
-import { seededRandom } from "./seeded-random.ts";
 import { counters, hit, type Node } from "./state-cluster.ts";
 
 type Options = Partial<StartNodeOptions<{ readonly counters: typeof counters }>>;

@@ -12,6 +12,7 @@ import type { NodeEvent } from "@quorate/raft";
 import { ListedConditions } from "@quorate/raft/test/support/listed-conditions.ts";
 import { defineState, rejection, type State, table } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
+import { seededRandom } from "@quorate/testkit/random";
 import { startNode, type StartNodeOptions, type StateNode } from "../../src/index.ts";
 import { ReplicatedState } from "../../src/state/replicated-state.ts";
 
@@ -63,7 +64,7 @@ export class Cluster {
   /** The events of all nodes that report a problem, and which node led at that moment. */
   readonly problems: Problem[] = [];
   readonly #disks = new Map<string, MemoryDisk>();
-  #seed = 1;
+  readonly #random = seededRandom(1);
 
   async start(
     id: string,
@@ -99,7 +100,7 @@ export class Cluster {
       closeTimeoutMs: 0,
       clock: this.clock,
       wallClock: () => 1_700_000_000_000 + this.clock.now(),
-      random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
+      random: this.#random,
       ...options,
     });
     listed.node = node;

@@ -2,15 +2,15 @@
 
 import { execFile } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { cp, mkdtemp, rm, symlink } from "node:fs/promises";
+import { cp, symlink } from "node:fs/promises";
 import { once } from "node:events";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { Worker } from "node:worker_threads";
 import { systemClock } from "@quorate/contracts";
 import { memoryLogStorage } from "@quorate/memory";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, onTestFinished, test } from "vitest";
 import { startNode, type WorkerNodeOptions } from "../../src/index.ts";
 import { counters, hit } from "../support/state-cluster.ts";
@@ -142,8 +142,7 @@ test("a process with flags that workers reject starts a node, and ends after clo
 });
 
 test("without the worker's file, the start says what to keep external", async () => {
-  const directory = await mkdtemp(join(tmpdir(), "quorate-worker-"));
-  onTestFinished(() => rm(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   const root = join(import.meta.dirname, "../..");
   const filter = (path: string) => !path.endsWith("main.ts");
   await cp(join(root, "src"), join(directory, "src"), { recursive: true, filter });

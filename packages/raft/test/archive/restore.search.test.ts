@@ -1,10 +1,10 @@
 // A restore reaches exactly the requested point, or lists the choices.
 import { memoryDisk } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { expect, test } from "vitest";
 import { Timeline } from "../../src/archive/upload/timeline.ts";
 import { listArchive, readArchive, verifyArchive } from "../../src/index.ts";
 import { ArchivedCluster, YEAR_MS } from "../support/archived-cluster.ts";
-import { rejectionOf } from "../support/cluster.ts";
 
 /** The error for `reason`, whose choices end at these indexes. */
 function rejection(reason: string, ...indexes: readonly number[]) {

@@ -1,8 +1,9 @@
 // A node that has stopped for any reason must not report that it leads. Programs decide by its
 // status whether to do a leader's work.
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import type { NodeEvent, NodeStatus } from "../../src/index.ts";
-import { rejectionOf, TestCluster, type TestNode, WordList, word } from "../support/cluster.ts";
+import { TestCluster, type TestNode, WordList, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(async () => {

@@ -2,8 +2,9 @@
 // outcome is true, whatever happens to the request and to the response.
 import type { Message } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { rejectionOf, TestCluster, type TestNode, word } from "../support/cluster.ts";
+import { TestCluster, type TestNode, word } from "../support/cluster.ts";
 
 const forward = { forward: true };
 const unknown = { code: "QUORATE_PROPOSAL_TIMEOUT", outcome: "unknown" };

@@ -1,15 +1,9 @@
 // Start, restart, failure and close: a node accepts only its own store, recovers its data, and
 // leaves no timer behind.
 import type { LogStorage } from "@quorate/contracts";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test } from "vitest";
-import {
-  membersOf,
-  rejectionOf,
-  TestCluster,
-  type TestNode,
-  word,
-  WordList,
-} from "../support/cluster.ts";
+import { membersOf, TestCluster, type TestNode, word, WordList } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

@@ -1,6 +1,7 @@
 // Changes of the members of a running cluster.
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
-import { membersOf, rejectionOf, TestCluster, word, WordList } from "../support/cluster.ts";
+import { membersOf, TestCluster, word, WordList } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

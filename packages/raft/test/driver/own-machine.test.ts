@@ -3,9 +3,10 @@
 import { buffer, text } from "node:stream/consumers";
 import type { CommittedCommand, DurableStateMachine, StateMachine } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test } from "vitest";
 import type { RaftNode } from "../../src/index.ts";
-import { rejectionOf, TestCluster, word } from "../support/cluster.ts";
+import { TestCluster, word } from "../support/cluster.ts";
 
 type Node = RaftNode<unknown, unknown, unknown>;
 type Commands = readonly CommittedCommand[];

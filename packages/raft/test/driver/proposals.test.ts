@@ -1,7 +1,8 @@
 // Every proposal ends: as committed, as rejected, as dropped, or with an unknown outcome.
 import type { CommittedCommand, LogStorage } from "@quorate/contracts";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
-import { rejectionOf, TestCluster, word, WordList } from "../support/cluster.ts";
+import { TestCluster, word, WordList } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

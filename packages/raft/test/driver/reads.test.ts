@@ -1,6 +1,7 @@
 // The state that a query sees at each consistency level, and the cases in which it is rejected.
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
-import { rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts";
+import { TestCluster, WordList, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

@@ -1,6 +1,7 @@
 // `ready` resolves when the node can take calls, and says why it cannot.
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
-import { rejectionOf, TestCluster, word } from "../support/cluster.ts";
+import { TestCluster, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

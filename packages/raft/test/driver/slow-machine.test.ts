@@ -3,9 +3,10 @@
 
 import type { CommittedCommand } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test } from "vitest";
 import { withSnapshots } from "../../src/snapshots/with-snapshots.ts";
-import { rejectionOf, TestCluster, type TestOptions, WordList, word } from "../support/cluster.ts";
+import { TestCluster, type TestOptions, WordList, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 const machines = new Map<string, SlowWords>();

@@ -1,9 +1,10 @@
 // A leader with a nearly full disk rejects new commands. Reads and elections still work.
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
 import type { NodeEvent } from "../../src/index.ts";
-import { rejectionOf, TestCluster, type TestNode, word } from "../support/cluster.ts";
+import { TestCluster, type TestNode, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 /** The ids of the nodes that are short of space. */

@@ -6,9 +6,10 @@ import {
   memoryLogStorage,
   memorySnapshotStore,
 } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { readClusterData, type Stores, writeNewCluster } from "../../src/index.ts";
-import { membersOf, rejectionOf, TestCluster, word } from "../support/cluster.ts";
+import { membersOf, TestCluster, word } from "../support/cluster.ts";
 
 type Disk = MemoryDisk | undefined;
 

@@ -1,7 +1,8 @@
 // Nodes that return with an empty disk, with a disk that has lost entries, or after a long absence.
 import { memoryDisk } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
-import { membersOf, rejectionOf, TestCluster, word, WordList } from "../support/cluster.ts";
+import { membersOf, TestCluster, word, WordList } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

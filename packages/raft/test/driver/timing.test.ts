@@ -1,6 +1,7 @@
 // The default timing of nodes: the first election, and calls in an idle cluster.
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { expect, test } from "vitest";
-import { rejectionOf, TestCluster } from "../support/cluster.ts";
+import { TestCluster } from "../support/cluster.ts";
 
 /** A cluster that n1 leads, 200 ms after a heartbeat. */
 async function idleCluster(): Promise<TestCluster> {

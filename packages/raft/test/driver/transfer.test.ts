@@ -1,6 +1,7 @@
 // Transfers of leadership. Thesis 3.10.
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
-import { rejectionOf, TestCluster, word } from "../support/cluster.ts";
+import { TestCluster, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

@@ -2,8 +2,9 @@
 // that was set back. The copy is not corrupted, but it has forgotten its node's later votes and
 // entries.
 import { memoryDisk } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test } from "vitest";
-import { membersOf, rejectionOf, TestCluster, word, WordList } from "../support/cluster.ts";
+import { membersOf, TestCluster, word, WordList } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

@@ -7,6 +7,7 @@ import {
   type MemoryDisk,
   memorySnapshotStore,
 } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
 import {
   clusterDataFromSnapshot,
@@ -14,14 +15,7 @@ import {
   type Stores,
   writeNewCluster,
 } from "../../src/index.ts";
-import {
-  membersOf,
-  rejectionOf,
-  TestCluster,
-  type TestNode,
-  word,
-  WordList,
-} from "../support/cluster.ts";
+import { membersOf, TestCluster, type TestNode, word, WordList } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

@@ -3,9 +3,10 @@
 import { buffer } from "node:stream/consumers";
 import type { Clock, CommittedCommand, SnapshotContent, StateMachine } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
 import type { SnapshotOptions } from "../../src/index.ts";
-import { rejectionOf, TestCluster, type TestNode, WordList, word } from "../support/cluster.ts";
+import { TestCluster, type TestNode, WordList, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

@@ -2,14 +2,9 @@
 // while the other store works.
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
-import {
-  rejectionOf,
-  TestCluster,
-  type TestNode,
-  type TestOptions,
-  word,
-} from "../support/cluster.ts";
+import { TestCluster, type TestNode, type TestOptions, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

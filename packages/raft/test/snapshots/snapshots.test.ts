@@ -1,16 +1,10 @@
 // Snapshots keep the log short, are the start of a restart, and bring a lagging node up to date.
 import type { SnapshotStore, Transport } from "@quorate/contracts";
 import { faultyNetwork, memorySnapshotStore } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
 import type { NodeEvent } from "../../src/index.ts";
-import {
-  membersOf,
-  rejectionOf,
-  TestCluster,
-  type TestNode,
-  word,
-  WordList,
-} from "../support/cluster.ts";
+import { membersOf, TestCluster, type TestNode, word, WordList } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 const machines = new Map<string, WordList>();

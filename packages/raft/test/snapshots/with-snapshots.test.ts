@@ -9,9 +9,10 @@ import {
   systemClock,
 } from "@quorate/contracts";
 import { type MemoryDisk, memoryDisk, memorySnapshotStore } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { describe, expect, test } from "vitest";
 import { withSnapshots } from "../../src/snapshots/with-snapshots.ts";
-import { rejectionOf, WordList, word } from "../support/cluster.ts";
+import { WordList, word } from "../support/cluster.ts";
 
 /** A store that can crash before and after it replaces its snapshot. */
 function crashingStore(disk: MemoryDisk, step: () => void): SnapshotStore {

@@ -132,17 +132,6 @@ export class TestCluster {
   }
 }
 
-/**
- * The error that a promise ends with. Attached at once, so that an early rejection is not called
- * unhandled.
- */
-export function rejectionOf(promise: Promise<unknown>): Promise<unknown> {
-  return promise.then(
-    () => Promise.reject(new Error("resolved, but a rejection was expected")),
-    (error: unknown) => error,
-  );
-}
-
 /** Returns the option `members` for a network that needs no addresses. */
 export function membersOf(ids: readonly string[]) {
   return Object.fromEntries(ids.map((id) => [id, {}]));

@@ -1,7 +1,7 @@
 // The membership of real nodes changes over HTTP: growing, shrinking, and lost disks.
 
+import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
-import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
 const increments = "/v1/counters/hits/increments";

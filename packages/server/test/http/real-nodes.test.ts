@@ -4,9 +4,9 @@
 import { type LogStorage, QuorateError } from "@quorate/contracts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import type { NodeStatus } from "@quorate/server/http";
+import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
 import { startService } from "../src/index.ts";
-import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
 const increments = "/v1/counters/hits/increments";

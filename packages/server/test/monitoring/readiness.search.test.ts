@@ -2,8 +2,8 @@
 
 import type { Transport } from "@quorate/contracts";
 import { memoryNetwork } from "@quorate/memory";
+import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
-import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
 type Message = Parameters<Transport["send"]>[0];

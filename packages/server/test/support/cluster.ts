@@ -18,6 +18,7 @@ import {
 import { restoreCommand, startNode, type StateNode } from "@quorate/node";
 import { readClusterData, writeNewCluster } from "@quorate/raft";
 import { defineState, rejection, type StateLimits, table } from "@quorate/state";
+import { seededRandom } from "@quorate/testkit/random";
 import { Hono } from "hono";
 import { ClientPort } from "../../src/client-port/client-port.ts";
 import { AccessControl, type Caller } from "../../src/access/access-control.ts";
@@ -94,7 +95,7 @@ export class Cluster {
   /** The members that receive requests and never respond. */
   readonly #hanging = new Set<string>();
   readonly #ids = ["a", "b", "c"];
-  #seed = 1;
+  readonly #random = seededRandom(1);
   #stateLimits: Partial<StateLimits> = {};
   #access: AccessParts = {};
 
@@ -135,7 +136,7 @@ export class Cluster {
     const client = connect<typeof state>({
       endpoints: ids.map((id) => `${wire}://${id}:1`),
       clock: this.clock,
-      random: () => this.#random(),
+      random: this.#random,
       dial: (endpoint, events) => this.#dial(new URL(endpoint).hostname, events),
       fetch: (url, init) => this.#fetch(new URL(url).hostname, new Request(url, init)),
       ...options,
@@ -244,7 +245,7 @@ export class Cluster {
       host: { timeLimit: (run) => this.timeLimit(run) },
       clock,
       wallClock: () => 1_700_000_000_000 + clock.now(),
-      random: () => this.#random(),
+      random: this.#random,
     });
     const addressOf = (member: string) => `${member}:1`;
     const access = new AccessControl({ ...this.#access, clock });
@@ -301,11 +302,6 @@ export class Cluster {
     return new Promise((_, reject) => {
       request.signal.addEventListener("abort", () => reject(request.signal.reason));
     });
-  }
-
-  #random(): number {
-    this.#seed = (this.#seed * 16_807) % 2_147_483_647;
-    return this.#seed / 2_147_483_647;
   }
 }
 

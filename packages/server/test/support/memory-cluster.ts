@@ -6,13 +6,13 @@ import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from
 import type { NodeEvent, RaftTuning } from "@quorate/raft";
 import type { ServerEvent } from "@quorate/server";
 import type { State } from "@quorate/state";
+import { eventually } from "@quorate/testkit/eventually";
 import {
   type RunningService,
   type ServiceDefinition,
   startService,
 } from "../../src/service/start-service.ts";
 import { type Reply, replyOf, type RequestOptions } from "./fake-node.ts";
-import { eventually } from "./eventually.ts";
 import { locksService } from "./locks-service.ts";
 
 /** A cluster of the service whose nodes can be stopped and started again. */

@@ -2,9 +2,9 @@
 
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { openDatabase } from "../../src/index.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 import { queryFile } from "../support/plain-sqlite.ts";
 import { smallLimits } from "../support/steps.ts";
 

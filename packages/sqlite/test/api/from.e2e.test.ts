@@ -13,9 +13,9 @@ import {
 import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { defineState, table } from "@quorate/state";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, it } from "vitest";
 import { type Database, openDatabase } from "../../src/index.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { insertBlobs, sqliteFile } from "../support/plain-sqlite.ts";
 import { expectEverywhere, runUntil, smallLimits, watch } from "../support/steps.ts";

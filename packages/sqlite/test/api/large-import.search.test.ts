@@ -2,11 +2,11 @@
 
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { SqlEngine } from "../../src/engine/sql-engine.ts";
 import { openDatabase } from "../../src/index.ts";
 import { nodeSqlite } from "../../src/sql/node-sqlite.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { loneTransport } from "../support/lone-transport.ts";
 import { members, VirtualCluster } from "../support/virtual-cluster.ts";

@@ -2,8 +2,8 @@
 
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
-import { temporaryDirectory } from "../support/directories.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
 
 const schema = `

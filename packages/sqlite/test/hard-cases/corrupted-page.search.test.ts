@@ -3,12 +3,12 @@
 import { closeSync, openSync, readFileSync, writeFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, test } from "vitest";
 import { callTypes } from "../../src/call-types.ts";
 import type { Database } from "../../src/database.ts";
 import { checksumsPath, databasePath } from "../../src/pages/file-names.ts";
 import { PAGE_BYTES } from "../../src/pages/page.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { type MemberOptions, VirtualCluster } from "../support/virtual-cluster.ts";
 

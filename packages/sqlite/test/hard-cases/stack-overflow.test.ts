@@ -1,6 +1,6 @@
 // A statement can overflow its caller's stack. The database must run later statements all the same.
 
-import { callWithOverflow } from "@quorate/node/test/support/overflow.ts";
+import { callWithOverflow } from "@quorate/testkit/overflow";
 import { expect, it } from "vitest";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
 

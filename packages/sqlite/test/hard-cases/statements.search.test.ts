@@ -2,9 +2,9 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, it } from "vitest";
 import { libsql } from "../../src/libsql/index.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 import { expectEverywhere, roles } from "../support/steps.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
 

@@ -3,9 +3,9 @@
 import fs, { readdirSync, statSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { basename, join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Database } from "../../src/database.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { insertBlobs, sqliteFile } from "../support/plain-sqlite.ts";
 import { expectEverywhere, smallLimits } from "../support/steps.ts";

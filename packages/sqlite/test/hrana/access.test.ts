@@ -2,12 +2,12 @@
 
 import { createClient } from "@libsql/client";
 import { createToken, serve } from "@quorate/server";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { Batons } from "../../src/hrana/batons.ts";
 import { hrana } from "../../src/hrana/index.ts";
 import { Stream } from "../../src/hrana/stream.ts";
 import { openDatabase } from "../../src/index.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 import { HranaService } from "../support/hrana-service.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
 

@@ -4,8 +4,8 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { text } from "node:stream/consumers";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { temporaryDirectory } from "../support/directories.ts";
 import { announced, announcing, opened, patient } from "./real-node.ts";
 
 vi.setConfig({ testTimeout: 120_000 });

@@ -3,8 +3,8 @@
 import { readdirSync } from "node:fs";
 import type { DatabaseSync } from "node:sqlite";
 import { fieldsOf } from "@quorate/contracts/internal";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { temporaryDirectory } from "../support/directories.ts";
 import { HranaService } from "../support/hrana-service.ts";
 import { announced, announcing, endless, numbers, opened, patient } from "./real-node.ts";
 

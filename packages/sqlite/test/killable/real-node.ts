@@ -3,9 +3,9 @@
 import type { ChildProcess } from "node:child_process";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import type { DatabaseSync } from "node:sqlite";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { onTestFinished } from "vitest";
 import { type DatabaseOptions, openDatabase } from "../../src/index.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 
 export const patient = { timeoutMs: 100_000 };
 export const numbers = "with recursive n(i) as (select 1 union all select i + 1 from n)";

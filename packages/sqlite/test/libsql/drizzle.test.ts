@@ -2,6 +2,7 @@
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { eq, relations } from "drizzle-orm";
 import { drizzle } from "drizzle-orm/libsql";
 import { migrate } from "drizzle-orm/libsql/migrator";
@@ -9,7 +10,6 @@ import { blob, integer, sqliteTable, text } from "drizzle-orm/sqlite-core";
 import { describe, expect, it } from "vitest";
 import type { Database } from "../../src/database.ts";
 import { libsql } from "../../src/libsql/index.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { HranaService } from "../support/hrana-service.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";

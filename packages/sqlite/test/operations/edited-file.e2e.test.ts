@@ -3,11 +3,11 @@
 import { spawnSync } from "node:child_process";
 import { copyFileSync, readFileSync, utimesSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Database } from "../../src/database.ts";
 import { databasePath } from "../../src/pages/file-names.ts";
 import { Corruption } from "../../src/repair/corruption.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { insertBlobs, queryFile } from "../support/plain-sqlite.ts";
 import { expectEverywhere, sleep } from "../support/steps.ts";

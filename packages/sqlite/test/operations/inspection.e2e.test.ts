@@ -5,9 +5,9 @@ import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { serve, type ServeOptions } from "@quorate/server";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { openDatabase } from "../../src/index.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 

@@ -4,12 +4,12 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { checksumsPath, databasePath } from "../../src/pages/file-names.ts";
 import { PAGE_BYTES, setJournalMode } from "../../src/pages/page.ts";
 import { DatabaseFiles, NewFrames } from "../../src/wal/database-files.ts";
 import { Chance } from "../simulation/chance.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 
 const ROWS = 40;
 const MARK = "mark:00000";

@@ -2,7 +2,7 @@
 // the leader changes.
 
 import { byDepth } from "@quorate/repo/depth";
-import { seededRandom } from "@quorate/node/test/support/seeded-random.ts";
+import { seededRandom } from "@quorate/testkit/random";
 import { expect, it } from "vitest";
 import { libsql } from "../../src/libsql/index.ts";
 import type { Database } from "../../src/index.ts";

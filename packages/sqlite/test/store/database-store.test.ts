@@ -4,6 +4,7 @@ import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { fileSnapshotStore } from "@quorate/storage-file";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, test } from "vitest";
 import { HEADER_BYTES, RECORD_BYTES } from "../../src/pages/page-stream.ts";
 import { databaseStore } from "../../src/store/database-store.ts";
@@ -21,7 +22,6 @@ import {
   numbersUpTo,
   positionAt,
   received,
-  temporaryDirectory,
   written,
 } from "./databases.ts";
 

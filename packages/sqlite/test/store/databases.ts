@@ -3,13 +3,13 @@
 import { crc32 } from "node:zlib";
 import type { SnapshotPosition, SnapshotReader, SnapshotStore } from "@quorate/contracts";
 import type { FileSystem } from "@quorate/storage-file/internal";
+import { mulberry } from "@quorate/testkit/random";
 import { openFileSnapshotStore } from "../../../storage-file/src/snapshots/file-snapshot-store.ts";
 import { TestDisk } from "../../../storage-file/test/test-disk.ts";
 import { checksumOf, emptyDatabase, PAGE_BYTES } from "../../src/pages/page.ts";
 import { encodeHeader, encodeRecord, type StreamHeader } from "../../src/pages/page-stream.ts";
 import { databaseStore } from "../../src/store/database-store.ts";
 
-export { temporaryDirectory } from "../../../storage-file/test/temporary-directory.ts";
 export { TestDisk };
 
 /** The state that a snapshot describes. */
@@ -28,13 +28,7 @@ export const noSpace = (): Error => Object.assign(new Error("no space"), { code:
 
 /** Returns random numbers in [0, 1). `QUORATE_SEED` selects other sequences. */
 export function randomOf(seed: number): () => number {
-  let state = seed + Number(process.env["QUORATE_SEED"] ?? 0) * 1_000_003;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    const mixed = Math.imul(state ^ (state >>> 15), state | 1);
-    const twice = mixed ^ (mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61));
-    return ((twice ^ (twice >>> 14)) >>> 0) / 2 ** 32;
-  };
+  return mulberry(seed + Number(process.env["QUORATE_SEED"] ?? 0) * 1_000_003);
 }
 
 export function positionAt(index: number): SnapshotPosition {

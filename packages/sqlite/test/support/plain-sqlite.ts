@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { temporaryDirectory } from "./directories.ts";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 
 /** Returns the path of a new SQLite file on which `script` has run. */
 export function sqliteFile(script: string): string {

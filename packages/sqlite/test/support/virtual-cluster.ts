@@ -17,6 +17,8 @@ import { ListedConditions } from "@quorate/raft/test/support/listed-conditions.t
 import { VirtualThread } from "@quorate/node/test/support/threads.ts";
 import type { NodeEvent, SnapshotTuning } from "@quorate/raft";
 import type { State } from "@quorate/state";
+import { seededRandom } from "@quorate/testkit/random";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { onTestFinished } from "vitest";
 import type { Database } from "../../src/database.ts";
 import type { ReadPool } from "../../src/killable/pool.ts";
@@ -24,7 +26,6 @@ import { databasePath } from "../../src/pages/file-names.ts";
 import type { DatabaseSettings } from "../../src/start/database-engine.ts";
 import { startDatabase } from "../../src/start/start-database.ts";
 import { databaseStore } from "../../src/store/database-store.ts";
-import { temporaryDirectory } from "./directories.ts";
 import { immediateFileSystem } from "./immediate-file-system.ts";
 
 type OfEngine = Pick<DatabaseSettings, "from" | "setup" | "limits">;
@@ -60,7 +61,7 @@ export class VirtualCluster {
   readonly #root = temporaryDirectory();
   readonly #closers: (() => Promise<void>)[] = [];
   #directories = 0;
-  #seed = 1;
+  readonly #random = seededRandom(1);
 
   /** The options apply to every member. All members are closed when the test ends. */
   constructor(options: MemberOptions = {}) {
@@ -88,7 +89,7 @@ export class VirtualCluster {
     const thread = hasWorker === true ? new VirtualThread(this.clock) : undefined;
     if (thread !== undefined) this.threads.set(id, thread);
     const clock = thread?.application ?? this.clock;
-    const random = () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647;
+    const random = this.#random;
     const wrapped = memorySnapshotStore(disk);
     const store = databaseStore({ directory, store: wrapped, fileSystem: immediateFileSystem });
     const listed = new ListedConditions();
@@ -146,7 +147,7 @@ export class VirtualCluster {
       closeTimeoutMs: 0,
       clock: this.clock,
       wallClock: () => 1_700_000_000_000 + this.clock.now(),
-      random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
+      random: this.#random,
     });
     this.#closers.push(() => node.close());
     return node;

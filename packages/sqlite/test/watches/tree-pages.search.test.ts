@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { byDepth } from "@quorate/repo/depth";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import { emptyDatabase, PAGE_BYTES, setJournalMode } from "../../src/pages/page.ts";
 import {
@@ -14,7 +15,6 @@ import {
 } from "../../src/watches/page-links.ts";
 import { type ReadLinks, TreePages } from "../../src/watches/tree-pages.ts";
 import { randomOf } from "../store/databases.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 
 const firstSeed = Number(process.env["QUORATE_SEED"]);
 const seedCount = byDepth({ normal: 2, deep: 10, deepest: 200 });

@@ -8,7 +8,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { findFreePorts } from "@quorate/demo/ports";
+import { findFreePorts } from "@quorate/testkit/ports";
 import type { Benchmark, Sampler } from "../measure.ts";
 import { etcd } from "../systems/etcd.ts";
 import { builtCommand, quorate } from "../systems/quorate.ts";

@@ -4,9 +4,9 @@ import { spawn } from "node:child_process";
 import { chownSync, realpathSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
-import { findFreePorts } from "@quorate/demo/ports";
 import { cleanUp, temporaryFolder } from "@quorate/testkit/clean-up";
 import { cacheFolder, execute } from "@quorate/testkit/debian-package";
+import { findFreePorts } from "@quorate/testkit/ports";
 import type { Program } from "@quorate/testkit/programs";
 import { foreignProgram } from "../foreign-programs.ts";
 

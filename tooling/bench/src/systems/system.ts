@@ -2,8 +2,8 @@
 // servers on this machine.
 import { type ChildProcess, spawn } from "node:child_process";
 import { setTimeout as delay } from "node:timers/promises";
-import { findFreePorts } from "@quorate/demo/ports";
 import { cleanUp, temporaryFolder } from "@quorate/testkit/clean-up";
+import { findFreePorts } from "@quorate/testkit/ports";
 import type { Program, ProgramName } from "@quorate/testkit/programs";
 import type { Benchmark, Sampler } from "../measure.ts";
 import { foreignProgram } from "../foreign-programs.ts";

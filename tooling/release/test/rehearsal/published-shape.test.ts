@@ -1,8 +1,8 @@
 // publint runs on each package, and even its suggestions count as errors.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { assertPublint } from "../../src/rehearsal/contents.ts";
 
 const manifest = {
@@ -15,8 +15,7 @@ const manifest = {
 };
 
 function unpack(fields: object): string {
-  const folder = mkdtempSync(join(tmpdir(), "quorate-shape-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryDirectory();
   mkdirSync(join(folder, "dist"));
   writeFileSync(join(folder, "dist/index.js"), "export const a = 1;\n");
   writeFileSync(join(folder, "dist/index.d.ts"), "export declare const a: number;\n");

@@ -103,7 +103,7 @@ const table: Readonly<Record<string, Arrows>> = {
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {
     mayImport: ["contracts"],
-    testsMayImport: ["cli", "codec-msgpack", "conformance", "demo", "quorate", "sqlite"],
+    testsMayImport: ["cli", "codec-msgpack", "conformance", "quorate", "sqlite"],
   },
   "packages/simulator": {
     mayImport: ["core", "contracts", "node", "raft", "state"],

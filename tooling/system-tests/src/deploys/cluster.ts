@@ -4,8 +4,8 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { findFreePorts } from "@quorate/demo/ports";
 import { until } from "@quorate/demo/wait";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { onTestFinished } from "vitest";
 import { MemberProcess } from "./member-process.ts";
 import type { Release } from "./releases.ts";

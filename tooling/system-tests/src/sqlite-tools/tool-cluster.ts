@@ -3,8 +3,8 @@
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { createClient } from "@libsql/client";
-import { findFreePorts } from "@quorate/demo/ports";
 import { until } from "@quorate/demo/wait";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { type Started, start } from "@quorate/testkit/processes";
 import { onTestFinished } from "vitest";
 

@@ -1,12 +1,10 @@
 // Nodes with random ids on a real NATS server. Only the option `transport` differs from TCP.
 
 import { randomBytes } from "node:crypto";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { findFreePorts } from "@quorate/demo/ports";
 import { openDatabase } from "@quorate/sqlite";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { nats } from "@quorate/transport-nats";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { defineState, start, type StartOptions, table } from "quorate";
@@ -28,19 +26,19 @@ const patient = { timeout: 30_000 };
 
 type Options = Omit<StartOptions<typeof state>, "state">;
 
-function newFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), "quorate-nats-nodes-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  return folder;
-}
-
 /** Starts a node, and collects its conditions with their hints. */
 async function startOne(options: Options) {
   const conditions: string[] = [];
   const onEvent: Options["onEvent"] = (event) => {
     if (event.type === "condition") conditions.push(`${event.detail}. ${event.hint}`);
   };
-  const node = await start({ state, data: newFolder(), closeTimeoutMs: 0, onEvent, ...options });
+  const node = await start({
+    state,
+    data: temporaryDirectory(),
+    closeTimeoutMs: 0,
+    onEvent,
+    ...options,
+  });
   onTestFinished(() => node.close());
   return { node, conditions: () => conditions.join("\n") };
 }
@@ -63,7 +61,7 @@ test("a cluster moves from TCP to NATS and back, with its data and its variables
   vi.stubEnv("QUORATE_PEERS", peers.join());
   vi.stubEnv("QUORATE_SECRET", randomBytes(32).toString("hex"));
   onTestFinished(() => void vi.unstubAllEnvs());
-  const overTcp = peers.map((listen) => ({ listen, data: newFolder() }));
+  const overTcp = peers.map((listen) => ({ listen, data: temporaryDirectory() }));
   const overNats = overTcp.map((each) => ({ ...each, transport: nats({ servers: broker.url }) }));
 
   expect(await countAtEach(overTcp)).toMatchObject({ counts: [1, 2, 3] });
@@ -77,7 +75,7 @@ test("a cluster moves from TCP to NATS and back, with its data and its variables
 test("a node that has run alone takes in the nodes that it finds", async () => {
   await using broker = await NatsServer.start();
   const transport = nats({ servers: broker.url });
-  const data = newFolder();
+  const data = temporaryDirectory();
   await countAtEach([{ data }]);
   const { counts } = await countAtEach([{ transport, data }, { transport }, { transport }]);
   expect(counts).toEqual([2, 3, 4]);
@@ -110,8 +108,8 @@ test("an empty node does not join the cluster of another application on its brok
 test("empty databases bootstrap one cluster", async () => {
   await using broker = await NatsServer.start();
   const options = { transport: nats({ servers: broker.url }), voters: 2, closeTimeoutMs: 0 };
-  await using one = await openDatabase({ ...options, data: newFolder() });
-  await using two = await openDatabase({ ...options, data: newFolder() });
+  await using one = await openDatabase({ ...options, data: temporaryDirectory() });
+  await using two = await openDatabase({ ...options, data: temporaryDirectory() });
   await Promise.all([one.ready(), two.ready()]);
   await one.migrate(["create table orders (item text)"]);
   await one.sql`insert into orders values ('tea')`;

@@ -1,24 +1,16 @@
 // The new process of a deploy starts before the old one has stopped, as with `pm2 reload`.
 
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { codeOf } from "@quorate/contracts";
 import type { NodeEvent } from "@quorate/raft";
 import { openDatabase } from "@quorate/sqlite";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { locks, start } from "quorate";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 
 const state = { locks: locks.state };
-
-function temporaryDirectory(): string {
-  const directory = mkdtempSync(join(tmpdir(), "quorate-predecessor-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  return directory;
-}
 
 /** Begins a start, and resolves when it has reported that it waits. */
 async function untilWaiting<Started>(

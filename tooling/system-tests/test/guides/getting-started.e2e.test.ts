@@ -2,12 +2,12 @@
 // comes from the workspace.
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { findFreePorts } from "@quorate/demo/ports";
 import { root } from "@quorate/repo/workspace";
+import { findFreePorts } from "@quorate/testkit/ports";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, onTestFinished, test } from "vitest";
 import { fileNameOf, readSnippets, type Snippet } from "../../src/guides/snippets.ts";
 
@@ -53,8 +53,7 @@ test("three nodes count votes, and lose none when the leader is killed", async (
 
 /** Saves the files of the guide in a new folder, and returns that folder. */
 async function createProject(): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), "quorate-poll-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryDirectory();
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
   mkdirSync(join(folder, "node_modules"));
   symlinkSync(join(root, "packages/quorate"), join(folder, "node_modules/quorate"));

@@ -2,10 +2,10 @@
 
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test, vi } from "vitest";
 
 const root = new URL("../../../../", import.meta.url);
 const sources = {
@@ -20,8 +20,7 @@ const start = [
 const patience = { timeout: 60_000 };
 
 test("a generated storage keeps the counters of a killed service", async () => {
-  const cwd = mkdtempSync(join(tmpdir(), "quorate-own-adapter-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const cwd = temporaryDirectory();
   writeFileSync(join(cwd, "service.mjs"), programOfGuide());
   expect(await countAndKill(cwd)).toMatchObject({ value: 1 });
   expect(await countAndKill(cwd)).toMatchObject({ value: 2 });

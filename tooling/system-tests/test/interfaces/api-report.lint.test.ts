@@ -1,10 +1,10 @@
 // The interface of each package equals its report. After an intended change of an interface,
 // run `pnpm api-report` and commit the result.
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { publishedPackages, root } from "@quorate/repo/workspace";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { apiReport, bundleDeclarations, normalize } from "../../src/interfaces/api-report.ts";
 
 const libraries = publishedPackages().filter(({ manifest }) => "." in (manifest.exports ?? {}));
@@ -21,8 +21,7 @@ test("comments and the order of declarations do not change a report", () => {
 });
 
 test("a report has only the internal members that other packages use", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorate-api-report-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryDirectory();
   const config = { compilerOptions: { declaration: true, isolatedDeclarations: true } };
   writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
   const source = `

@@ -5,11 +5,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@quorate/client";
 import { msgpackCodec } from "@quorate/codec-msgpack";
+import { eventually } from "@quorate/testkit/eventually";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test } from "vitest";
 import { type InitResult, initTls } from "@quorate/cli/src/tls/init.ts";
 import type { ServiceState } from "../src/index.ts";
-import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
 const nodes = ["n1", "n2", "n3"];

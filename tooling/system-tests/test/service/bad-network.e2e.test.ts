@@ -5,12 +5,12 @@ import { connect } from "@quorate/client";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { systemClock, type Transport } from "@quorate/contracts";
 import { faultyNetwork, memoryNetwork } from "@quorate/memory";
+import { eventually } from "@quorate/testkit/eventually";
 import { nats } from "@quorate/transport-nats";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test } from "vitest";
 import type { ServiceState } from "../src/index.ts";
-import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
 type MakeTransport = (id: string) => Transport;

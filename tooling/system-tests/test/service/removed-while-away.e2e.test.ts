@@ -1,11 +1,11 @@
 // An embedded node is removed from its cluster while it is down. The nodes use real TCP
 // connections.
 
-import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { PeerDirectory } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage } from "@quorate/memory";
 import { RaftNode } from "@quorate/raft";
+import { eventually } from "@quorate/testkit/eventually";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, test } from "vitest";
 

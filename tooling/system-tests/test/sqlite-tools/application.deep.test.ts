@@ -1,9 +1,9 @@
 // A whole application from npm on three nodes, as in docs/use/sqlite-tools.md.
 
 import { join } from "node:path";
-import { findFreePorts } from "@quorate/demo/ports";
 import { until } from "@quorate/demo/wait";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { installTools } from "../../src/sqlite-tools/install.ts";
 import { PATIENCE_MS, startServer, statusOf } from "../../src/sqlite-tools/tool-cluster.ts";

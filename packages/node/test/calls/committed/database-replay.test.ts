@@ -1,6 +1,7 @@
 // A replay without a node passes on the same effects as a follower would apply.
 
 import type { Engine, Entry } from "@quorate/contracts";
+import { seededRandom } from "@quorate/testkit/random";
 import { expect, test, vi } from "vitest";
 import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
 import { replayDatabase } from "../../../src/calls/committed/database-replay.ts";
@@ -15,7 +16,6 @@ import {
 import { framed } from "../../../src/calls/format/frames.ts";
 import { takeSnapshot } from "../../../src/calls/format/snapshot.ts";
 import { ScriptedLog } from "../../support/scripted-log.ts";
-import { seededRandom } from "../../support/seeded-random.ts";
 
 /** Returns the fragments of a batch. Its effect on the database is its counter. */
 function batch(counter: number, { after }: { after: number }): Uint8Array[] {

@@ -2,12 +2,12 @@
 import type { StateLimits } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import { type RequestId, rejectedWith } from "@quorate/state/protocol";
+import { seededRandom } from "@quorate/testkit/random";
 import { describe, expect, test } from "vitest";
 import { ResultCache } from "../../../src/calls/committed/result-cache.ts";
 import { Deduplicator } from "../../../src/calls/leader/deduplicator.ts";
 import { cachedResult, sessionOf } from "../../support/batch-parts.ts";
 import { callOf } from "../../support/leader-parts.ts";
-import { seededRandom } from "../../support/seeded-random.ts";
 
 const name = { session: 1, secret: "s" };
 const isNew = { type: "new", started: undefined };

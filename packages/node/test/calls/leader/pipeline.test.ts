@@ -2,6 +2,7 @@
 import { VirtualClock } from "@quorate/memory";
 import { Encoder, resolveLimits } from "@quorate/state/internal";
 import { type CallRequest, decodeCompletion, rejectedWith, TABLES } from "@quorate/state/protocol";
+import { seededRandom } from "@quorate/testkit/random";
 import { describe, expect, test } from "vitest";
 import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
 import { Pipeline, type PipelineDependencies } from "../../../src/calls/leader/pipeline.ts";
@@ -10,7 +11,6 @@ import { type GuardOptions, PoisonGuard } from "../../../src/calls/poison-guard/
 import { CLEARING_MS } from "../../../src/calls/poison-guard/verdict.ts";
 import { sessionOf } from "../../support/batch-parts.ts";
 import { callOf, RecordedEngine, RecordedSubmission } from "../../support/leader-parts.ts";
-import { seededRandom } from "../../support/seeded-random.ts";
 
 const KiB = 1024;
 const requestId = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };

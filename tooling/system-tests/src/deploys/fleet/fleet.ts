@@ -5,9 +5,9 @@ import { randomBytes } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { findFreePorts } from "@quorate/demo/ports";
 import { until } from "@quorate/demo/wait";
 import { type DnsServer, startDnsServer } from "@quorate/testkit/dns-server";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { InstanceProcess, PATIENCE_MS } from "./instance-process.ts";
 import type { Settings, Status } from "./instance.ts";
 

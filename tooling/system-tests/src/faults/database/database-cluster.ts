@@ -8,10 +8,10 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { NetworkPlan } from "@quorate/demo/network";
-import { findFreePorts } from "@quorate/demo/ports";
 import { until } from "@quorate/demo/wait";
 import { byDepth } from "@quorate/repo/depth";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { LoopDisk } from "../loop-disk.ts";
 import { Clients } from "./clients.ts";
 import { databaseFileIn, inspectFile } from "./database-file.ts";

@@ -8,10 +8,10 @@ import {
   decodeProposal,
   type LoggedBatch,
 } from "@quorate/node/test/support/call-layer.ts";
-import { seededRandom } from "@quorate/node/test/support/seeded-random.ts";
 import { defineState, rejection, table } from "@quorate/state";
 import { resolveLimits, TableEngine } from "@quorate/state/internal";
 import { decodeCompletion, type Request } from "@quorate/state/protocol";
+import { seededRandom } from "@quorate/testkit/random";
 import { describeName, KEYS, SESSIONS } from "./trace.ts";
 import type { MemberView, CompletionView, ProposalView } from "./view.ts";
 

@@ -1,11 +1,10 @@
 // Imitates a caller at the edge of its stack. A real overflow would depend on the size of frames.
 
-import type { Clock } from "@quorate/contracts";
 import { vi } from "vitest";
 
 /** Makes a call whose use of `method` overflows the stack. Its result does not matter. */
 export function callWithOverflow(
-  clock: Clock,
+  clock: Record<"defer" | "schedule", (...args: never[]) => unknown>,
   method: "defer" | "schedule",
   call: () => Promise<unknown>,
 ): void {
