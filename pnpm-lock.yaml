@@ -340,9 +340,6 @@ importers:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
     devDependencies:
-      '@nats-io/transport-node':
-        specifier: 'catalog:'
-        version: 3.4.0
       '@quorate/archive-s3':
         specifier: workspace:^
         version: link:../../packages/archive-s3
@@ -352,9 +349,6 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node
-      '@quorate/raft':
-        specifier: workspace:^
-        version: link:../../packages/raft
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
@@ -367,12 +361,6 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
-      ajv:
-        specifier: 'catalog:'
-        version: 8.20.0
-      dockerfile-utils:
-        specifier: 'catalog:'
-        version: 0.16.3
       rolldown:
         specifier: 'catalog:'
         version: 1.2.19
@@ -1263,6 +1251,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      ajv:
+        specifier: 'catalog:'
+        version: 8.20.0
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -1696,6 +1687,9 @@ importers:
       '@libsql/kysely-libsql':
         specifier: 'catalog:'
         version: 0.4.1(kysely@0.29.10)
+      '@nats-io/transport-node':
+        specifier: 'catalog:'
+        version: 3.4.0
       '@nestjs/common':
         specifier: 'catalog:'
         version: 12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@9.4.0)
@@ -1801,6 +1795,9 @@ importers:
       croner:
         specifier: 'catalog:'
         version: 11.2.0
+      dockerfile-utils:
+        specifier: 'catalog:'
+        version: 0.16.3
       drizzle-orm:
         specifier: 'catalog:'
         version: 0.45.4(@libsql/client@0.18.0)(@opentelemetry/api@1.10.0)(@types/pg@8.23.1)(better-sqlite3@13.2.0)(kysely@0.29.10)(pg@8.23.1)
@@ -9077,7 +9074,7 @@ snapshots:
     dependencies:
       ajv: 8.20.0
       ajv-draft-04: 1.0.0(ajv@8.20.0)
-      ajv-formats: 3.0.1(ajv@8.20.0)
+      ajv-formats: 3.0.1
       yaml: 2.9.1
 
   '@shikijs/core@4.8.2':
@@ -9478,8 +9475,8 @@ snapshots:
     optionalDependencies:
       ajv: 8.20.0
 
-  ajv-formats@3.0.1(ajv@8.20.0):
-    optionalDependencies:
+  ajv-formats@3.0.1:
+    dependencies:
       ajv: 8.20.0
 
   ajv@8.20.0:

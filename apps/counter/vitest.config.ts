@@ -1,5 +1,4 @@
 // Runs this package's tests with the settings that all packages share.
 import { packageTests } from "@quorate/repo/vitest-config";
-import { natsServerSetup } from "@quorate/testkit/setups";
 
-export default packageTests({ e2e: { globalSetup: [natsServerSetup] } });
+export default packageTests();

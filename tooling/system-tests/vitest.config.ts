@@ -3,5 +3,6 @@ import { packageTests } from "@quorate/repo/vitest-config";
 import { natsServerSetup } from "@quorate/testkit/setups";
 
 export default packageTests({
-  e2e: { globalSetup: [natsServerSetup], setupFiles: ["test/clean-up-after-file.ts"] },
+  globalSetup: [natsServerSetup],
+  e2e: { setupFiles: ["test/clean-up-after-file.ts"] },
 });

@@ -1,8 +1,8 @@
 // The change feed of registers: over HTTP, and on the command line.
 
 import { afterAll, expect, test } from "vitest";
-import { run } from "./cli/run.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
+import { run } from "./support/run.ts";
 
 // The only member keeps its leadership on a slow machine.
 const cluster = await MemoryCluster.start(1, { diskStallMs: 600_000 });

@@ -4,8 +4,8 @@
 import { connect } from "@quorate/client";
 import { afterAll, expect, test } from "vitest";
 import type { ServiceState } from "../src/index.ts";
-import { run } from "./cli/run.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
+import { run } from "./support/run.ts";
 
 // The only member keeps its leadership on a slow machine.
 const cluster = await MemoryCluster.start(1, { diskStallMs: 600_000 });

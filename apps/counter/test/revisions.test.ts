@@ -1,11 +1,11 @@
 // A caller can keep the revision of a register through a restore. It must not match another value.
 
 import { InstantState } from "@quorate/node/test/support/instant-state.ts";
-import { unwrap, encodeCall } from "@quorate/state/protocol";
+import { encodeCall, unwrap } from "@quorate/state/protocol";
 import { expect, test } from "vitest";
 import type { Written } from "../src/state/registers.ts";
 import { serviceState } from "../src/state/service-state.ts";
-import { FakeService } from "./http/fake-node.ts";
+import { FakeService } from "./support/fake-node.ts";
 
 const NOW = Date.parse("2027-01-15T12:00Z");
 

@@ -1,13 +1,13 @@
 // Records expire and idempotency keys age by the time of the cluster, whatever wall clocks show.
 
 import { memoryDisk, memoryLogStorage } from "@quorate/memory";
+import { epochMs, ids, replyOf } from "@quorate/server/fixtures";
 import { resolveLimits, TableEngine } from "@quorate/state/internal";
 import { decodeCompletion, encodeBody } from "@quorate/state/protocol";
 import { expect, test } from "vitest";
 import { counters } from "../src/state/counters.ts";
-import { run } from "./cli/run.ts";
-import { replyOf } from "./http/fake-node.ts";
-import { epochMs, ids, VirtualCluster } from "./monitoring/virtual-cluster.ts";
+import { run } from "./support/run.ts";
+import { VirtualCluster } from "./support/virtual-cluster.ts";
 
 const YEAR_MS = 365 * 86_400_000;
 
@@ -138,7 +138,7 @@ test("the command line sets a time to live, shows the rest, and removes it", asy
 test("a watch on a register that expires gets its write and its deletion, and no more", async () => {
   await using cluster = await VirtualCluster.start();
   const { node } = cluster.service("n1");
-  await cluster.settle(node.call.registers.set({ key: "k", value: 1, ttlMs: 3000 }));
+  await send(cluster, "PUT n1/v1/registers/k", { value: 1, ttlMs: 3000 });
   const results: unknown[] = [];
   const watching = (async () => {
     for await (const register of node.watch.registers.get("k")) {

@@ -3,7 +3,7 @@
 import { readdirSync, rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { runProgram } from "@quorate/cli/test/support/run.ts";
+import { runProgram } from "@quorate/cli/fixtures";
 import { findFreePorts } from "@quorate/testkit/ports";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";

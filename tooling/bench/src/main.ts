@@ -2,7 +2,7 @@
 // commit.
 //
 // Exit codes: 0 on success, 1 after a failure, 2 for invalid arguments.
-import { writeOutputFile } from "@quorate/cli/src/files/output-file.ts";
+import { writeFile } from "node:fs/promises";
 import { CannotCompare, compareAgainst } from "./against.ts";
 import { readArguments } from "./arguments.ts";
 import { foreignVersions, withoutMissingPrograms } from "./foreign-programs.ts";
@@ -71,6 +71,6 @@ function fail(error: unknown): void {
 async function save(results: readonly unknown[]): Promise<void> {
   const { json } = options;
   if (json !== undefined) {
-    await writeOutputFile(json, [`${JSON.stringify(results, undefined, 2)}\n`], 0o644);
+    await writeFile(json, `${JSON.stringify(results, undefined, 2)}\n`);
   }
 }

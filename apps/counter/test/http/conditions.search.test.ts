@@ -1,7 +1,7 @@
 // If-Match and If-None-Match on every route that has an ETag. RFC 9110, section 13.
 
 import { beforeEach, expect, test } from "vitest";
-import { fakeClusterId, FakeService } from "./fake-node.ts";
+import { FakeService } from "../support/fake-node.ts";
 
 let service: FakeService;
 const register = "/v1/registers/config";

@@ -1,8 +1,9 @@
 // A thousand malformed requests from one seed: every one is rejected as the client's error,
 // and none changes anything.
 
+import { replyOf } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
-import { FakeService, replyOf } from "./fake-node.ts";
+import { FakeService } from "../support/fake-node.ts";
 
 const seed = Number(process.env["QUORATE_TEST_SEED"] ?? 20_261_122);
 const count = 1000;

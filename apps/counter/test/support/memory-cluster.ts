@@ -1,8 +1,8 @@
-// The cluster in memory of @quorate/cli, with the state and the routes of this service.
+// The cluster in memory of @quorate/server, with this service on its nodes.
 
-import { MemoryCluster as General } from "@quorate/cli/test/support/memory-cluster.ts";
-import { definition } from "../../src/definition.ts";
+import { MemoryCluster as General } from "@quorate/server/fixtures";
+import { startService } from "../../src/service.ts";
 
 export class MemoryCluster extends General {
-  override readonly definition: General["definition"] = definition;
+  override readonly startService: General["startService"] = startService;
 }

@@ -1,6 +1,5 @@
 // Lists the keys of a node's configuration, from the schema that checks them.
-import { flagOf, variablesOf } from "@quorate/cli/src/config/flags.ts";
-import { type ConfigKey, configKeys } from "@quorate/cli/src/config/keys.ts";
+import { type ConfigKey, configKeys, flagOf, variablesOf } from "@quorate/cli/reference";
 import { type Schema, schemaTerm } from "./json-schema.ts";
 import { codeList, factsOf, type Term } from "./terms.ts";
 

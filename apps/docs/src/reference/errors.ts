@@ -1,5 +1,5 @@
 // Joins the catalogues of codes: of errors, of conditions, of HTTP and of the command line.
-import { catalogueCodes, describeCode } from "@quorate/cli/src/program/exit-codes.ts";
+import { catalogueCodes, describeCode } from "@quorate/cli/reference";
 import {
   conditionCatalogue,
   errorCatalogue,
@@ -7,10 +7,7 @@ import {
   type Outcome,
 } from "@quorate/contracts";
 import { descriptionOf } from "@quorate/contracts/internal";
-import {
-  describeProblem,
-  problemCodes,
-} from "@quorate/server/src/http/responses/problem-catalogue.ts";
+import { describeProblem, problemCodes } from "@quorate/server/reference";
 import * as v from "valibot";
 import { parse } from "yaml";
 import { allDocuments } from "../documents/pages.ts";

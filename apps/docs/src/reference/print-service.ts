@@ -1,37 +1,25 @@
 // A program that prints the commands and the routes of `quorate-counter` as JSON. The service
 // reads files beside its sources, so it cannot run inside the bundle that Astro makes of the site.
-import type { CliIo } from "@quorate/cli/src/program/cli.ts";
-import { runCommand } from "@quorate/cli/src/program/program.ts";
+import { runCli } from "@quorate/cli";
 import { startService } from "@quorate/counter";
 import { program } from "@quorate/counter/main";
 import { memoryLogStorage } from "@quorate/memory";
 import { type Command, describeCommands } from "./commands.ts";
 import type { Service } from "./service.ts";
 
-const service: Service = {
-  commands: describeCommands(await rootCommand()),
-  openApi: await openApiDocument(),
-};
-console.log(JSON.stringify(service));
+// Only a running command sees the complete program.
+process.argv.push("describe");
+await runCli({
+  ...program,
+  commands(context) {
+    context.program.command("describe", { hidden: true }).action(() => print(context.program));
+    return program.commands?.(context);
+  },
+});
 
-async function rootCommand(): Promise<Command> {
-  const io: CliIo = {
-    stdout: () => {},
-    stderr: console.error,
-    env: {},
-    isTerminal: false,
-    startNode: () => Promise.resolve(0),
-  };
-  let root: Command | undefined;
-  await runCommand(["--version"], io, {
-    ...program,
-    commands(context) {
-      root = context.program;
-      return program.commands?.(context);
-    },
-  });
-  if (root === undefined) throw new Error("The command line did not ask for its commands.");
-  return root;
+async function print(root: Command): Promise<void> {
+  const service: Service = { commands: describeCommands(root), openApi: await openApiDocument() };
+  console.log(JSON.stringify(service));
 }
 
 async function openApiDocument(): Promise<Service["openApi"]> {

@@ -1,11 +1,12 @@
 // Operators see the state of the archive, and none of its faults stops the cluster or a deploy.
 
+import { ids } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
-import { faultyArchive, leaveGap, outage } from "./faulty-archive.ts";
-import { ids, VirtualCluster } from "./virtual-cluster.ts";
+import { faultyArchive, leaveGap, outage } from "../support/faulty-archive.ts";
+import { OperatedCluster } from "../support/operated-cluster.ts";
 
 test("the status, the metrics and the commands show how far the archive has come", async () => {
-  await using cluster = await VirtualCluster.start({ archive: faultyArchive() });
+  await using cluster = await OperatedCluster.start({ archive: faultyArchive() });
   await cluster.write();
   await cluster.clock.run(2500);
 
@@ -20,7 +21,7 @@ test("the status, the metrics and the commands show how far the archive has come
 });
 
 test("a cluster without an archive reports no lag, not even 0", async () => {
-  await using cluster = await VirtualCluster.start();
+  await using cluster = await OperatedCluster.start();
   expect(await cluster.status("n1")).not.toHaveProperty("archive");
   expect((await cluster.get("n1", "/metrics")).text).not.toMatch(/^quorate_archive/m);
   expect((await cluster.cli(["doctor"])).stdout).not.toContain("archive");
@@ -28,7 +29,7 @@ test("a cluster without an archive reports no lag, not even 0", async () => {
 
 test("doctor names the failure of the archive before its lag, but after a dead node", async () => {
   const archive = faultyArchive();
-  await using cluster = await VirtualCluster.start({ archive });
+  await using cluster = await OperatedCluster.start({ archive });
   await cluster.lead("n2");
   await outage(cluster, archive, 32_000);
 
@@ -43,7 +44,7 @@ test("doctor names the failure of the archive before its lag, but after a dead n
 test("a failing archive fails no probe, and delays no replacement of a node", async () => {
   const archive = faultyArchive();
   archive.fault = "denied";
-  await using cluster = await VirtualCluster.start({ archive });
+  await using cluster = await OperatedCluster.start({ archive });
   await cluster.write();
   await cluster.startEmpty("n3", { archive });
   await cluster.clock.run(32_000);
@@ -61,7 +62,7 @@ test("a failing archive fails no probe, and delays no replacement of a node", as
 
 test("doctor lists a gap, but does not fail, because no step can close it", async () => {
   const archive = faultyArchive();
-  await using cluster = await VirtualCluster.start({ archive });
+  await using cluster = await OperatedCluster.start({ archive });
   await leaveGap(cluster, archive);
 
   const { exitCode, stdout } = await cluster.cli(["doctor"]);
@@ -71,7 +72,7 @@ test("doctor lists a gap, but does not fail, because no step can close it", asyn
 
 test("doctor says what to do if empty nodes have found the archive of their cluster", async () => {
   const archive = faultyArchive();
-  await using cluster = await VirtualCluster.start({ archive });
+  await using cluster = await OperatedCluster.start({ archive });
   await cluster.write();
   await cluster.clock.run(2500);
   for (const id of ids) await cluster.kill(id);
@@ -83,7 +84,7 @@ test("doctor says what to do if empty nodes have found the archive of their clus
 });
 
 test("doctor names a node without the option, even before it leads", async () => {
-  await using cluster = await VirtualCluster.start({ archive: faultyArchive() });
+  await using cluster = await OperatedCluster.start({ archive: faultyArchive() });
   await cluster.startEmpty("n3");
   await cluster.clock.run(3000);
 

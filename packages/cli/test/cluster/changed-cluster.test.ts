@@ -1,12 +1,10 @@
 // Commands that outlive their cluster, and endpoints that belong to two clusters.
 
 import { QuorateError } from "@quorate/contracts";
-import { eventually } from "@quorate/testkit/eventually";
+import { fakeClusterId, FakeService, oneNode } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
-import type { CliIo } from "@quorate/cli/src/program/cli.ts";
-import { fakeClusterId, FakeService } from "../http/fake-node.ts";
-import { MemoryCluster } from "../support/memory-cluster.ts";
-import { isCall, oneNode, run } from "./run.ts";
+import type { CliIo } from "../../src/program/cli.ts";
+import { isCall, run } from "../support/run.ts";
 
 const openStreamKind = 8;
 const otherId = "00000000000000aa";
@@ -50,49 +48,6 @@ test.each([["counter add hits"], ["members wait"]])(
     expect(address.next.proposals).toBe(0);
   },
 );
-
-test("a list does not continue with a page of the next cluster", async () => {
-  const address = replacedAfter(() => true);
-  const body = { value: "x".repeat(600_000) };
-  for (const key of ["a", "b", "c"]) {
-    await address.lost.request("PUT", `/v1/registers/${key}`, { body });
-  }
-  const { exitCode, stderr } = await address.run("register", "list");
-  expect(exitCode).toBe(5);
-  expect(stderr).toContain("QUORATE_CLUSTER_CHANGED");
-});
-
-test.each([
-  ["counter watch", ["counter", "watch"]],
-  ["lock", ["lock", "x", "--", process.execPath, "-e", "setInterval(() => {}, 1000)"]],
-])("%s ends with 5 when its cluster is replaced", async (_, argv) => {
-  await using lost = await MemoryCluster.start(1);
-  await using next = await MemoryCluster.start(1);
-  await Promise.all([lost.leader(), next.leader()]);
-  let present = lost;
-  let isWatching = false;
-  const fetch: CliIo["fetch"] = async (url, init) => {
-    const response = await present.fetch(url, init);
-    const [kind] = init.body instanceof Uint8Array ? init.body : [];
-    isWatching ||= kind === openStreamKind;
-    return response;
-  };
-  const printed = Promise.withResolvers<string>();
-  const running = run(
-    argv,
-    {},
-    { fetch, stdout: printed.resolve, env: { QUORATE_ENDPOINTS: "n1.test" } },
-  );
-  await eventually("a watch", async () => isWatching || undefined);
-  await lost.request("n1", "POST", "/v1/counters/hits/increments");
-  // A watch without any response has no cluster yet, and would rightly follow the next one.
-  if (argv[0] === "counter") await printed.promise;
-  present = next;
-  await lost.stopNode("n1");
-  const { exitCode, stderr } = await running;
-  expect(exitCode).toBe(5);
-  expect(stderr).toContain("QUORATE_CLUSTER_CHANGED");
-});
 
 test("--if-match with the id of another cluster changes no member", async () => {
   const { service, nodes } = oneNode();

@@ -4,11 +4,12 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { memoryDisk, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
+import { brokerDown, ids, unreachable } from "@quorate/server/fixtures";
 import { expect, onTestFinished, test } from "vitest";
-import { brokerDown, ids, unreachable, VirtualCluster } from "./virtual-cluster.ts";
+import { OperatedCluster } from "../support/operated-cluster.ts";
 
 test("a healthy cluster tolerates one failure and has no conditions", async () => {
-  await using cluster = await VirtualCluster.start();
+  await using cluster = await OperatedCluster.start();
   const stdout = expect.stringMatching(
     /quorum 2 {2}tolerates 1 more failure {2}id [0-9a-f]{16,}\n/,
   );
@@ -17,7 +18,7 @@ test("a healthy cluster tolerates one failure and has no conditions", async () =
 });
 
 test("doctor lists plain text without failing, because the operator has chosen it", async () => {
-  await using cluster = await VirtualCluster.start();
+  await using cluster = await OperatedCluster.start();
   const condition = { code: "QUORATE_PLAIN_TEXT", detail: "plain TCP", until: "restart" } as const;
   cluster.report("n1", { type: "condition", ...condition });
   const stdout = expect.stringMatching(/Conditions\n {2}n1 {2}plain TCP/);
@@ -25,7 +26,7 @@ test("doctor lists plain text without failing, because the operator has chosen i
 });
 
 test("a leader that no majority confirms does not count, although it still claims to lead", async () => {
-  await using cluster = await VirtualCluster.start({
+  await using cluster = await OperatedCluster.start({
     raft: { checkQuorum: false, leaderLease: false },
   });
   cluster.loses = () => true;
@@ -36,7 +37,7 @@ test("a leader that no majority confirms does not count, although it still claim
   expect((await cluster.status("n1")).role).toBe("leader");
 });
 
-type Fault = [name: string, inject: (cluster: VirtualCluster) => unknown, expected: string];
+type Fault = [name: string, inject: (cluster: OperatedCluster) => unknown, expected: string];
 
 test.each<Fault>([
   ["a silent member", (c) => (c.loses = ({ from }) => from === "n3"), "silent"],
@@ -50,7 +51,7 @@ test.each<Fault>([
     "behind",
   ],
 ])("with %s the table names it, and no failure is tolerated", async (_name, inject, error) => {
-  await using cluster = await VirtualCluster.start({ raft: { readmission: "manual" } });
+  await using cluster = await OperatedCluster.start({ raft: { readmission: "manual" } });
   await inject(cluster);
   await cluster.write();
   await cluster.clock.run(1500);
@@ -61,29 +62,8 @@ test.each<Fault>([
   expect([exitCode, (await cluster.cli(["doctor"])).exitCode]).toEqual([0, 1]);
 });
 
-test("the last errors of a peer and of the broker stay in the status after they are resolved", async () => {
-  await using cluster = await VirtualCluster.start();
-  cluster.report("n1", unreachable("n2"));
-  cluster.report("n1", brokerDown);
-  expect((await cluster.status("n1")).conditions).toMatchObject([
-    { code: brokerDown.code },
-    { peer: "n2" },
-  ]);
-  cluster.report("n1", { type: "brokerConnected", broker: "nats://b" });
-  await cluster.write();
-  expect(await cluster.status("n1")).toMatchObject({
-    conditions: [],
-    broker: { connected: true, lastError: { detail: "rejected", current: false } },
-    members: [
-      {},
-      { state: "ok", roundTripMs: 2, lastError: { detail: "timed out", current: false } },
-      {},
-    ],
-  });
-});
-
 test("--watch prints only changes, and continues when its one endpoint fails", async () => {
-  await using cluster = await VirtualCluster.start();
+  await using cluster = await OperatedCluster.start();
   let rounds = 0;
   const argv = [
     "status",
@@ -150,7 +130,7 @@ test.each<Fault>([
   ],
   ["messages vanish", () => {}, "votes do not arrive"],
 ])("doctor names the cause when %s", async (_name, inject, cause) => {
-  await using cluster = await VirtualCluster.start();
+  await using cluster = await OperatedCluster.start();
   cluster.loses = () => true;
   await inject(cluster);
   await cluster.clock.run(1500);
@@ -165,7 +145,7 @@ test.each<Fault>([
 ])(
   "doctor begins with %s, and not with its symptom on the leader",
   async (_name, inject, cause) => {
-    await using cluster = await VirtualCluster.start();
+    await using cluster = await OperatedCluster.start();
     cluster.loses = ({ from }) => from === "n3";
     await inject(cluster);
     await cluster.clock.run(1500);
@@ -175,7 +155,7 @@ test.each<Fault>([
 
 test("doctor names the lost disks of a majority that has no HTTP addresses", async () => {
   const members = { n1: "n1", n2: "n2", n3: "n3" };
-  await using cluster = await VirtualCluster.start({ members });
+  await using cluster = await OperatedCluster.start({ members });
   await Promise.all(["n2", "n3"].map((id) => cluster.kill(id)));
   await cluster.clock.run(1000);
   await Promise.all(["n2", "n3"].map((id) => cluster.startEmpty(id, { members })));
@@ -185,7 +165,7 @@ test("doctor names the lost disks of a majority that has no HTTP addresses", asy
 });
 
 test("doctor counts no voters while no node has data", async () => {
-  await using cluster = await VirtualCluster.start();
+  await using cluster = await OperatedCluster.start();
   await Promise.all(["n1", "n2", "n3"].map((id) => cluster.kill(id)));
   await cluster.startEmpty("n1");
   const { stdout } = await cluster.cli(["doctor", "--endpoints", "n1.test"]);
@@ -193,7 +173,7 @@ test("doctor counts no voters while no node has data", async () => {
 });
 
 test("doctor advises no recovery for a node that is cut off from a working cluster", async () => {
-  await using cluster = await VirtualCluster.start();
+  await using cluster = await OperatedCluster.start();
   cluster.loses = ({ from, to }) => from === "n3" || to === "n3";
   await cluster.clock.run(7000);
   const { stdout } = await cluster.cli(["doctor"]);
@@ -202,7 +182,7 @@ test("doctor advises no recovery for a node that is cut off from a working clust
 });
 
 test("a bundle has events and metrics of all nodes, and neither passwords nor data", async () => {
-  await using cluster = await VirtualCluster.start();
+  await using cluster = await OperatedCluster.start();
   const folder = await mkdtemp(join(tmpdir(), "quorate-doctor-"));
   onTestFinished(() => rm(folder, { recursive: true }));
   await cluster.write("secret-key", "secret-value");
@@ -221,31 +201,8 @@ test("a bundle has events and metrics of all nodes, and neither passwords nor da
   );
 });
 
-test.each<Fault>([
-  ["the leader's disk is full", (c) => c.fullDisks.add("n1"), "the disk of n1 is full"],
-  ["the state is full", (c) => c.write("big", "x".repeat(9000)), "maxStateBytes of 10000 bytes"],
-  [
-    "nothing commits",
-    (c) => (c.loses = ({ type }) => type === "appendRequest"),
-    "no entry was committed",
-  ],
-])("a follower is ready only for reads while %s", async (_name, inject, cause) => {
-  await using cluster = await VirtualCluster.start({ stateLimits: { maxStateBytes: 10_000 } });
-  await cluster.write();
-  cluster.loses = ({ type }) => type === "timeoutNow";
-  await inject(cluster);
-  await expect(cluster.write("more", "x".repeat(2000))).rejects.toHaveProperty("code");
-  const reasons = [expect.stringMatching(`^writes are rejected: .*${cause}`)];
-  expect(await cluster.get("n2", "/readyz")).toMatchObject({ status: 503, json: { reasons } });
-  expect((await cluster.get("n2", "/readyz?writes=optional")).status).toBe(200);
-  cluster.fullDisks.clear();
-  cluster.loses = () => false;
-  await cluster.write("big", "small");
-  expect((await cluster.get("n2", "/readyz")).status).toBe(200);
-});
-
 test("a state that differs from the leader's is reported while no majority can decide", async () => {
-  await using cluster = await VirtualCluster.start();
+  await using cluster = await OperatedCluster.start();
   cluster.loses = ({ type, from }) => type === "callResponse" && from === "n2";
   await cluster.corrupt("n3", "corrupted");
   await cluster.write();
@@ -264,7 +221,7 @@ test("a state that differs from the leader's is reported while no majority can d
 });
 
 test("doctor and /readyz name the step that ends a fork", async () => {
-  await using cluster = new VirtualCluster();
+  await using cluster = new OperatedCluster();
   for (const id of ids) {
     const disk = memoryDisk();
     const members = { [id]: { http: `http://${id}.test` } };
@@ -286,39 +243,14 @@ test("doctor and /readyz name the step that ends a fork", async () => {
   expect(ofOne.stdout.split("\n")[0]).toContain(step);
 });
 
-test.each([
-  { role: "follower", wrong: "n3", healthy: "n1", lostMs: 0 },
-  { role: "leader", wrong: "n1", healthy: "n3", lostMs: 0 },
-  { role: "follower", wrong: "n3", healthy: "n1", lostMs: 3000 },
-  { role: "leader", wrong: "n1", healthy: "n3", lostMs: 3000 },
-])("a $role that differs from a majority stops, after $lostMs ms without it", async (scenario) => {
-  await using cluster = await VirtualCluster.start();
-  const nodeOf = (id: string) => cluster.service(id).node;
-  cluster.loses = ({ type }) => type === "callResponse";
-  await cluster.corrupt(scenario.wrong, "corrupted");
-  await cluster.clock.run(scenario.lostMs);
-  cluster.loses = () => false;
-
-  // The members must compare an earlier revision, because the writes continue.
-  for (let value = 0; value < 30; value += 1) {
-    await cluster.settle(nodeOf("n2").call.registers.set({ key: "key", value }));
-    await cluster.clock.run(100);
-  }
-
-  expect(nodeOf(scenario.wrong).signal.reason).toMatchObject({ code: "QUORATE_STATE_CORRUPT" });
-  for (const { signal, machine } of ["n2", scenario.healthy].map(nodeOf)) {
-    expect([signal.reason, machine.divergence]).toEqual([undefined, undefined]);
-  }
-});
-
 /** By default, the disk is empty. If the others have compacted their logs, it gets a snapshot. */
-async function startWithSnapshots(cluster: VirtualCluster, id: string, disk = memoryDisk()) {
+async function startWithSnapshots(cluster: OperatedCluster, id: string, disk = memoryDisk()) {
   const snapshots = { store: memorySnapshotStore(disk), retainEntries: 0, retainBytes: 0 };
   await cluster.startEmpty(id, { storage: memoryLogStorage(disk), snapshots });
 }
 
-async function clusterWithSnapshots(): Promise<VirtualCluster> {
-  const cluster = new VirtualCluster();
+async function clusterWithSnapshots(): Promise<OperatedCluster> {
+  const cluster = new OperatedCluster();
   for (const id of ids) await startWithSnapshots(cluster, id);
   await cluster.clock.run(1000);
   await cluster.lead("n1");
@@ -327,7 +259,7 @@ async function clusterWithSnapshots(): Promise<VirtualCluster> {
 }
 
 /** Gives a node an empty disk, which n1 fills with a snapshot. */
-async function copyLeaderTo(cluster: VirtualCluster, id: string, disk = memoryDisk()) {
+async function copyLeaderTo(cluster: OperatedCluster, id: string, disk = memoryDisk()) {
   await cluster.kill(id);
   await cluster.settle(cluster.service("n1").node.raft.takeSnapshot());
   await startWithSnapshots(cluster, id, disk);
@@ -336,7 +268,7 @@ async function copyLeaderTo(cluster: VirtualCluster, id: string, disk = memoryDi
   await cluster.clock.run(3000);
 }
 
-function stoppedNodes(cluster: VirtualCluster): readonly string[] {
+function stoppedNodes(cluster: OperatedCluster): readonly string[] {
   return ids.filter((id) => cluster.service(id).node.signal.aborted);
 }
 

@@ -1,7 +1,7 @@
 // Endpoints that a reverse proxy serves below a path.
 
+import { oneNode } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
-import { oneNode } from "../support/fake-node.ts";
 import { run } from "../support/run.ts";
 
 test("a command follows a redirect from the path of a follower to that of the leader", async () => {

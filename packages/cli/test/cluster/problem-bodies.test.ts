@@ -1,7 +1,8 @@
 // How commands report error responses of nodes, and responses of proxies and other programs.
 
+import { oneNode } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
-import { oneNode, run } from "./run.ts";
+import { run } from "../support/run.ts";
 
 const endpoint = "http://127.0.0.1:8101";
 const problem = {

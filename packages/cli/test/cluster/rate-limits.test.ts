@@ -1,10 +1,9 @@
 // Commands that ask each node wait when the rate limit of their token is reached.
 
 import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
-import { earlyProblem } from "@quorate/server/src/http/responses/early-problems.ts";
+import { earlyProblem, VirtualCluster } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
-import { VirtualCluster } from "../monitoring/virtual-cluster.ts";
-import { run } from "./run.ts";
+import { run } from "../support/run.ts";
 
 test.each([
   ["status", "/v1/cluster/members"],

@@ -1,7 +1,7 @@
 // The commands on a cluster whose members advertise no HTTP address.
 
+import { MemoryCluster } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
-import { MemoryCluster } from "../support/memory-cluster.ts";
 import { run } from "../support/run.ts";
 
 async function startCluster() {

@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { crc32 } from "node:zlib";
+import { oneNode } from "@quorate/server/fixtures";
 import { expect, onTestFinished, test } from "vitest";
-import { oneNode } from "../support/fake-node.ts";
 import { type Nodes, run } from "../support/run.ts";
 
 const old = ["01T01", "02T01", "02T02", "03T01", "03T02", "03T03"].map(

@@ -1,7 +1,7 @@
 // The candidates that the scripts of quorate completion get.
 
 import { expect, test } from "vitest";
-import { run } from "./run.ts";
+import { run } from "../support/run.ts";
 
 test.each([
   ["cou", ["counter"]],

@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { LogStorage } from "@quorate/contracts";
+import { FakeService } from "@quorate/server/fixtures";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { type StorageType, storesIn } from "../../src/offline/storages.ts";
 import { checkConfig } from "../../src/config/check.ts";
-import { FakeService } from "../support/fake-node.ts";
+import { type StorageType, storesIn } from "../../src/offline/storages.ts";
 import { run } from "../support/run.ts";
 
 let directory: string;

@@ -2,8 +2,8 @@
 
 import { connect } from "@quorate/client";
 import { locks } from "@quorate/locks";
+import { MemoryCluster } from "@quorate/server/fixtures";
 import { afterAll, expect, test, vi } from "vitest";
-import { MemoryCluster } from "../support/memory-cluster.ts";
 import { run } from "../support/run.ts";
 
 vi.setConfig({ testTimeout: 120_000 });

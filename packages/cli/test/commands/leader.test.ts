@@ -1,15 +1,16 @@
 // The commands `leader show` and `leader transfer`.
 
-import { expect, test } from "vitest";
 import {
+  FakeService,
+  MemoryCluster,
   noLeader,
   notLeader,
+  oneNode,
   timedOut,
   transferAborted,
   transferRejected,
-} from "../support/errors.ts";
-import { FakeService, oneNode } from "../support/fake-node.ts";
-import { MemoryCluster } from "../support/memory-cluster.ts";
+} from "@quorate/server/fixtures";
+import { expect, test } from "vitest";
 import { run } from "../support/run.ts";
 import { inVirtualTime } from "../support/virtual-time.ts";
 

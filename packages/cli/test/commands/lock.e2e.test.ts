@@ -5,9 +5,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { MemoryCluster } from "@quorate/server/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
 import { afterAll, expect, test, vi } from "vitest";
-import { MemoryCluster } from "../support/memory-cluster.ts";
 import { run } from "../support/run.ts";
 
 vi.setConfig({ testTimeout: 120_000 });

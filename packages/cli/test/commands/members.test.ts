@@ -1,11 +1,16 @@
 // The commands for members: their output, their requests to the leader, and their exit codes.
 
 import { QuorateError } from "@quorate/contracts";
+import {
+  FakeService,
+  MemoryCluster,
+  noLeader,
+  notLeader,
+  oneNode,
+  timedOut,
+} from "@quorate/server/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
-import { noLeader, notLeader, timedOut } from "../support/errors.ts";
-import { FakeService, oneNode } from "../support/fake-node.ts";
-import { MemoryCluster } from "../support/memory-cluster.ts";
 import { run } from "../support/run.ts";
 import { inVirtualTime } from "../support/virtual-time.ts";
 

@@ -1,7 +1,7 @@
 // The command `status` prints one table of all nodes, including those that do not respond.
 
+import { FakeService, oneNode } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
-import { FakeService, oneNode } from "../support/fake-node.ts";
 import { run } from "../support/run.ts";
 
 test("the table shows the status of reachable nodes, and marks unreachable nodes", async () => {

@@ -6,11 +6,11 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createCredentials } from "@quorate/connection/certificates";
+import { FakeService } from "@quorate/server/fixtures";
 import { Authority } from "@quorate/testkit/certificates";
-import forge from "node-forge";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
 import { run } from "../support/run.ts";
+import forge from "node-forge";
 
 const ids = ["n1", "n2", "n3"];
 let directory = "";

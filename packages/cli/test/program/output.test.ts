@@ -1,8 +1,9 @@
 // Text from nodes and from other clients cannot control a terminal, and scripts receive it
 // unchanged.
 
+import { oneNode } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
-import { oneNode, run } from "./run.ts";
+import { run } from "../support/run.ts";
 
 const hostile = "a\u001b[2J\u009b\u007f\r";
 const escaped = String.raw`a\u001b[2J\u009b\u007f\u000d`;

@@ -1,8 +1,8 @@
 // The command line retries a write whose response was lost, while its idempotency key is valid.
 
+import { FakeService } from "@quorate/server/fixtures";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { FakeService } from "../http/fake-node.ts";
-import { isCall, run } from "./run.ts";
+import { isCall, run } from "../support/run.ts";
 
 /** Adds to a counter, and loses the responses to the first `losses` attempts after `silenceMs`. */
 async function addWithLosses(service: FakeService, losses: number, silenceMs = 0) {

@@ -5,12 +5,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { noLeader, oneNode } from "@quorate/server/fixtures";
 import { defineState, rejection, table } from "@quorate/state";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { type CommandContext, UsageError } from "../../src/index.ts";
 import { startService } from "../../src/service/start-service.ts";
-import { noLeader } from "../support/errors.ts";
-import { oneNode } from "../support/fake-node.ts";
 import { reaching, type Run, run, runProgram } from "../support/run.ts";
 import { inVirtualTime } from "../support/virtual-time.ts";
 

@@ -5,14 +5,13 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createToken } from "@quorate/server";
+import { sampleService } from "@quorate/server/fixtures";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import { program } from "../src/main.ts";
-import { runCommand } from "@quorate/cli/src/program/program.ts";
-import { checkConfig } from "@quorate/cli/src/config/check.ts";
-import { loadConfig } from "@quorate/cli/src/config/load.ts";
-import { startServer } from "@quorate/cli/src/service/server.ts";
-import { definition } from "../src/definition.ts";
-import { run } from "./cli/run.ts";
+import { checkConfig } from "../../src/config/check.ts";
+import { loadConfig } from "../../src/config/load.ts";
+import { runCommand } from "../../src/program/program.ts";
+import { startServer } from "../../src/service/server.ts";
+import { run, sampleProgram } from "../support/run.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-access-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -99,7 +98,7 @@ async function quorate(line: string, env: Readonly<Record<string, string>> = {})
   const exitCode = await runCommand(
     argv,
     { stdout: write, stderr: write, env, isTerminal: false, startNode: () => Promise.resolve(0) },
-    program,
+    sampleProgram,
   );
   return `${output}exit ${exitCode}`;
 }
@@ -141,7 +140,7 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   expect(statSync(join(directory, "first")).mode & 0o777).toBe(0o600);
   await quorate("token create app --role write --config ~/n1.json --save ~/app");
   let log = "";
-  await using server = await startServer(definition, loadConfig(file, {}, { env: {} }), {
+  await using server = await startServer(sampleService, loadConfig(file, {}, { env: {} }), {
     write: (line) => void (log += line),
   });
   const env = { QUORATE_ENDPOINTS: server.url, QUORATE_CA_FILE: tls.ca };

@@ -3,14 +3,14 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { sampleService } from "@quorate/server/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
 import { expect, onTestFinished, test } from "vitest";
-import { type StorageType, storesIn } from "@quorate/cli/src/offline/storages.ts";
-import { checkConfig } from "@quorate/cli/src/config/check.ts";
-import { recoverInto } from "@quorate/cli/src/offline/new-cluster.ts";
-import { startServer } from "@quorate/cli/src/service/server.ts";
-import { definition } from "../src/definition.ts";
-import { adapters } from "../src/adapters.ts";
+import { checkConfig } from "../../src/config/check.ts";
+import { recoverInto } from "../../src/offline/new-cluster.ts";
+import { type StorageType, storesIn } from "../../src/offline/storages.ts";
+import { startServer } from "../../src/service/server.ts";
+import { adapters } from "../support/adapters.ts";
 
 /** Starts a cluster of one and closes it again. */
 async function startOn(data: string, storage: object, cluster = "demo"): Promise<void> {
@@ -19,7 +19,7 @@ async function startOn(data: string, storage: object, cluster = "demo"): Promise
   const config = checkConfig({ cluster, id: "n1", data, members, listen, storage }, "test", {
     adapters,
   });
-  await using server = await startServer(definition, config, { write: () => {} });
+  await using server = await startServer(sampleService, config, { write: () => {} });
   // A node that closes before its first entry leaves an empty store.
   await eventually(
     "n1 is ready",

@@ -14,17 +14,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect as connectTls } from "node:tls";
 import { connect } from "@quorate/client";
+import { replyOf, sampleService, type SampleState } from "@quorate/server/fixtures";
 import { Authority } from "@quorate/testkit/certificates";
 import { eventually } from "@quorate/testkit/eventually";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
-import type { ServiceState } from "../src/index.ts";
-import { checkConfig } from "@quorate/cli/src/config/check.ts";
-import type { Unchecked } from "@quorate/cli/src/config/json.ts";
-import { type RunningServer, startServer } from "@quorate/cli/src/service/server.ts";
-import { definition } from "../src/definition.ts";
-import { initTls } from "@quorate/cli/src/tls/init.ts";
-import { replyOf } from "./http/fake-node.ts";
-import { adapters } from "../src/adapters.ts";
+import { checkConfig } from "../../src/config/check.ts";
+import type { Unchecked } from "../../src/config/json.ts";
+import { type RunningServer, startServer } from "../../src/service/server.ts";
+import { initTls } from "../../src/tls/init.ts";
+import { adapters } from "../support/adapters.ts";
 
 const hit = { name: "hits", by: 1 };
 
@@ -49,7 +47,7 @@ function start(overrides: Unchecked = {}): Promise<RunningServer> {
     raft: { electionTimeoutMs: [30, 60], heartbeatMs: 10 },
     ...overrides,
   };
-  return startServer(definition, checkConfig(raw, "test", { adapters }), {
+  return startServer(sampleService, checkConfig(raw, "test", { adapters }), {
     write: (line) => void lines.push(JSON.parse(line)),
     onWaiting: skipWait,
   });
@@ -98,7 +96,7 @@ test("a node with a client address serves the binary protocol there, and logs th
   });
   expect(server.clientUrl).toMatch(/^tcp:\/\/127\.0\.0\.1:\d+$/);
   expect(lines.find(({ msg }) => msg === "ready")).toMatchObject({ client: server.clientUrl });
-  await using client = connect<ServiceState>({ endpoints: [server.clientUrl ?? ""] });
+  await using client = connect<SampleState>({ endpoints: [server.clientUrl ?? ""] });
   expect(await client.call.counters.add(hit)).toBe(1);
   expect(await client.status(server.clientUrl ?? "")).toMatchObject({ id: "n1", role: "leader" });
 });
@@ -186,7 +184,7 @@ describe("the client port's certificate", () => {
     const files = { cert: write("n1.pem", own.cert), key: write("n1-key.pem", own.key), ca };
     await using server = await start({ listen: everyPort, client: { tls: files } });
     const tls = { ca: older.pem, ...older.issue({ name: "client" }) };
-    await using client = connect<ServiceState>({
+    await using client = connect<SampleState>({
       endpoints: [server.clientUrl ?? ""],
       tls,
       timeoutMs: 2000,

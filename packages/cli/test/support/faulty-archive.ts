@@ -3,7 +3,7 @@
 import type { Archive } from "@quorate/contracts";
 import { archiveFailed } from "@quorate/contracts/adapter-kit";
 import { memoryArchive, memoryDisk, memorySnapshotStore } from "@quorate/memory";
-import type { VirtualCluster } from "./virtual-cluster.ts";
+import type { VirtualCluster } from "@quorate/server/fixtures";
 
 export type FaultyArchive = Archive & { fault: "denied" | "unreachable" | undefined };
 

@@ -1,11 +1,13 @@
 // Runs the command line without a process: arguments in, exit code and both outputs out.
 
+import { encodeRequest } from "@quorate/client/protocol";
+import { sampleService } from "@quorate/server/fixtures";
 import type { State } from "@quorate/state";
 import type { CliOptions } from "../../src/cli-options.ts";
 import type { CliIo } from "../../src/program/cli.ts";
 import { runCommand } from "../../src/program/program.ts";
-import { locksService } from "./locks-service.ts";
 import { adapters } from "./adapters.ts";
+import { addSampleCommands } from "./sample-commands.ts";
 
 /** How a command ended. */
 export type Run = { readonly exitCode: number; readonly stdout: string; readonly stderr: string };
@@ -15,15 +17,20 @@ export type Nodes = Readonly<
   Record<string, { handle(request: Request): Response | Promise<Response> }>
 >;
 
-const quorate = { ...locksService, name: "quorate", adapters };
+export const sampleProgram = {
+  ...sampleService,
+  name: "quorate",
+  adapters,
+  commands: addSampleCommands,
+};
 
-/** Runs a built-in command. `QUORATE_ENDPOINTS` lists the nodes. */
+/** Runs a command of the sample program. `QUORATE_ENDPOINTS` lists the nodes. */
 export function run(
   argv: readonly string[],
   nodes: Nodes,
   overrides: Partial<CliIo> = {},
 ): Promise<Run> {
-  return runProgram(quorate, argv, { ...reaching(nodes), ...overrides });
+  return runProgram(sampleProgram, argv, { ...reaching(nodes), ...overrides });
 }
 
 /** Runs a command of any program. */
@@ -62,4 +69,10 @@ export function reaching(nodes: Nodes): Required<Pick<CliIo, "env" | "fetch">> {
       return node.handle(new Request(url, init));
     },
   };
+}
+
+/** Returns true for a request of @quorate/client that calls a command of the state. */
+export function isCall({ body }: RequestInit): boolean {
+  const { kind } = encodeRequest({ type: "write", request: new Uint8Array() });
+  return body instanceof Uint8Array && body[0] === kind;
 }

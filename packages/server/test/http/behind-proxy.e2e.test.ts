@@ -9,8 +9,8 @@ import { connect } from "@quorate/client";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { Authority } from "@quorate/testkit/certificates";
 import { expect, onTestFinished, test } from "vitest";
-import type { ServiceState } from "../src/index.ts";
-import { startService } from "../src/service.ts";
+import { startSample } from "../support/sample-service.ts";
+import type { SampleState } from "../support/sample-state.ts";
 
 const ids = ["n1", "n2", "n3"];
 
@@ -36,7 +36,7 @@ async function startNodes() {
   const start = async (id: string) => {
     const parts = { storage: memoryLogStorage(), transport: network.transport(id) };
     const raft = { electionTimeoutMs: [5000, 6000] } as const;
-    const service = await startService({
+    const service = await startSample({
       cluster: "shop",
       id,
       members,
@@ -62,7 +62,7 @@ test("a client of an https:// endpoint does not follow it to a leader with plain
   const endpoints = [
     `https://${await forward(proxy, "secureConnection", () => follower?.port ?? 0)}`,
   ];
-  await using client = connect<ServiceState>({ endpoints, tls: { ca: authority.pem } });
+  await using client = connect<SampleState>({ endpoints, tls: { ca: authority.pem } });
   expect(await client.read.registers.get("secret", { forward: true })).toBeUndefined();
 
   const written = client.call.registers.set(

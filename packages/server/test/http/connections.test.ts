@@ -5,10 +5,10 @@ import { connect, type Socket } from "node:net";
 import { PassThrough } from "node:stream";
 import { eventually } from "@quorate/testkit/eventually";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { respondToClientError } from "@quorate/server/src/http/responses/early-problems.ts";
-import type { HttpLimits } from "@quorate/server/src/http/listener/limits.ts";
-import { type HttpListener, listenHttp } from "@quorate/server/src/http/listener/listener.ts";
-import { FakeService } from "./fake-node.ts";
+import type { HttpLimits } from "../../src/http/listener/limits.ts";
+import { type HttpListener, listenHttp } from "../../src/http/listener/listener.ts";
+import { respondToClientError } from "../../src/http/responses/early-problems.ts";
+import { FakeService } from "../support/fake-node.ts";
 
 let service: FakeService;
 let listener: HttpListener;

@@ -2,58 +2,8 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import { fakeClusterId, FakeService } from "./fake-node.ts";
-
-/** Reads the events of a stream, without comments. */
-class Events {
-  readonly #reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
-
-  constructor({ body }: Response) {
-    this.#reader = body?.getReader();
-  }
-
-  /** Resolves with the next event; undefined at the end of the stream. */
-  async next(): Promise<unknown> {
-    for (;;) {
-      const part = await this.#reader?.read();
-      if (part === undefined || part.done) return undefined;
-      const [id, data = ""] = new TextDecoder().decode(part.value).split("\ndata: ");
-      if (id !== ":\n\n") return { id, data: JSON.parse(data) };
-    }
-  }
-
-  async leave(): Promise<void> {
-    await this.#reader?.cancel();
-  }
-}
-
-async function watch(
-  service: FakeService,
-  query: string,
-  headers: Record<string, string> = {},
-): Promise<Events> {
-  return new Events(
-    await service.handle(new Request(`http://node.test/v1/watch?${query}`, { headers })),
-  );
-}
-
-test("a watch shows the present state, and every kind of change with its index", async () => {
-  const service = new FakeService();
-  const events = await watch(service, "register=r");
-  expect(await events.next()).toMatchObject({ data: { key: "r" } });
-  await service.request("PUT", "/v1/registers/r", { body: { value: { a: [1] } } });
-  expect(await events.next()).toEqual({
-    id: `id: 2@${fakeClusterId}`,
-    data: { key: "r", value: { a: [1] }, revision: 1, index: 2 },
-  });
-  await service.request("PUT", "/v1/registers/other", { body: { value: 1 } });
-  await service.request("DELETE", "/v1/registers/r");
-  expect(await events.next()).toEqual({
-    id: `id: 4@${fakeClusterId}`,
-    data: { key: "r", index: 4 },
-  });
-  await events.leave();
-});
+import { fakeClusterId, FakeService } from "../support/fake-node.ts";
+import { watch } from "../support/watch.ts";
 
 test("a client that reads slowly misses changes, but not the latest one", async () => {
   const service = new FakeService();
@@ -130,11 +80,3 @@ test("further watches than allowed are rejected until one ends", async () => {
   await events.leave();
   await (await watch(service, "counter=hits")).leave();
 });
-
-test.each(["", "counter=a&register=b", "counter=", "other=a", "counter=a&counter=b"])(
-  "?%s is 400",
-  async (query) => {
-    const reply = await new FakeService().request("GET", `/v1/watch?${query}`);
-    expect(reply).toMatchObject({ status: 400, json: { outcome: "none" } });
-  },
-);

@@ -1,7 +1,7 @@
 // Idempotency keys over HTTP: the same request may be sent again and again.
 
 import { beforeEach, expect, test } from "vitest";
-import { FakeService } from "./fake-node.ts";
+import { FakeService } from "../support/fake-node.ts";
 
 let service: FakeService;
 const increments = "/v1/counters/hits/increments";
@@ -25,24 +25,6 @@ test("a retried increment gets the first response and is marked", async () => {
   expect(again.headers.get("raft-index")).toBe(first.headers.get("raft-index"));
   expect(first.headers.has("idempotency-replayed")).toBe(false);
   expect((await service.request("GET", "/v1/counters/hits")).json).toMatchObject({ value: 6 });
-});
-
-test("the default increment is the same request as by = 1", async () => {
-  await service.request("POST", increments, withKey("k"));
-  const again = await service.request("POST", increments, { body: { by: 1 }, ...withKey("k") });
-  expect(again.headers.get("idempotency-replayed")).toBe("true");
-});
-
-test("a retried creation stays 201, a retried deletion stays 204", async () => {
-  const set = { body: { value: [1] }, ...withKey("set") };
-  const created = await service.request("PUT", register, set);
-  const removed = await service.request("DELETE", register, withKey("delete"));
-  const createdAgain = await service.request("PUT", register, set);
-  const removedAgain = await service.request("DELETE", register, withKey("delete"));
-  expect([created.status, createdAgain.status]).toEqual([201, 201]);
-  expect(createdAgain.text).toBe(created.text);
-  expect([removed.status, removedAgain.status]).toEqual([204, 204]);
-  expect(removedAgain.headers.get("idempotency-replayed")).toBe("true");
 });
 
 test("a rejection is replayed as well, marked", async () => {

@@ -7,8 +7,8 @@ import {
   timedOut,
   transferAborted,
   transferRejected,
-} from "@quorate/cli/test/support/errors.ts";
-import { FakeService } from "./fake-node.ts";
+} from "../support/errors.ts";
+import { FakeService } from "../support/fake-node.ts";
 
 const path = "/v1/cluster/leader-transfer";
 let service: FakeService;

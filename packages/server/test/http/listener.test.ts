@@ -2,9 +2,9 @@
 
 import { connect, type Socket } from "node:net";
 import { expect, test } from "vitest";
-import type { HttpLimits } from "@quorate/server/src/http/listener/limits.ts";
-import { type HttpListener, listenHttp } from "@quorate/server/src/http/listener/listener.ts";
-import { FakeService } from "./fake-node.ts";
+import type { HttpLimits } from "../../src/http/listener/limits.ts";
+import { type HttpListener, listenHttp } from "../../src/http/listener/listener.ts";
+import { FakeService } from "../support/fake-node.ts";
 
 type TestListener = AsyncDisposable & {
   readonly listener: HttpListener;

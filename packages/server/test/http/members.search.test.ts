@@ -2,7 +2,7 @@
 
 import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
-import { MemoryCluster } from "./support/memory-cluster.ts";
+import { MemoryCluster } from "../support/memory-cluster.ts";
 
 const increments = "/v1/counters/hits/increments";
 const members = "/v1/cluster/members";

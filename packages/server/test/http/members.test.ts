@@ -2,8 +2,8 @@
 
 import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import { beforeEach, expect, test } from "vitest";
-import { notLeader, timedOut } from "@quorate/cli/test/support/errors.ts";
-import { FakeService } from "./fake-node.ts";
+import { notLeader, timedOut } from "../support/errors.ts";
+import { FakeService } from "../support/fake-node.ts";
 
 let service: FakeService;
 const members = "/v1/cluster/members";

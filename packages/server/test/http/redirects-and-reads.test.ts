@@ -2,8 +2,8 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { beforeEach, expect, test } from "vitest";
-import { noLeader, notLeader, timedOut } from "@quorate/cli/test/support/errors.ts";
-import { FakeService } from "./fake-node.ts";
+import { noLeader, notLeader, timedOut } from "../support/errors.ts";
+import { FakeService } from "../support/fake-node.ts";
 
 let service: FakeService;
 

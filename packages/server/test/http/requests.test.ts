@@ -1,7 +1,7 @@
 // Requests that are wrong in themselves: routes, methods, names, content types, bodies.
 
 import { beforeEach, expect, test } from "vitest";
-import { FakeService, replyOf } from "./fake-node.ts";
+import { FakeService, replyOf } from "../support/fake-node.ts";
 
 let service: FakeService;
 const increments = "/v1/counters/hits/increments";
@@ -151,19 +151,6 @@ test.each([
       detail: expect.stringContaining(found),
     },
   });
-});
-
-test("an empty body is 400 where one is needed", async () => {
-  const reply = await service.request("PUT", "/v1/registers/a", { body: "" });
-  expect(reply).toMatchObject({
-    status: 400,
-    json: { code: "QUORATE_INPUT_INVALID", issues: [{ path: "value", message: "is missing" }] },
-  });
-});
-
-test.each(["[]", "null", "1", '"x"'])("the body %s is 400: it must be an object", async (body) => {
-  const reply = await service.request("POST", increments, { body });
-  expect(reply).toMatchObject({ status: 400, json: { detail: "The body must be a JSON object." } });
 });
 
 test("a body that is not UTF-8 is 400", async () => {

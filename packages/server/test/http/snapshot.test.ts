@@ -1,8 +1,8 @@
 // The route of backups: its facts, its bytes, and how many clients may read one at once.
 
 import { expect, test } from "vitest";
-import { notLeader } from "@quorate/cli/test/support/errors.ts";
-import { FakeService } from "./fake-node.ts";
+import { notLeader } from "../support/errors.ts";
+import { FakeService } from "../support/fake-node.ts";
 
 const path = "/v1/cluster/snapshot";
 const configuration = { voters: ["n1"], learners: [] };

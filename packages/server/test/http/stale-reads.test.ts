@@ -1,7 +1,7 @@
 // `max_age_ms` at real nodes whose idle leader has slowed its heartbeats.
 
 import { expect, test } from "vitest";
-import { VirtualCluster } from "../monitoring/virtual-cluster.ts";
+import { VirtualCluster } from "../support/virtual-cluster.ts";
 
 const path = "/v1/counters?consistency=stale&max_age_ms=100";
 

@@ -1,8 +1,8 @@
 // Spreading work over the event loop.
 
 import { expect, test } from "vitest";
-import { ownTurn } from "@quorate/server/src/http/requests/body.ts";
-import { FakeService } from "./fake-node.ts";
+import { ownTurn } from "../../src/http/requests/body.ts";
+import { FakeService } from "../support/fake-node.ts";
 
 test("other work runs between two computations that were asked for at once", async () => {
   const order: string[] = [];

@@ -1,7 +1,7 @@
 // Every node reports the same facts about the cluster: elections, and the view of the leader.
 
 import { expect, test } from "vitest";
-import { epochMs, ids, VirtualCluster } from "./virtual-cluster.ts";
+import { epochMs, ids, VirtualCluster } from "../support/virtual-cluster.ts";
 
 const closed = {
   type: "peerDisconnected",

@@ -1,7 +1,13 @@
 // `GET /v1/events`: the summary of an election, sampling, and readers that are slow or reconnect.
 
 import { expect, test } from "vitest";
-import { dropped, epochMs, eventsIn, unreachable, VirtualCluster } from "./virtual-cluster.ts";
+import {
+  dropped,
+  epochMs,
+  eventsIn,
+  unreachable,
+  VirtualCluster,
+} from "../support/virtual-cluster.ts";
 
 const connected = { type: "peerConnected", peer: "n2" } as const;
 

@@ -4,7 +4,7 @@ import type { Transport } from "@quorate/contracts";
 import { memoryNetwork } from "@quorate/memory";
 import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
-import { MemoryCluster } from "./support/memory-cluster.ts";
+import { MemoryCluster } from "../support/memory-cluster.ts";
 
 type Message = Parameters<Transport["send"]>[0];
 

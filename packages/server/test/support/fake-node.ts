@@ -17,16 +17,16 @@ import {
   type SnapshotSource,
 } from "@quorate/raft";
 import { AddressBook } from "@quorate/raft/internal";
-import { createHttpApp, type HttpApp, type HttpOptions } from "@quorate/server/src/http/app.ts";
-import { clientRoutes } from "@quorate/server/src/http/routes/client.ts";
-import type { Service } from "@quorate/server/src/http/service.ts";
-import { ChangeStreams } from "@quorate/server/src/http/streams/change-streams.ts";
-import { EventStreams } from "@quorate/server/src/http/streams/event-streams.ts";
-import { RequestHandler, type ServedNode } from "@quorate/server/src/node/request-handler.ts";
-import type { ServiceNode } from "@quorate/server/src/node/service-node.ts";
 import type { Call, State, StateLimits } from "@quorate/state";
-import type { ServiceDefinition } from "../../src/service/start-service.ts";
-import { locksService } from "./locks-service.ts";
+import { createHttpApp, type HttpApp, type HttpOptions } from "../../src/http/app.ts";
+import { clientRoutes } from "../../src/http/routes/client.ts";
+import type { Service } from "../../src/http/service.ts";
+import { ChangeStreams } from "../../src/http/streams/change-streams.ts";
+import { EventStreams } from "../../src/http/streams/event-streams.ts";
+import { RequestHandler, type ServedNode } from "../../src/node/request-handler.ts";
+import type { ServiceNode } from "../../src/node/service-node.ts";
+import type { ServeOptions } from "../../src/options.ts";
+import { sampleService } from "./sample-service.ts";
 
 /** The id of the cluster of every fake node, unless its `status` has another one. */
 export const fakeClusterId = "5f0c2a9e41d7b386";
@@ -35,6 +35,8 @@ export type FakeOptions = HttpOptions & {
   readonly id?: string;
   readonly stateLimits?: Partial<StateLimits>;
 };
+
+type Definition = { readonly state: State } & Pick<ServeOptions, "routes" | "describeRejection">;
 
 /** A fake node, its state machine, and the HTTP interface over them. */
 export class FakeService {
@@ -74,7 +76,7 @@ export class FakeService {
   readonly #id: string;
   readonly #limits: HttpOptions["limits"];
 
-  constructor(options: FakeOptions = {}, definition: ServiceDefinition<State> = locksService) {
+  constructor(options: FakeOptions = {}, definition: Definition = sampleService) {
     this.state = new InstantState(definition.state, options.stateLimits);
     this.machine = this.state.machine;
     this.#id = options.id ?? "n1";
@@ -86,6 +88,7 @@ export class FakeService {
     const nodeRoutes = [clientRoutes(handler, this.clock)];
     this.handle = createHttpApp(service, {
       ...options,
+      routes: definition.routes,
       nodeRoutes,
     }).handle;
   }
@@ -106,7 +109,7 @@ export class FakeService {
     return replyOf(response);
   }
 
-  #service({ describeRejection = () => undefined }: ServiceDefinition<State>): Service {
+  #service({ describeRejection = () => undefined }: Definition): Service {
     const node = this.#node();
     const maxStreams = this.#limits?.maxWatches ?? 512;
     const events = new EventStreams({

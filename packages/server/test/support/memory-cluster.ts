@@ -4,23 +4,17 @@
 import type { LogStorage, Transport } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import type { NodeEvent, RaftTuning } from "@quorate/raft";
-import type { ServerEvent } from "@quorate/server";
-import type { State } from "@quorate/state";
 import { eventually } from "@quorate/testkit/eventually";
-import {
-  type RunningService,
-  type ServiceDefinition,
-  startService,
-} from "../../src/service/start-service.ts";
+import type { ServerEvent } from "../../src/index.ts";
 import { type Reply, replyOf, type RequestOptions } from "./fake-node.ts";
-import { locksService } from "./locks-service.ts";
+import { type AnyService, startSample, type StartService } from "./sample-service.ts";
 
 /** A cluster of the service whose nodes can be stopped and started again. */
 export class MemoryCluster implements AsyncDisposable {
   /** The initial voters, and the nodes that were added later. */
   readonly ids: string[];
-  /** The service that the nodes run. */
-  readonly definition: ServiceDefinition<State> = locksService;
+  /** A subclass can run another service. */
+  readonly startService: StartService = startSample;
   readonly defects: unknown[] = [];
   readonly network = memoryNetwork();
   /** The option `bootstrapUntil` of the nodes that start from now on. */
@@ -29,7 +23,7 @@ export class MemoryCluster implements AsyncDisposable {
   listsHttp = true;
   readonly #initialVoters: readonly string[];
   readonly #disks: Map<string, ReturnType<typeof memoryDisk>>;
-  readonly #running = new Map<string, RunningService<State>>();
+  readonly #running = new Map<string, AnyService>();
   readonly #raft: RaftTuning;
   readonly #transportOf: (id: string) => Transport;
 
@@ -59,7 +53,7 @@ export class MemoryCluster implements AsyncDisposable {
     const disk = this.#disks.get(id);
     if (disk === undefined) throw new Error(`${id} is not a member`);
     const isAdded = !this.#initialVoters.includes(id);
-    const service = await startService(this.definition, {
+    const service = await this.startService({
       cluster: "test",
       id,
       members: Object.fromEntries(
@@ -117,7 +111,7 @@ export class MemoryCluster implements AsyncDisposable {
     return this.#service(id).drain();
   }
 
-  #service(id: string): RunningService<State> {
+  #service(id: string): AnyService {
     const service = this.#running.get(id);
     if (service === undefined) throw new Error(`${id} is not running`);
     return service;

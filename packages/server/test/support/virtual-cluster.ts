@@ -3,19 +3,25 @@
 
 import type { LogStorage, Transport, TransportEvent, TransportReceiver } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage, memoryNetwork, VirtualClock } from "@quorate/memory";
-import type { NodeStatus, ServiceEvent } from "@quorate/server/http";
 import { encodeBody } from "@quorate/state/protocol";
-import { type RunningService, type ServiceOptions, startService } from "../../src/service.ts";
-import { type Run, run } from "../cli/run.ts";
+import type { NodeStatus, ServiceEvent } from "../../src/http/index.ts";
+import {
+  type RunningSample,
+  type SampleOptions,
+  startSample,
+  type StartService,
+} from "./sample-service.ts";
 
-type Options = Partial<ServiceOptions>;
+type Options = Partial<SampleOptions>;
 
 export const ids = ["n1", "n2", "n3"];
 export const epochMs = 1_800_000_000_000;
 
 export class VirtualCluster implements AsyncDisposable {
+  /** A subclass can run another service, if that has the command `registers.set` too. */
+  readonly startService: StartService = startSample;
   readonly clock = new VirtualClock();
-  readonly services = new Map<string, RunningService>();
+  readonly services = new Map<string, RunningSample>();
   readonly fullDisks = new Set<string>();
   syncMs = 2;
   loses: (message: Parameters<Transport["send"]>[0]) => boolean = () => false;
@@ -24,8 +30,11 @@ export class VirtualCluster implements AsyncDisposable {
   #seed = 1;
 
   /** Returns a cluster that n1 leads. */
-  static async start(options: Options = {}): Promise<VirtualCluster> {
-    const cluster = new VirtualCluster();
+  static async start<Cluster extends VirtualCluster>(
+    this: new () => Cluster,
+    options: Options = {},
+  ): Promise<Cluster> {
+    const cluster = new this();
     for (const id of ids) await cluster.startEmpty(id, options);
     await cluster.clock.run(1000);
     await cluster.lead("n1");
@@ -34,7 +43,7 @@ export class VirtualCluster implements AsyncDisposable {
 
   async startEmpty(id: string, options: Options = {}): Promise<void> {
     await this.kill(id);
-    const service = await startService({
+    const service = await this.startService({
       cluster: "test",
       id,
       members: Object.fromEntries(ids.map((member) => [member, { http: `http://${member}.test` }])),
@@ -47,10 +56,10 @@ export class VirtualCluster implements AsyncDisposable {
       ...options,
       raft: { electionTimeoutMs: [150, 300], heartbeatMs: 50, ...options.raft },
     });
-    this.services.set(id, service);
+    this.services.set(id, service as RunningSample);
   }
 
-  service(id: string): RunningService {
+  service(id: string): RunningSample {
     const service = this.services.get(id);
     if (service === undefined) {
       throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
@@ -120,21 +129,6 @@ export class VirtualCluster implements AsyncDisposable {
 
   async events(id: string, headers: Record<string, string> = {}): Promise<ServiceEvent[]> {
     return eventsIn((await this.get(id, "/v1/events?follow=false", headers)).text);
-  }
-
-  /** Runs the command line. Its requests take turns, because each one moves the clock. */
-  cli(argv: readonly string[], beforeRequest: (url: string) => unknown = () => {}): Promise<Run> {
-    let previous: Promise<unknown> = Promise.resolve();
-    const fetch = (url: string): Promise<Response> => {
-      const response = previous.then(() => beforeRequest(url)).then(() => this.fetch(url));
-      previous = response.catch(() => {});
-      return response;
-    };
-    return run(
-      argv,
-      {},
-      { env: { QUORATE_ENDPOINTS: ids.map((id) => `${id}.test`).join(",") }, fetch },
-    );
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

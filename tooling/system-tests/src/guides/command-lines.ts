@@ -1,5 +1,5 @@
 // Parses the calls of `quorate` in documents with the real command line, and runs none of them.
-import { runProgram } from "@quorate/cli/test/support/run.ts";
+import { runProgram } from "@quorate/cli/fixtures";
 import { program } from "@quorate/counter/main";
 import type { Command } from "commander";
 import { parse } from "shell-quote";

@@ -7,14 +7,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { type CliIo, loadConfig, runProgram } from "@quorate/cli/fixtures";
+import { adapters, program } from "@quorate/counter/main";
 import { onTestFinished, vi } from "vitest";
-import type { CliIo } from "@quorate/cli/src/program/cli.ts";
-import { program } from "../../src/main.ts";
-import { runCommand } from "@quorate/cli/src/program/program.ts";
-import { loadConfig } from "@quorate/cli/src/config/load.ts";
-import type { CheckedConfig } from "@quorate/cli/src/config/types.ts";
 import { bin } from "./bin.ts";
-import { adapters } from "../../src/adapters.ts";
 
 type Stop = (signal: NodeJS.Signals) => Promise<unknown>;
 
@@ -91,11 +87,11 @@ export class Site {
     this.commands.push(line);
     const words = line.split(" ").map((word) => this.path(word));
     const startNode: CliIo["startNode"] = (file, flags) =>
-      this.#start(words, loadConfig(file, flags, { env: {}, adapters })).then(() => 0);
-    let output = "";
-    const write = (text: string): void => void (output += text);
-    const io = { stdout: write, stderr: write, env: this.env, isTerminal: false, startNode };
-    const exitCode = await runCommand(["--timeout-ms", "60000", ...words], io, program);
+      this.#start(words, loadConfig(file, flags, { env: {}, adapters }).config.id).then(() => 0);
+    const argv = ["--timeout-ms", "60000", ...words];
+    const io = { env: this.env, startNode };
+    const { exitCode, stdout, stderr } = await runProgram(program, argv, io);
+    const output = stdout + stderr;
     if (exitCode === 0 || expected?.test(output) === true) return output;
     throw new Error(`quorate ${line}: ${output}`);
   }
@@ -111,8 +107,7 @@ export class Site {
   }
 
   /** Resolves when the node is ready. */
-  async #start(words: readonly string[], checked: CheckedConfig): Promise<void> {
-    const { id = "" } = checked.config;
+  async #start(words: readonly string[], id = ""): Promise<void> {
     let isReady = false;
     const write = (text: string): void => {
       this.logs[id] = (this.logs[id] ?? "") + text;

@@ -1,18 +1,29 @@
-// `GET /metrics`, and the files of deploy/monitoring: promtool evaluates each alert and each panel
-// on the output of real nodes.
+// The files of deploy/monitoring: promtool evaluates each alert and each panel on the output of
+// real nodes.
 
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { LogOutput } from "@quorate/cli/src/service/log-output.ts";
+import {
+  type FaultyArchive,
+  faultyArchive,
+  leaveGap,
+  LogOutput,
+  outage,
+} from "@quorate/cli/fixtures";
 import { locks } from "@quorate/locks";
-import { metricsOf } from "@quorate/raft";
+import {
+  brokerDown,
+  dropped,
+  ids,
+  loadCertificate,
+  scrape,
+  VirtualCluster,
+} from "@quorate/server/fixtures";
 import { provideProgram } from "@quorate/testkit/debian-package";
 import { programs } from "@quorate/testkit/programs";
 import { expect, onTestFinished, test, type TestContext } from "vitest";
-import { type FaultyArchive, faultyArchive, leaveGap, outage } from "./faulty-archive.ts";
-import { brokerDown, dropped, epochMs, ids, VirtualCluster } from "./virtual-cluster.ts";
 
 type Action = (cluster: VirtualCluster, archive: FaultyArchive) => unknown;
 
@@ -34,40 +45,15 @@ const log = new LogOutput(String, () => {
   throw new Error("EAGAIN");
 });
 
-function certificate(cluster: VirtualCluster, days: number): void {
-  const validUntilMs = epochMs + days * 86_400_000;
-  cluster.report("n1", {
-    type: "certificateLoaded",
-    fingerprint: "",
-    validUntilMs,
-    issuer: "",
-    authorities: [],
-  });
-}
-
 async function start(archive = faultyArchive()): Promise<VirtualCluster> {
   const cluster = await VirtualCluster.start({
     archive,
     metrics: log.metrics,
     stateLimits: { maxStateBytes: 10_000, maxSessions: 3 },
   });
-  certificate(cluster, 90);
+  loadCertificate(cluster, 90);
   await cluster.write();
   return cluster;
-}
-
-/** Returns the value of every series of all nodes. */
-async function scrape(cluster: VirtualCluster): Promise<Map<string, number>> {
-  const series = new Map(
-    ids.map((id) => [`up{job="quorate",instance="${id}"}`, Number(cluster.services.has(id))]),
-  );
-  for (const id of cluster.services.keys()) {
-    const { text } = await cluster.get(id, "/metrics");
-    for (const [, name = "", value] of text.matchAll(/^(\w\S*) (\S+)$/gm)) {
-      series.set(name, Number(value));
-    }
-  }
-  return series;
 }
 
 /**
@@ -106,41 +92,6 @@ function evaluate(
   );
   return promtool(context, ["test", "rules", join(scratch, "test.json")]);
 }
-
-test("the metrics have the values that the faults and delays of the test cause", async () => {
-  await using cluster = await start();
-  const before = await scrape(cluster);
-  cluster.loses = ({ to }) => to === "n3";
-  await cluster.write();
-  await cluster.get("n1", "/v1/registers/key?consistency=stale");
-  cluster.report("n1", dropped);
-  const after = await scrape(cluster);
-  const key = (name: string, labels = "") =>
-    `quorate_${name}{raft_cluster="test",node_id="n1"${labels}}`;
-  const value = (name: string, labels?: string) => after.get(key(name, labels)) ?? Number.NaN;
-  const growth = (name: string, labels?: string) =>
-    value(name, labels) - (before.get(key(name, labels)) ?? 0);
-  const mean = (name: string, labels?: string) =>
-    value(`${name}_sum`, labels) / value(`${name}_count`, labels);
-  expect(mean("fsync_duration_seconds")).toBeCloseTo(0.002, 6);
-  expect(mean("peer_round_trip_seconds", ',peer="n2"')).toBeCloseTo(0.002, 6);
-  expect(growth("operation_duration_seconds_bucket", ',operation="write",le="0.0025"')).toBe(0);
-  expect(growth("operation_duration_seconds_bucket", ',operation="write",le="0.005"')).toBe(1);
-  expect(growth("operation_duration_seconds_count", ',operation="stale"')).toBe(1);
-  expect([
-    growth("commit_index"),
-    growth("batch_entries_sum"),
-    value("peer_lag_entries", ',peer="n3"'),
-  ]).toEqual([1, 1, 1]);
-  expect([value("messages_dropped_total", ',reason="queueFull"'), value("sessions")]).toEqual([
-    7, 1,
-  ]);
-  expect(value("certificate_remaining_days", ',use="peer"')).toBeCloseTo(90, 2);
-  const embedded = metricsOf(cluster.service("n1").node).find(
-    ({ name }) => name === "quorate_term",
-  );
-  expect(embedded?.values).toMatchObject([{ value: value("term") }]);
-});
 
 test("the guide names every metric, and promtool accepts the output and the configuration", async (context) => {
   await using cluster = await start();
@@ -249,7 +200,7 @@ const scenarios: [when: string, alerts: string[], action: Action][] = [
     "limits come close",
     ["StateNearQuota", "SessionsNearQuota", "CertificateExpiring"],
     async (cluster) => {
-      certificate(cluster, 10);
+      loadCertificate(cluster, 10);
       await cluster.write("big", "x".repeat(9000));
       await cluster.settle(Promise.all(["n2", "n3"].map((id) => cluster.service(id).node.ready())));
     },
@@ -278,17 +229,4 @@ test.for(scenarios)(
 test("every alert has a scenario", () => {
   const names = Array.from(read("alerts.yml").matchAll(/alert: Quorate(\w+)/g), ([, name]) => name);
   expect(new Set(scenarios.flatMap(([, alerts]) => alerts))).toEqual(new Set(names));
-});
-
-test("the leader counts the runs and the effect bytes of each command", async () => {
-  await using cluster = await VirtualCluster.start();
-  await cluster.write("a", "x".repeat(1000));
-  await cluster.write("b", "x".repeat(2000));
-  const valuesOf = (id: string, metric: string) =>
-    metricsOf(cluster.service(id).node).find(({ name }) => name === metric)?.values;
-  const labels = { command: "registers.set" };
-  const value = expect.toSatisfy((bytes: number) => bytes > 3000 && bytes < 3300);
-  expect(valuesOf("n1", "quorate_command_runs_total")).toMatchObject([{ labels, value: 2 }]);
-  expect(valuesOf("n1", "quorate_effect_bytes_total")).toMatchObject([{ labels, value }]);
-  expect(valuesOf("n2", "quorate_effect_bytes_total")).toEqual([]);
 });

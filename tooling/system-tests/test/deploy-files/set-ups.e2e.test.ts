@@ -16,6 +16,8 @@ import {
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { runProgram } from "@quorate/cli/fixtures";
+import { program } from "@quorate/counter/main";
 import {
   cacheFolder,
   execute,
@@ -24,7 +26,6 @@ import {
 } from "@quorate/testkit/debian-package";
 import { validate } from "dockerfile-utils";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { run } from "../cli/run.ts";
 
 const home = process.cwd();
 const copy = mkdtempSync(join(tmpdir(), "quorate-deploy-"));
@@ -42,9 +43,9 @@ async function shell(folder: string, line: string): Promise<string> {
   process.chdir(join(copy, folder));
   try {
     if (!/^quorate(-counter)? /.test(line)) return (await execute("sh", ["-c", line])).stdout;
-    const { exitCode, stdout, stderr } = await run(
+    const { exitCode, stdout, stderr } = await runProgram(
+      program,
       line.replaceAll("'", "").split(" ").slice(1),
-      {},
     );
     if (exitCode !== 0) throw new Error(`${line}: ${stderr}`);
     return stderr + stdout;

@@ -3,14 +3,13 @@
 import { appendFileSync, copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { type InitResult, initTls } from "@quorate/cli/tls/internal";
 import { connect } from "@quorate/client";
 import { msgpackCodec } from "@quorate/codec-msgpack";
+import { MemoryCluster, type SampleState } from "@quorate/server/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test } from "vitest";
-import { type InitResult, initTls } from "@quorate/cli/src/tls/init.ts";
-import type { ServiceState } from "../src/index.ts";
-import { MemoryCluster } from "./support/memory-cluster.ts";
 
 const nodes = ["n1", "n2", "n3"];
 
@@ -57,7 +56,7 @@ test("the authority is exchanged under load while nodes restart, and every ackno
     return transport;
   });
   const endpoints = nodes.map((id) => `http://${id}.test`);
-  await using client = connect<ServiceState>({
+  await using client = connect<SampleState>({
     endpoints,
     fetch: (url, request) => cluster.fetch(url, request),
   });

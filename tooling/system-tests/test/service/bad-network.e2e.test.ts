@@ -5,13 +5,12 @@ import { connect } from "@quorate/client";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { systemClock, type Transport } from "@quorate/contracts";
 import { faultyNetwork, memoryNetwork } from "@quorate/memory";
+import { MemoryCluster, type SampleState } from "@quorate/server/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
 import { nats } from "@quorate/transport-nats";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test } from "vitest";
-import type { ServiceState } from "../src/index.ts";
-import { MemoryCluster } from "./support/memory-cluster.ts";
 
 type MakeTransport = (id: string) => Transport;
 
@@ -50,7 +49,7 @@ test.each([
   await using cluster = await MemoryCluster.start(3, {}, (id) => faults.wrap(makeTransport(id)));
   const endpoints = cluster.ids.map((id) => `http://${id}.test`);
   const fetch = (url: string, init: RequestInit) => cluster.fetch(url, init);
-  await using client = connect<ServiceState>({ endpoints, fetch, timeoutMs: 30_000 });
+  await using client = connect<SampleState>({ endpoints, fetch, timeoutMs: 30_000 });
   const add = () => client.call.counters.add({ name: "hits", by: 1 });
   await add();
   faults.set({}, { drop: 0.1, duplicate: 0.1, delayMs: [0, 10], reorder: 0.1 });

@@ -3,12 +3,12 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { serviceState } from "@quorate/counter";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { serve } from "@quorate/server";
 import { expect, onTestFinished, test } from "vitest";
-import { serviceState } from "../../src/state/service-state.ts";
-import { bin } from "../support/bin.ts";
+import { bin } from "../../src/service/bin.ts";
 
 test.each(["counter watch", "status --watch"])(
   "%s ends without a reader",

@@ -6,12 +6,12 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { MessageWriter, helloFrame } from "@quorate/client/protocol";
+import { helloFrame, MessageWriter } from "@quorate/client/protocol";
+import { startService } from "@quorate/counter";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { hashToken } from "@quorate/server";
 import { roles } from "@quorate/server/internal";
 import { afterAll, expect, test } from "vitest";
-import { startService } from "../src/service.ts";
 
 const defects: unknown[] = [];
 const id = "private-node";

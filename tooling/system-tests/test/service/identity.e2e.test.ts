@@ -3,7 +3,7 @@
 import { cpSync, rmSync } from "node:fs";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { describe, expect, onTestFailed, onTestFinished, test, vi } from "vitest";
-import { Site, until } from "./support/site.ts";
+import { Site, until } from "../../src/service/site.ts";
 
 const timeout = 120_000;
 const three = ["n1", "n2", "n3"];

@@ -5,10 +5,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { startService } from "@quorate/counter";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { startService } from "../../src/service.ts";
-import { bin } from "../support/bin.ts";
+import { bin } from "../../src/service/bin.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 const service = await startService({

@@ -2,10 +2,10 @@
 // Real TCP connections.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
+import { MemoryCluster } from "@quorate/server/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, test } from "vitest";
-import { MemoryCluster } from "./support/memory-cluster.ts";
 
 const rejection = /has no data and bootstraps no cluster: n4 has the data of cluster/;
 

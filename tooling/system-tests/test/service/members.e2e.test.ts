@@ -1,19 +1,19 @@
 // Real processes join and leave a cluster under load. Every acknowledged write must remain.
 import { readFileSync, rmSync } from "node:fs";
-import { expect, test } from "vitest";
-import type { Cluster } from "../../src/cluster.ts";
-import { Ledger } from "../../src/ledger.ts";
-import type { Observer } from "../../src/observer.ts";
-import { proveReplicas } from "../../src/replicas.ts";
-import { until } from "../../src/wait.ts";
-import { Workload } from "../../src/workload.ts";
+import type { Cluster } from "@quorate/demo/cluster";
 import {
   ask,
   prepareCluster,
   type TestCluster,
   type TransportName,
   transports,
-} from "./harness.ts";
+} from "@quorate/demo/harness";
+import { Ledger } from "@quorate/demo/ledger";
+import type { Observer } from "@quorate/demo/observer";
+import { proveReplicas } from "@quorate/demo/replicas";
+import { until } from "@quorate/demo/wait";
+import { Workload } from "@quorate/demo/workload";
+import { expect, test } from "vitest";
 
 const timeout = 120_000;
 const passed = "2000-01-01T00:00Z";

@@ -2,14 +2,14 @@
 // acknowledged write may be lost.
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
+import { Cluster } from "@quorate/demo/cluster";
+import { testedCommand } from "@quorate/demo/harness";
+import { Ledger } from "@quorate/demo/ledger";
+import { Observer } from "@quorate/demo/observer";
+import { proveReplicas } from "@quorate/demo/replicas";
+import { until } from "@quorate/demo/wait";
+import { Workload } from "@quorate/demo/workload";
 import { assert, expect, onTestFinished, test } from "vitest";
-import { Cluster } from "../../src/cluster.ts";
-import { Ledger } from "../../src/ledger.ts";
-import { Observer } from "../../src/observer.ts";
-import { proveReplicas } from "../../src/replicas.ts";
-import { until } from "../../src/wait.ts";
-import { testedCommand } from "./harness.ts";
-import { Workload } from "../../src/workload.ts";
 
 const withinMs = 30_000;
 

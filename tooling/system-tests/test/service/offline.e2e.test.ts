@@ -12,10 +12,10 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Cluster } from "@quorate/demo/cluster";
+import { ask, prepareCluster, quorate } from "@quorate/demo/harness";
+import { until } from "@quorate/demo/wait";
 import { expect, onTestFinished, test } from "vitest";
-import type { Cluster } from "../../src/cluster.ts";
-import { until } from "../../src/wait.ts";
-import { ask, prepareCluster, quorate } from "./harness.ts";
 
 const timeout = 120_000;
 /** A token counts microseconds. During a test, only a restore can raise a token by this much. */

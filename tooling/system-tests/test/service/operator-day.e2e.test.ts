@@ -8,10 +8,10 @@ import { globSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs
 import { join } from "node:path";
 import { connect } from "@quorate/client";
 import { codeOf } from "@quorate/contracts";
+import type { ServiceState } from "@quorate/counter";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFailed, onTestFinished, test, vi } from "vitest";
-import type { ServiceState } from "../src/index.ts";
-import { Site, until } from "./support/site.ts";
+import { Site, until } from "../../src/service/site.ts";
 
 const config = "~/cluster.json";
 const all = ["n1", "n2", "n3", "n4", "n5"];
@@ -45,7 +45,7 @@ test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }
   const logs = Object.values(site.logs).join("");
   expect(logs).toMatch(/"client":"operator".*"action":"DELETE \/v1\/cluster\/members\//);
   expect(logs).not.toMatch(/"msg":"defect"|quorate_\w/);
-  const guides = globSync(join(import.meta.dirname, "../../../docs/{deploy,operate,use}/*.md"))
+  const guides = globSync(join(import.meta.dirname, "../../../../docs/{deploy,operate,use}/*.md"))
     .map((path) => readFileSync(path, "utf8"))
     .join("");
   const used = site.commands.flatMap((line) => line.match(/^[a-z]+(?: [a-z]+)?|--[a-z-]+/g) ?? []);

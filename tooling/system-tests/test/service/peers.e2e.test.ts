@@ -8,8 +8,8 @@ import type { ListedMember } from "@quorate/server/http";
 import { type DnsServer, startDnsServer } from "@quorate/testkit/dns-server";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { bin } from "./support/bin.ts";
-import { Site } from "./support/site.ts";
+import { bin } from "../../src/service/bin.ts";
+import { Site } from "../../src/service/site.ts";
 
 vi.setConfig({ testTimeout: 240_000 });
 const SECRET = "5ec2e7".repeat(10).padEnd(64, "0");

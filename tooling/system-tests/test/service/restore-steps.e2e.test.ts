@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
-import { Site } from "../support/site.ts";
+import { Site } from "../../src/service/site.ts";
 
 const guide = readFileSync(new URL("../../../../docs/operate/backup.md", import.meta.url), "utf8");
 const steps = [

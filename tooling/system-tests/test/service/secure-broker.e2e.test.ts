@@ -4,8 +4,8 @@ import { writeFileSync } from "node:fs";
 import { Authority } from "@quorate/testkit/certificates";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFinished, test } from "vitest";
-import { NatsAccounts } from "./support/nats-accounts.ts";
-import { Site, until } from "./support/site.ts";
+import { NatsAccounts } from "../../src/service/nats-accounts.ts";
+import { Site, until } from "../../src/service/site.ts";
 
 const timeout = 240_000;
 const ids = ["n1", "n2", "n3"];

@@ -4,13 +4,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { initTls } from "@quorate/cli/tls/internal";
+import { others, startCluster } from "@quorate/demo/harness";
+import { Ledger } from "@quorate/demo/ledger";
+import { proveReplicas } from "@quorate/demo/replicas";
+import { until } from "@quorate/demo/wait";
+import { Workload } from "@quorate/demo/workload";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFinished, test } from "vitest";
-import { Ledger } from "../../src/ledger.ts";
-import { proveReplicas } from "../../src/replicas.ts";
-import { until } from "../../src/wait.ts";
-import { Workload } from "../../src/workload.ts";
-import { others, startCluster } from "./harness.ts";
 
 const withinMs = 30_000;
 

@@ -1,0 +1,26 @@
+// The application that the tests of the server and of the command line serve.
+
+import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
+import type { State } from "@quorate/state";
+import { type RunningService, serve, type ServeOptions } from "../../src/index.ts";
+import { sampleRoutes } from "./sample-routes.ts";
+import { type SampleState, sampleState } from "./sample-state.ts";
+
+export const sampleService = { state: sampleState, routes: sampleRoutes, version: "9.9.9" };
+
+export type SampleOptions = Omit<StartNodeOptions<State>, "state"> &
+  Pick<ServeOptions, "http" | "metrics" | "onDefect">;
+export type RunningSample = RunningService & { readonly node: StateNode<SampleState> };
+
+export type AnyService = RunningService & {
+  readonly node: Pick<StateNode<State>, "raft" | "monitor" | "close">;
+};
+export type StartService = (options: SampleOptions) => Promise<AnyService>;
+
+export async function startSample(options: SampleOptions): Promise<RunningSample> {
+  const { http, metrics, onDefect, ...ofNode } = options;
+  const { state, routes, version } = sampleService;
+  const node = await startNode({ version, ...ofNode, state });
+  const served = await serve(node, { http, metrics, onDefect, routes, version, onEvent: () => {} });
+  return { ...served, node };
+}

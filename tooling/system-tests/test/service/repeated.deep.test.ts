@@ -1,0 +1,5 @@
+// `test:deep` repeats these scenarios. At its depth, members change over every transport.
+import "./members.e2e.test.ts";
+import "./nats.e2e.test.ts";
+import "./offline.e2e.test.ts";
+import "./transport-switch.e2e.test.ts";
