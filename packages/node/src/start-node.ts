@@ -2,7 +2,7 @@
 // with that state as its machine, in this thread or in a worker, and returns a `StateNode`.
 
 import { type Logger, type LogStorage, QuorateError, systemClock } from "@quorate/contracts";
-import { checkOptionNames, inEmptyContext, remedyOf } from "@quorate/contracts/internal";
+import { checkOptionNames, inEmptyContext } from "@quorate/contracts/internal";
 import { type NodeEvent, NodeMonitor, RaftNode } from "@quorate/raft";
 import {
   AddressBook,
@@ -83,8 +83,7 @@ async function assembleNode<S extends State>(given: AnyOptions<S>): Promise<Stat
   const { onEvent = (event: NodeEvent) => printEvent(monitor.names.inEvent(event)) } = options;
   monitor.names.own = labelOf(options);
   if ("directory" in options.storage) monitor.dataDirectory ??= options.storage.directory;
-  const publish: Publish = (report) => {
-    const event = { ...report, hint: remedyOf(report) };
+  const publish: Publish = (event) => {
     monitor.onEvent(event);
     onEvent(event);
   };

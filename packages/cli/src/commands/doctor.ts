@@ -1,9 +1,8 @@
 // The command `doctor`. It names the one cause to repair first, and lists the conditions of every
 // reachable node with their remedies.
 
-import { fullCodeOf } from "@quorate/contracts";
 import type { ServiceEvent } from "@quorate/server/http";
-import { describeCode, exitCodes } from "../program/exit-codes.ts";
+import { exitCodes } from "../program/exit-codes.ts";
 import { writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
 import { archiveLinesOf } from "../cluster/archive.ts";
@@ -87,8 +86,8 @@ function linesOf(event: ServiceEvent): readonly string[] {
   const timeOfDay = new Date(event.timeMs).toISOString().slice(11, 23);
   const line = `  ${timeOfDay}  ${event.node}  ${event.text}`;
   // An incident does not last, so no condition further down has its remedy.
-  if (event.type !== "incident") return [line];
-  return [line, `      To do: ${event.hint ?? describeCode(fullCodeOf(event)).hint}`];
+  if (event.type !== "incident" || event.hint === undefined) return [line];
+  return [line, `      To do: ${event.hint}`];
 }
 
 /** Returns the latest elections, warnings and errors, and the ends of conditions. */

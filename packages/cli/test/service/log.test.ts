@@ -32,6 +32,11 @@ test("a warning of the node is logged with its own remedy", () => {
   ]);
 });
 
+test("a condition without a hint is logged with the remedy of its code", () => {
+  const [line] = logged({ type: "condition", code: "QUORATE_CERTIFICATE_EXPIRING", detail: "" });
+  expect(line).toContain('"hint":"Replace the');
+});
+
 test("an event is one line of text, and is logged again only after a change", () => {
   const down = {
     type: "peerUnreachable",

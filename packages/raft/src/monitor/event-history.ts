@@ -1,6 +1,7 @@
 // Stores the recent events of a node, and skips repetitions. A node that waits for a quorum all
 // night records only its first attempts, so the events that led to the outage are not displaced.
 
+import { remedyOf } from "@quorate/contracts/internal";
 import { type EventLevel, kindOf, type MonitoredEvent } from "./event-kinds.ts";
 
 /** An event with its time, its level and its description. */
@@ -105,7 +106,7 @@ export class EventHistory {
     if (repeats === undefined) return;
     const sequence = (this.#events.at(-1)?.sequence ?? 0) + 1;
     const text = this.#withNames(describe(event)).replaceAll(/\p{Cc}+/gu, " ");
-    const first = { ...event, sequence, timeMs, level, text };
+    const first = { ...withRemedy(event), sequence, timeMs, level, text };
     const recorded = repeats > 0 ? { ...first, repeats } : first;
     this.#events.push(recorded);
     if (this.#events.length > KEPT_EVENTS) this.#events.shift();
@@ -131,4 +132,10 @@ export class EventHistory {
     this.skipped += 1;
     return undefined;
   }
+}
+
+/** Most conditions and incidents leave their hint to the catalogue, which their readers lack. */
+function withRemedy(event: MonitoredEvent): MonitoredEvent {
+  if (event.type !== "condition" && event.type !== "incident") return event;
+  return { ...event, hint: remedyOf(event) };
 }

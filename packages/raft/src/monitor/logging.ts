@@ -1,10 +1,8 @@
 // Applies the option `logger`. The lines come from the history of the monitor, which gives each
-// event a level and a sentence, and skips duplicates.
+// event a level, a sentence and a remedy, and skips duplicates.
 
 import { type Clock, type Logger, systemClock } from "@quorate/contracts";
-import { remedyOf } from "@quorate/contracts/internal";
 import type { NodeEvent } from "../api.ts";
-import type { RecordedEvent } from "./event-history.ts";
 import { NodeMonitor } from "./monitor.ts";
 
 type LoggingOptions = {
@@ -23,20 +21,13 @@ export function withLogging<Options extends LoggingOptions>(options: Options): O
   // A monitor may serve a second start, whose events must not appear twice.
   if (monitor.logger === undefined) {
     monitor.history.subscribe((event) => {
-      const { type, level, text, ...rest } = withRemedy(event);
-      const { sequence: _sequence, timeMs: _timeMs, ...fields } = rest;
+      const { type, level, text, sequence: _sequence, timeMs: _timeMs, ...fields } = event;
       monitor.logger?.[level]({ event: type, ...monitor.names.logFields(), ...fields }, text);
     });
   }
   monitor.logger = guarded(logger);
   // The options may be inherited, and a spread alone would drop those.
   return Object.setPrototypeOf({ ...options, monitor, onEvent }, options);
-}
-
-/** Most conditions and incidents leave their hint to the catalogue, which a log's reader lacks. */
-function withRemedy(event: RecordedEvent): RecordedEvent {
-  if (event.type !== "condition" && event.type !== "incident") return event;
-  return { ...event, hint: remedyOf(event) };
 }
 
 /** A logger that throws, for example after its stream has ended, must not stop the node. */

@@ -1,7 +1,6 @@
 // Warns when a disk, a link or the event loop becomes slow. The health of a node shows only the
 // present. Without these events, the log could not explain why calls were slow last night.
 
-import { remedyOf } from "@quorate/contracts/internal";
 import type { NodeStatus, ConditionEvent } from "../api.ts";
 import type { NodeMonitor } from "./monitor.ts";
 import { slowConditions } from "./slowness.ts";
@@ -42,11 +41,7 @@ export class SlownessEvents {
     for (const [key, condition] of current) {
       if (this.#warned.has(key)) continue;
       this.#warned.set(key, { atMs: nowMs, hasEnded: false });
-      publish({
-        type: "condition",
-        ...condition,
-        hint: remedyOf(condition),
-      });
+      publish({ type: "condition", ...condition });
     }
   }
 }
