@@ -88,6 +88,12 @@ export function listFindings(
   return findings.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
 }
 
+export function describeFinding({ node, detail, hint }: Finding): string {
+  const subject = detail.startsWith(`${node} `) ? "" : `${node}: `;
+  const fact = `${subject}${detail.replace(/\.$/, "")}.`;
+  return hint === undefined ? fact : `${fact} To do: ${hint}`;
+}
+
 export function needsAttention({ kind }: Finding): boolean {
   return kind !== "past" && kind !== "accepted";
 }
@@ -191,7 +197,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
   return findings;
 }
 
-function findingOf(node: string, condition: Condition): Finding {
+export function findingOf(node: string, condition: Condition): Finding {
   const fullCode = fullCodeOf(condition);
   const { detail, hint = describeCode(fullCode).hint } = condition;
   const listedKind = kindOfCode[fullCode] ?? kindOfCode[condition.code];

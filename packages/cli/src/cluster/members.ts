@@ -18,11 +18,7 @@ export const MEMBERS_PATH = "/v1/cluster/members";
 
 const WAIT_MS = 60_000;
 const POLL_MS = 100;
-/**
- * Under load, no follower has the whole log. A member counts as caught up if the commits that it
- * lacks are younger than this.
- */
-const MAX_LAG_MS = 1000;
+const MAX_SILENCE_MS = 1000;
 /**
  * How long a promotion must be withheld before the wait fails. The leader's condition about
  * outdated lists may concern a later promotion, so the awaited promotion may still happen.
@@ -98,7 +94,7 @@ export async function waitForMembers(cli: Cli, names: readonly string[]): Promis
     const rejection = withheldPromotion(list, awaited);
     if (rejection === undefined) withheldSinceMs = waitedMs;
     else if (waitedMs - withheldSinceMs >= WITHHELD_MS) throw rejection;
-    if (cli.io.isTerminal && waitedMs > MAX_LAG_MS && obstacles !== printed) {
+    if (cli.io.isTerminal && waitedMs > MAX_SILENCE_MS && obstacles !== printed) {
       cli.io.stderr(`waiting: ${obstacles}\n`);
       printed = obstacles;
     }
@@ -131,8 +127,7 @@ function withheldPromotion(
     condition.code === "QUORATE_MEMBERS_OUTDATED" ? condition.peer : [],
   );
   const learner = awaited.find(
-    ({ promotes, matchIndex = 0, lagMs = Infinity }) =>
-      promotes && matchIndex > 0 && lagMs < MAX_LAG_MS,
+    ({ promotes, matchIndex = 0, behind = true }) => promotes && matchIndex > 0 && !behind,
   );
   if (learner === undefined || outdated.length === 0) return undefined;
   const names = outdated.join(", ");
@@ -149,12 +144,12 @@ function withheldPromotion(
 }
 
 function obstacleOf(member: ListedMember, waitedMs: number): string | undefined {
-  const { id, store, promotes, matchIndex, lastContactMs = Infinity, lagMs = Infinity } = member;
+  const { id, store, promotes, matchIndex, lastContactMs = Infinity, behind = true } = member;
   // A response from before the wait may have come from a process whose disk was replaced since.
-  const responds = lastContactMs < Math.min(waitedMs, MAX_LAG_MS);
+  const responds = lastContactMs < Math.min(waitedMs, MAX_SILENCE_MS);
   if (!responds) {
     return store === "replaced" ? `${id} waits for its readmission` : `${id} does not respond`;
   }
-  if (matchIndex === 0 || lagMs >= MAX_LAG_MS) return `${id} has not caught up`;
+  if (matchIndex === 0 || behind) return `${id} has not caught up`;
   return promotes ? `${id} waits for its promotion` : undefined;
 }

@@ -1,7 +1,11 @@
-// Explains why a cluster has no leader, for the command `doctor`. The causes are tested in order,
-// from the most certain to the most general, and the first that applies is reported.
+// Selects the cause of a missing leader, for the command `doctor`. Each node explains its own
+// faults. This file adds only the causes that need the reports of several nodes.
+//
+// The causes are tested from the most certain to the most general.
 
+import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
+import { describeFinding, findingOf } from "./findings.ts";
 import {
   ADDRESS_HINT,
   type ClusterHealth,
@@ -9,6 +13,10 @@ import {
   suspensionIn,
   withRemedy,
 } from "./health.ts";
+
+const LATE_VOTES =
+  "Enough voters run, but their votes do not arrive in time. " +
+  "If this lasts, check for packet loss, slow disks and CPU load.";
 
 /** Returns the cause with its remedy, or undefined if the cluster has a leader. */
 export function explainMissingLeader(health: ClusterHealth): string | undefined {
@@ -22,8 +30,10 @@ export function explainMissingLeader(health: ClusterHealth): string | undefined 
   return (
     suspensionIn(running) ??
     explainAbsentVoters(health, running) ??
+    reportedCause(running, preventsVote) ??
     explainImpairedVoters(health, running) ??
-    explainSlowElection(running)
+    reportedCause(running, ({ code, reason }) => code === "QUORATE_SLOW" && reason !== "link") ??
+    LATE_VOTES
   );
 }
 
@@ -43,9 +53,8 @@ function explainAbsentVoters(
   }
   if (!running.some(hasData)) {
     if (down.length > 0) return `The first election needs all voters. Start ${down.join(", ")}.`;
-    const conditions = running.flatMap((status) => status.conditions);
-    const notBootstrapped = conditions.find(({ code }) => code === "QUORATE_NOT_BOOTSTRAPPED");
-    if (notBootstrapped !== undefined) return `${withRemedy(notBootstrapped)}.`;
+    const cause = reportedCause(running, ({ code }) => code === "QUORATE_NOT_BOOTSTRAPPED");
+    if (cause !== undefined) return cause;
   }
   if (running.length >= quorum) return undefined;
   const unlocated = down.filter((id) => health.unlocated.includes(id));
@@ -81,10 +90,6 @@ function explainImpairedVoters(
       .filter(matches)
       .map(({ id }) => id)
       .join(", ");
-  const stopped = idsOf(({ conditions }) =>
-    conditions.some(({ code }) => code === "QUORATE_CLOSED"),
-  );
-  if (stopped !== "") return `${stopped} has stopped. Repair the cause in its log, and restart it.`;
   const misnamed = idsOf(({ cluster }) => cluster !== view?.cluster);
   if (misnamed !== "") {
     return (
@@ -92,14 +97,6 @@ function explainImpairedVoters(
       "Use one name on all nodes."
     );
   }
-  const withoutBroker = idsOf(({ broker }) => broker?.connected === false);
-  if (withoutBroker !== "") {
-    return `${withoutBroker} cannot reach the broker. Start it, or correct transport.servers.`;
-  }
-  const full = idsOf(({ conditions }) =>
-    conditions.some(({ code }) => code === "QUORATE_STORAGE_FULL"),
-  );
-  if (full !== "") return `The disk of ${full} is full. Free some space.`;
   const withData = running.filter(hasData).length;
   if (connected.length < (withData === 0 ? voters.length : quorum)) {
     const remedy = explanationOf(view) ?? "Repair the connections below.";
@@ -113,18 +110,21 @@ function explainImpairedVoters(
   );
 }
 
-function explainSlowElection(running: readonly NodeStatus[]): string {
-  const slow = running
-    .flatMap(({ conditions }) => conditions)
-    .filter(({ code, reason }) => code === "QUORATE_SLOW" && reason !== "link");
-  if (slow.length === 0) {
-    return (
-      "Enough voters run, but their votes do not arrive in time. " +
-      "If this lasts, check for packet loss, slow disks and CPU load."
-    );
+/** Returns the first matching condition of these nodes, with its remedy. */
+function reportedCause(
+  statuses: readonly NodeStatus[],
+  matches: (condition: Condition, status: NodeStatus) => boolean,
+): string | undefined {
+  for (const status of statuses) {
+    const condition = status.conditions.find((each) => matches(each, status));
+    if (condition !== undefined) return describeFinding(findingOf(status.id, condition));
   }
-  const details = [...new Set(slow.map(({ detail }) => detail))].join("; ");
-  return `The election is slow: ${details}. The timeouts grow until it succeeds.`;
+  return undefined;
+}
+
+function preventsVote({ code }: Condition, { broker }: NodeStatus): boolean {
+  const isAboutBroker = broker?.connected === false && code === broker.lastError?.code;
+  return isAboutBroker || code === "QUORATE_CLOSED" || code === "QUORATE_STORAGE_FULL";
 }
 
 /** Returns a node's own explanation with its remedy. It has one after 5 s without a leader. */

@@ -13,7 +13,12 @@ import {
   jsonOf,
   summaryOf,
 } from "../cluster/health.ts";
-import { type Finding, listFindings, needsAttention } from "../cluster/findings.ts";
+import {
+  describeFinding,
+  type Finding,
+  listFindings,
+  needsAttention,
+} from "../cluster/findings.ts";
 import { explainMissingLeader } from "../cluster/missing-leader.ts";
 import type { NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
@@ -56,9 +61,7 @@ export function addDoctorCommand(cli: Cli): void {
 function causeOf(health: ClusterHealth, [first]: readonly Finding[]): string | undefined {
   if (health.leaderId === undefined) return explainMissingLeader(health);
   if (first === undefined || first.kind === "minor" || !needsAttention(first)) return undefined;
-  const subject = first.detail.startsWith(`${first.node} `) ? "" : `${first.node}: `;
-  const fact = `${subject}${first.detail.replace(/\.$/, "")}.`;
-  return first.hint === undefined ? fact : `${fact} To do: ${first.hint}`;
+  return describeFinding(first);
 }
 
 function textOf(

@@ -216,7 +216,7 @@ function addRetryHint(error: unknown): never {
 
 function print(cli: Cli, list: MemberList): void {
   const { members, configurationIndex, committed, conditions = [] } = list;
-  const head = ["NODE", "ROLE", "PEER", "HTTP", "MATCH", "LAG", "BEHIND", "LAST CONTACT", "STORE"];
+  const head = ["NODE", "ROLE", "PEER", "HTTP", "MATCH", "LAG", "LAST CONTACT", "STORE"];
   const counts = membersText({
     voters: members.filter(({ role }) => role === "voter").length,
     all: members.length,
@@ -229,7 +229,7 @@ function print(cli: Cli, list: MemberList): void {
 }
 
 function rowOf(member: ListedMember, leaderId: string | undefined) {
-  const { id, peer, http, matchIndex, lagEntries, lagMs, lastContactMs } = member;
+  const { id, peer, http, matchIndex, lagEntries, lastContactMs } = member;
   return [
     member.name,
     id === leaderId ? `LEADER, ${roleText(member)}` : roleText(member),
@@ -237,7 +237,6 @@ function rowOf(member: ListedMember, leaderId: string | undefined) {
     http?.replace(/^http:\/\//, "") ?? "?",
     matchIndex,
     lagEntries,
-    durationText(lagMs) ?? (matchIndex === undefined ? "-" : "long"),
     durationText(lastContactMs),
     storeText(member),
   ];

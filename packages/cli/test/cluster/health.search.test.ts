@@ -99,7 +99,7 @@ test.each<Fault>([
   [
     "the broker is down",
     (c) => ids.map((id) => c.report(id, brokerDown)),
-    "n1, n2, n3 cannot reach the broker",
+    "n1: cannot reach the broker",
   ],
   [
     "all links are broken",
@@ -126,7 +126,7 @@ test.each<Fault>([
   [
     "two nodes have stopped, but still serve HTTP",
     (c) => Promise.all(["n1", "n2"].map((id) => c.service(id).node.close({ timeoutMs: 0 }))),
-    "n1, n2 has stopped",
+    "n1 has stopped; it was closed. To do: restart it",
   ],
   ["messages vanish", () => {}, "votes do not arrive"],
 ])("doctor names the cause when %s", async (_name, inject, cause) => {

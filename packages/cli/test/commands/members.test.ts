@@ -34,13 +34,13 @@ test("list prints every member with its role, addresses and lag", async () => {
     stderr: "",
     stdout: [
       "NODE  ROLE                      PEER            HTTP            " +
-        "MATCH  LAG  BEHIND  LAST CONTACT  STORE",
+        "MATCH  LAG  LAST CONTACT  STORE",
       "n1    LEADER, voter             127.0.0.1:7101  127.0.0.1:8101  " +
-        "5      0    0 ms    0 ms          ok",
+        "5      0    0 ms          ok",
       "n2    voter                     127.0.0.1:7102  127.0.0.1:8102  " +
-        "1      4    70 ms   12 ms         replaced, waits for readmission",
+        "1      4    12 ms         replaced, waits for readmission",
       "n3    learner (to be promoted)  127.0.0.1:7103  127.0.0.1:8103  " +
-        "1      4    70 ms   480 ms        ok",
+        "1      4    480 ms        ok",
       "2 voters and 1 learner, configuration at index 0",
       "",
     ].join("\n"),

@@ -159,7 +159,7 @@ function* nodeConditions(monitor: NodeMonitor, status: NodeStatus): Generator<Co
   const hasCause = status.conditions.some(({ code }) => code === "QUORATE_NO_LEADER");
   if (status.state !== "running") {
     const cause = status.state === "failed" ? "its log has the cause" : "it was closed";
-    yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; ${cause}` };
+    yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; ${cause}`, hint: "restart it" };
   } else if (status.leaderId === undefined && !hasCause) {
     yield { code: "QUORATE_NO_LEADER", detail: `no leader for ${monitor.leaderlessMs} ms` };
   }

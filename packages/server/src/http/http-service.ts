@@ -67,7 +67,6 @@ export function startHttpService<S extends State>(
     events,
     changes: new ChangeStreams({ node, watches: events, clock, maxStreams }),
     explain: () => membership.explain(),
-    committedMsAgo: (index) => membership.commits.msSince(index, clock.now()),
     describeRejection: options.describeRejection ?? (() => undefined),
     isDraining: () => draining !== undefined,
     onDefect,

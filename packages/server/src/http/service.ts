@@ -15,8 +15,6 @@ export type Service = {
   readonly changes: ChangeStreams;
   /** Returns why this node is not a member or has no leader, or undefined if all is well. */
   explain(): string | undefined;
-  /** Returns how many ms ago the entry at this index was committed. Only a leader records that. */
-  committedMsAgo(index: number): number | undefined;
   /** Explains the rejection of a command to people. Returns undefined for an unknown code. */
   describeRejection(code: string, details: unknown): string | undefined;
   /** Returns true once the node has begun to shut down. */

@@ -1,5 +1,5 @@
 // Sends events about the membership of this node: it waits to be added, it has joined, or it was
-// removed. It also reports why the node has no leader.
+// removed.
 
 import type { Clock } from "@quorate/contracts";
 import type {
@@ -10,7 +10,6 @@ import type {
   ServerEvent,
   RaftNode,
 } from "@quorate/raft";
-import { CommitHistory } from "./commit-history.ts";
 
 export type MonitorParts = {
   readonly clock: Clock;
@@ -19,21 +18,15 @@ export type MonitorParts = {
   readonly onEvent: (event: ServerEvent) => void;
 };
 
-/** A missing leader is reported after this time. An election takes much less. */
-const LEADERLESS_MS = 3000;
 /** A node that may not campaign emits no events, so its status is polled while it has no leader. */
 const REVIEW_MS = 250;
-/** The most reasons that are reported during one period without a leader. */
-const MAX_REASONS = 16;
+const REVIEWED_EVENTS = new Set(["leaderChanged", "configurationChanged", "removed"]);
 
 /** Derives events from the status of one node. */
 export class MembershipMonitor {
-  readonly commits: CommitHistory = new CommitHistory();
   readonly #parts: MonitorParts;
   /** The last event about the membership; undefined for a node that started as a member. */
   #place: "joining" | "joined" | "removed" | undefined;
-  #leaderlessSinceMs: number | undefined;
-  readonly #reportedReasons = new Set<string>();
   #cancelTimer: (() => void) | undefined;
   #isClosed = false;
 
@@ -53,7 +46,9 @@ export class MembershipMonitor {
 
   /** Follows the events of the node as long as it runs. */
   async follow(events: AsyncIterable<NodeEvent>): Promise<void> {
-    for await (const event of events) this.#onEvent(event);
+    for await (const event of events) {
+      if (REVIEWED_EVENTS.has(event.type)) this.#review();
+    }
   }
 
   close(): void {
@@ -65,30 +60,12 @@ export class MembershipMonitor {
     return this.#parts.node.currentStatus().id;
   }
 
-  #onEvent(event: NodeEvent): void {
-    switch (event.type) {
-      case "commitAdvanced":
-        this.commits.note(event.commitIndex, this.#parts.clock.now());
-        break;
-      case "leaderChanged":
-        if (event.leaderId !== undefined) this.commits.forget();
-        this.#review();
-        break;
-      case "configurationChanged":
-      case "removed":
-        this.#review();
-        break;
-      default:
-    }
-  }
-
   #review(): void {
     const { node, clock } = this.#parts;
     const status = node.currentStatus();
     this.#cancelTimer?.();
     if (this.#isClosed || status.state !== "running") return;
     this.#reviewPlace(status);
-    this.#reviewLeader(status);
     const isOutside = this.#place === "joining" || this.#place === "removed";
     if (status.leaderId === undefined || isOutside) {
       this.#cancelTimer = clock.schedule(clock.now() + REVIEW_MS, () => this.#review());
@@ -110,26 +87,6 @@ export class MembershipMonitor {
     if (this.#place === type) return;
     this.#place = type;
     this.#parts.onEvent({ type, detail });
-  }
-
-  #reviewLeader(status: NodeStatus): void {
-    const { leaderId, isRemoved, isWaitingToBeAdded, desiredVoters } = status;
-    // With the option `voters`, the node reports this as a condition by itself.
-    if (desiredVoters !== undefined && status.conditions.some(isAboutLeader)) return;
-    const { node, clock, onEvent } = this.#parts;
-    if (leaderId !== undefined || isRemoved || isWaitingToBeAdded) {
-      this.#leaderlessSinceMs = undefined;
-      this.#reportedReasons.clear();
-      return;
-    }
-    this.#leaderlessSinceMs ??= clock.now();
-    if (clock.now() - this.#leaderlessSinceMs < LEADERLESS_MS) return;
-    // Times and terms change constantly. Remove them, so that each reason is reported only once.
-    const detail = node.explain();
-    const reason = detail.replaceAll(/\d+ ms|term \d+|"bootstrapUntil": "[^"]+"/g, "");
-    if (this.#reportedReasons.has(reason) || this.#reportedReasons.size >= MAX_REASONS) return;
-    this.#reportedReasons.add(reason);
-    onEvent({ type: "noLeader", detail });
   }
 
   #describeRemoval(): string {
@@ -172,8 +129,4 @@ function flagsFor({ peer, http = "HOST:PORT", client }: MemberAddress): string {
 function isInLog({ id, configuration, configurationIndex }: NodeStatus): boolean {
   const isListed = configuration.voters.includes(id) || configuration.learners.includes(id);
   return isListed && configurationIndex > 0;
-}
-
-function isAboutLeader({ code }: { readonly code: string }): boolean {
-  return code === "QUORATE_NOT_BOOTSTRAPPED" || code === "QUORATE_NO_LEADER";
 }

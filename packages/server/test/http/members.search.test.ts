@@ -241,16 +241,11 @@ test("two of three initial voters bootstrap no cluster, and name the missing ini
   await using cluster = new MemoryCluster(3);
   await cluster.startNode("n1");
   await cluster.startNode("n2");
-  const notice = await eventually("somebody complains", () =>
-    cluster
-      .serverEventsOf("n1")
-      .find(({ type, detail }) => type === "noLeader" && detail.includes("No response: n3")),
-  );
-  expect(notice.detail).toContain("bootstrapping a cluster requires all 3 voters");
   const diagnosis = await eventually("the status says so", async () => {
     const { json } = await cluster.request("n1", "GET", "/v1/status");
     return String(json["diagnosis"]).includes("No response: n3") ? json : undefined;
   });
+  expect(diagnosis["diagnosis"]).toContain("bootstrapping a cluster requires all 3 voters");
   expect(diagnosis).toMatchObject({ term: 0, lastIndex: 0, leader: null });
   await cluster.startNode("n3");
   await cluster.leader();

@@ -55,7 +55,7 @@ test("the leader lists every member with role, addresses, and how far behind it 
     client: null,
     matchIndex: 1,
     lagEntries: 4,
-    lagMs: 70,
+    behind: true,
     lastContactMs: 480,
   });
 });

@@ -62,13 +62,10 @@ test.each([true, false])(
     cluster.report("n2", unreachable("n1"));
     // After 5 s without a leader, the node says why, once.
     await cluster.clock.run(7000);
-    // The notice `noLeader` follows real time.
-    const recorded = async () =>
-      (await cluster.events("n2")).filter(({ type }) => type !== "noLeader");
-    const before = await recorded();
+    const before = await cluster.events("n2");
     await cluster.clock.run(5000);
     cluster.report("n2", unreachable("n1"));
-    expect(await recorded()).toEqual(before);
+    expect(await cluster.events("n2")).toEqual(before);
   },
 );
 

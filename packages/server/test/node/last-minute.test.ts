@@ -21,7 +21,7 @@ function setUp() {
   };
   const raft = { currentStatus: () => status as unknown as NodeStatus }; // only these are read
   const minute = new LastMinute({ raft, monitor }, clock);
-  const emit = () => monitor.record({ type: "noLeader", detail: "none" });
+  const emit = () => monitor.record({ type: "joining", detail: "none" });
   return { clock, wall, status, minute, emit };
 }
 

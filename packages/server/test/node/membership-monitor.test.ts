@@ -43,7 +43,8 @@ async function start(id: string, listed: readonly string[], options: Options = {
     monitor.close();
     await node.close();
   });
-  return { raft: node.raft, monitor, notices };
+  const conditions = () => node.monitor.history.after().filter(({ type }) => type === "condition");
+  return { raft: node.raft, monitor, notices, conditions };
 }
 
 test("initial voters that bootstrap a cluster report nothing", async () => {
@@ -80,17 +81,16 @@ test("the command that adds a node has --http even if the options have no such a
 test("an initial voter reports the missing initial voters after three seconds, and only once", async () => {
   const a = await start("a", ["a", "b"]);
   await clock.run(2500);
-  expect(a.notices).toEqual([]);
+  expect(a.conditions()).toEqual([]);
   await clock.run(5000);
   const detail = expect.stringContaining("No response: b");
-  expect(a.notices).toEqual([{ type: "noLeader", detail }]);
+  expect(a.conditions()).toMatchObject([{ detail }]);
 });
 
 test("a node that may not bootstrap a cluster reports it once, although the suggested time moves", async () => {
   const a = await start("a", ["a"], { bootstrapUntil: "2000-01-01T00:00Z" });
   await clock.run(8000);
-  const detail = expect.stringMatching(
-    /bootstrapUntil has passed.*set "bootstrapUntil": "2027-01-15T/s,
-  );
-  expect(a.notices).toEqual([{ type: "noLeader", detail }]);
+  const detail = expect.stringContaining("bootstrapUntil has passed");
+  const hint = expect.stringContaining('set "bootstrapUntil": "2027-01-15T');
+  expect(a.conditions()).toMatchObject([{ detail, hint }]);
 });

@@ -55,8 +55,6 @@ export class FakeService {
   draining = false;
   /** The diagnosis that the node reports. */
   explanation: string | undefined;
-  /** How long ago any entry was committed. */
-  lagMs: number | undefined = 70;
   /** The snapshot that the node returns. */
   snapshot: SnapshotSource<ChecksummedSnapshot> | undefined;
   /** The changes of members that were requested. */
@@ -123,7 +121,6 @@ export class FakeService {
       node,
       version: "1.2.3",
       explain: () => this.explanation,
-      committedMsAgo: () => this.lagMs,
       events,
       changes: new ChangeStreams({ node, watches: events, clock: this.clock, maxStreams }),
       describeRejection,

@@ -95,7 +95,7 @@ export class MemoryCluster implements AsyncDisposable {
 
   /** Returns the events that the server of a running node has recorded. */
   serverEventsOf(id: string): readonly ServerEvent[] {
-    const types = ["joining", "joined", "noLeader", "removed"] as const;
+    const types = ["joining", "joined", "removed"] as const;
     const { history } = this.#service(id).node.monitor;
     return history.after().flatMap((event) => {
       const type = types.find((each) => each === event.type);

@@ -225,7 +225,7 @@ test("two of three initial voters bootstrap no cluster and name the missing node
   await diagnosis(cluster, "n1", "bootstrapping a cluster requires all 3 voters");
   await diagnosis(cluster, "n2", "No response: n3");
   await until({ what: "a line in the log", withinMs: 20_000, everyMs: 100 }, () =>
-    /"msg":"noLeader"/.test(cluster.process("n1")?.output ?? "") ? true : undefined,
+    /QUORATE_NOT_BOOTSTRAPPED/.test(cluster.process("n1")?.output ?? "") ? true : undefined,
   );
   const { body } = await ask(cluster.member("n1").url, "/v1/status");
   expect(body).toMatchObject({ term: 0, lastIndex: 0, leader: null });

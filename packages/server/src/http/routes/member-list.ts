@@ -36,11 +36,8 @@ export type ListedMember = {
   readonly matchIndex?: number;
   /** The number of entries in the leader's log after `matchIndex`. */
   readonly lagEntries?: number;
-  /**
-   * How long the member has lacked a committed entry. Absent if that is longer than the leader's
-   * history of commits.
-   */
-  readonly lagMs?: number;
+  /** True if the member lacks an entry that was committed a second ago. */
+  readonly behind?: boolean;
   readonly lastContactMs?: number;
 };
 
@@ -115,8 +112,8 @@ function progressOf(service: Service, status: NodeStatus, id: string) {
   if (peer === undefined && !isSelf) return { store } as const;
   const matchIndex = peer?.matchIndex ?? status.durableIndex;
   const lagEntries = Math.max(0, status.lastIndex - matchIndex);
-  const lagMs = matchIndex >= status.commitIndex ? 0 : service.committedMsAgo(matchIndex + 1);
+  // A leader that has just started has no settled index, and would report every member as current.
+  const behind = matchIndex < (service.node.monitor.settledIndex || status.commitIndex);
   const lastContactMs = Math.round(peer?.lastContactMs ?? 0);
-  const progress = { store, matchIndex, lagEntries, lastContactMs } as const;
-  return lagMs === undefined ? progress : { ...progress, lagMs };
+  return { store, matchIndex, lagEntries, behind, lastContactMs } as const;
 }
