@@ -568,9 +568,6 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
-      hono:
-        specifier: 'catalog:'
-        version: 4.13.19
       msgpackr:
         specifier: 'catalog:'
         version: 2.1.3(patch_hash=da1b56e73aebdfebca9dea2f719562c2fa2bb26c83a724f62643c5b71ae96241)

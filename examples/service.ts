@@ -5,8 +5,7 @@
 import { connect } from "@quorate/client";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { serve } from "@quorate/server";
-import { respond, callersOf } from "@quorate/server/http";
-import { Hono } from "hono";
+import { callersOf, Hono, respond } from "@quorate/server/http";
 import { start } from "quorate";
 import { freeAddresses } from "./free-addresses.ts";
 import { shop } from "./shop.ts";

@@ -5,6 +5,7 @@ import { check, type HostPort, schema } from "@quorate/contracts/adapter-kit";
 import { checkOptionValues } from "@quorate/contracts/internal";
 import type { MetricTable, ServerEvent } from "@quorate/raft";
 import type { MiddlewareHandler } from "hono";
+import { HonoBase } from "hono/hono-base";
 import type { AccessOptions } from "./access/access-control.ts";
 import { type Authorization, authorizationSchema, type User } from "./access/authorization.ts";
 import { checkAccess } from "./access/rules.ts";
@@ -96,13 +97,19 @@ const clientPort = portOr(
     onDisconnected: optional(callback),
   }),
 );
+// Hono mistakes the default `onError` of another copy for the app's own. That handler would turn
+// every redirect to the leader into a plain 500.
+const honoApp = schema.is(
+  'a Hono app of the same copy of Hono (import { Hono } from "@quorate/server/http")',
+  (value) => value instanceof HonoBase,
+);
 const serviceFields: Readonly<Record<Exclude<keyof ServeOptions, "http">, schema.Schema>> = {
   client: clientPort,
   // `checkAccess` checks this option without quoting it, because it may contain a token.
   access: () => undefined,
   onAudit: optional(callback),
   authorize: optional(authorizationSchema),
-  routes: optional(schema.port("a Hono app", "fetch", "route")),
+  routes: optional(honoApp),
   beforeAuthentication: optional(listOf(callback)),
   metrics: optional(anyObject),
   name: optional(text),

@@ -1,19 +1,19 @@
 // `POST /v1/batch`: many writes in one request. With `atomic`, all take effect or none.
 
 import {
-  requestError,
-  respond,
-  responseSchema,
   type Call,
   callBatch,
+  Hono,
   operation,
   optional,
   rejectionFields,
+  requestError,
+  respond,
+  responseSchema,
   storableJson,
   validateJson,
 } from "@quorate/server/http";
 
-import { Hono } from "hono";
 import * as v from "valibot";
 import { addFields } from "../state/counters.ts";
 import { compareFields, setFields, type Written } from "../state/registers.ts";

@@ -3,11 +3,11 @@
 import {
   changeFields,
   changesQuery,
+  Hono,
   operation,
   streamChanges,
   validateQuery,
 } from "@quorate/server/http";
-import { Hono } from "hono";
 import * as v from "valibot";
 import type { Register } from "../state/registers.ts";
 import { registerWrite } from "./registers.ts";

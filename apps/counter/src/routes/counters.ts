@@ -2,18 +2,18 @@
 
 import { QuorateError } from "@quorate/contracts";
 import {
-  respond,
-  responseSchema,
   callersOf,
-  respondEmpty,
+  Hono,
   nameParam,
   operation,
   optional,
   pageQuery,
+  respond,
+  respondEmpty,
+  responseSchema,
   validateQuery,
 } from "@quorate/server/http";
 import type { Page } from "@quorate/state";
-import { Hono } from "hono";
 import * as v from "valibot";
 import { addFields, counters } from "../state/counters.ts";
 import { inputOf, readFields } from "./input.ts";

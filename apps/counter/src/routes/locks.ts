@@ -2,15 +2,15 @@
 
 import type { ListOptions } from "@quorate/locks";
 import {
-  respond,
-  responseSchema,
   callersOf,
+  Hono,
   operation,
   optional,
   pageQuery,
+  respond,
+  responseSchema,
   validateQuery,
 } from "@quorate/server/http";
-import { Hono } from "hono";
 import * as v from "valibot";
 import { serviceState } from "../state/service-state.ts";
 

@@ -2,22 +2,23 @@
 
 import { QuorateError } from "@quorate/contracts";
 import {
-  respond,
-  responseSchema,
   callersOf,
   conditionsOf,
-  respondEmpty,
+  Hono,
   nameParam,
   operation,
   optional,
   pageQuery,
   requestError,
+  respond,
+  respondEmpty,
+  responseSchema,
   storableJson,
   type Tags,
   validateQuery,
 } from "@quorate/server/http";
 import type { Page } from "@quorate/state";
-import { type Context, Hono } from "hono";
+import type { Context } from "hono";
 import * as v from "valibot";
 import type { ExpectedRevision, Revisions } from "../state/conditions.ts";
 import {

@@ -1,6 +1,6 @@
 // The Hono app with all routes that read or change the state of the service.
 
-import { Hono } from "hono";
+import { Hono } from "@quorate/server/http";
 import { batchRoutes } from "./batch.ts";
 import { changeRoutes } from "./changes.ts";
 import { counterRoutes } from "./counters.ts";

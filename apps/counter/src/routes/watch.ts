@@ -2,6 +2,7 @@
 
 import {
   checkName,
+  Hono,
   operation,
   optional,
   pageQuery,
@@ -10,7 +11,6 @@ import {
   validateQuery,
 } from "@quorate/server/http";
 import type { Page } from "@quorate/state";
-import { Hono } from "hono";
 import * as v from "valibot";
 import type { Register } from "../state/registers.ts";
 import { counterEvents, counterPage } from "./counters.ts";

@@ -13,7 +13,6 @@ import { clientCors } from "./middleware/cors.ts";
 import { finishResponse } from "./middleware/finish-response.ts";
 import type { HostRules } from "./middleware/other-sites.ts";
 import { defaultHttpLimits, type HttpLimits } from "./listener/limits.ts";
-import { mountable } from "./mountable.ts";
 import { type ListedRoute, listRoutes, type Routes } from "./route-list.ts";
 import { errorResponse, methodProblem, routeProblem } from "./responses/errors.ts";
 import { callRoutes } from "./routes/calls.ts";
@@ -85,7 +84,7 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
   for (const middleware of options.beforeAuthentication ?? []) app.use(middleware);
   app.use(clientPath, clientCors(service, { ...siteRules, isOpen: access.isOpen }));
   app.use(admission(service, { access, siteRules, routes, publicApp }));
-  app.route("/", mountable(ownRoutes));
+  app.route("/", ownRoutes as Hono); // `route` accepts any type arguments
   for (const group of builtInRoutes) app.route("/", group);
   // It comes last, so it runs only for requests that no route has handled.
   app.use(

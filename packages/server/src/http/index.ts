@@ -1,5 +1,7 @@
 // Helpers for the Hono routes of an application, and the types of the built-in responses.
 
+export { Hono } from "hono";
+
 export {
   respond,
   callBatch,

@@ -7,7 +7,7 @@ import { findTargetHandler } from "hono/utils/handler";
 import type { Role } from "../access/rules.ts";
 
 /** A Hono app, whatever its type arguments are. */
-export type Routes = Pick<Hono, "routes"> & { basePath(path: string): object };
+export type Routes = Pick<Hono, "routes">;
 
 /**
  * Synchronous schemas by name, of valibot or any other Standard Schema library. A field is

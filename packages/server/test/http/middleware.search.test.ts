@@ -235,8 +235,6 @@ describe.each<[string, () => Hono]>([
   ["hono/tiny", () => new TinyHono()],
   ["basePath", () => new Hono().basePath("/")],
   ["a subclass of HonoBase", () => new Shop("tea")],
-  ["another copy of Hono", () => new OtherHono()],
-  ["basePath of another copy", () => new OtherHono().basePath("/")],
 ])("an app from %s", (_origin, createApp) => {
   const failingApp = () =>
     createApp()
@@ -260,7 +258,7 @@ describe.each<[string, () => Hono]>([
 });
 
 test("an app keeps its base path, and serving it adds no routes to it", async () => {
-  const routes = new OtherHono().basePath("/shop").get("/base", (c) => c.text(basePath(c)));
+  const routes = new Hono().basePath("/shop").get("/base", (c) => c.text(basePath(c)));
   const ask = await start({ routes });
   expect(await (await ask("read", "GET /shop/base")).text()).toBe("/shop");
   expect(routes.routes).toHaveLength(1);
@@ -328,18 +326,12 @@ test("an onError changes no role", async () => {
   expect((await ask("read", "POST /search")).status).toBe(200);
 });
 
-test("an early release of Hono, whose wrappers hide their handlers, changes no role", async () => {
-  class EarlyHono extends Hono {}
-  Object.assign(EarlyHono.prototype, {
-    basePath: () => new EarlyHono(),
-    route(this: Hono, _path: string, { routes }: Hono) {
-      for (const { method, path, handler } of routes) {
-        this.on(method, path, (c, next) => handler(c, next));
-      }
-    },
+test("an app from another copy of Hono is rejected, and the error names the import", async () => {
+  await using node = await singleMember();
+  await expect(serve(node, { routes: new OtherHono() })).rejects.toMatchObject({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: expect.stringContaining('import { Hono } from "@quorate/server/http"'),
   });
-  const ask = await start({ routes: new EarlyHono().all("/v1/read/*", (c) => c.text("own")) });
-  expect((await ask("read", "POST /v1/read/own/route")).status).toBe(403);
 });
 
 test.each([":name", "*", "a\nb", "%3Aname"])("%j is an ordinary name", async (name) => {

@@ -8,9 +8,8 @@
 //   requests.ts, responses.ts   the JSON; room-for-rows.ts limits its size
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { operation, requireRole } from "@quorate/server/http";
+import { Hono, operation, requireRole } from "@quorate/server/http";
 import type { State } from "@quorate/state";
-import { Hono } from "hono";
 import { type Database, databaseSchema } from "../database.ts";
 import { cursor, pipeline, StreamRoutes } from "./stream-routes.ts";
 

@@ -20,6 +20,7 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
       "It throws the errors of better-sqlite3, which have no code. Its own tests compare them.",
     names: ["better-sqlite3"],
   },
+  { reason: "It is the class of another library.", names: ["server/http Hono"] },
   {
     reason: "They start or end a process, so a test cannot call them.",
     names: [
