@@ -14,7 +14,6 @@ export type { HttpPort, ServeOptions } from "./options.ts";
 
 export { listenHttp } from "./http/listener/listener.ts";
 export type { HttpHandler, HttpListener } from "./http/listener/listener.ts";
-export type { ServerEvent } from "@quorate/raft";
 
 export type { AccessOptions, AuditRecord } from "./access/access-control.ts";
 export type { Action, Authorization, CallerDetails, User } from "./access/authorization.ts";
@@ -22,7 +21,6 @@ export { createToken, hashToken } from "./access/rules.ts";
 export type { Access, AccessLimits, AccessRules, Grant, Role } from "./access/rules.ts";
 
 export type { ClientPortOptions } from "./client-port/listener.ts";
-export { defaultClientLimits } from "./client-port/limits.ts";
 export type { ClientLimits } from "./client-port/limits.ts";
 export type { DisconnectedClient } from "./client-port/connection.ts";
 export type { HttpLimits } from "./http/listener/limits.ts";

@@ -3,7 +3,7 @@
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { check, type HostPort, schema } from "@quorate/contracts/adapter-kit";
 import { checkOptionValues } from "@quorate/contracts/internal";
-import type { MetricTable, ServerEvent } from "@quorate/raft";
+import type { MetricTable } from "@quorate/raft";
 import type { MiddlewareHandler } from "hono";
 import { HonoBase } from "hono/hono-base";
 import type { AccessOptions } from "./access/access-control.ts";
@@ -71,11 +71,6 @@ export type ServeOptions<U extends User = User> = AccessOptions & {
    * throw. Default: prints the error.
    */
   readonly onDefect?: ((error: unknown) => void) | undefined;
-  /**
-   * Called when the node's membership changes, and when it rejects the origin of a page. Must not
-   * throw. Default: prints rejected origins.
-   */
-  readonly onEvent?: ((event: ServerEvent) => void) | undefined;
 };
 
 const { anyObject, callback, exactObject, listOf, object, optional, text, wholeNumber } = schema;
@@ -116,7 +111,6 @@ const serviceFields: Readonly<Record<Exclude<keyof ServeOptions, "http">, schema
   version: optional(schema.string),
   describeRejection: optional(callback),
   onDefect: optional(callback),
-  onEvent: optional(callback),
 };
 const serveOptions = exactObject<ServeOptions>({
   http: (value, path) => (isHostsAlone(value) ? hostsAlone : httpPort)(value, path),

@@ -123,7 +123,6 @@ export async function serve<S extends State, U extends User = User>(
     name: options.name,
     version: options.version,
     describeRejection: options.describeRejection,
-    onEvent: options.onEvent,
     onDefect,
     hostRules: hostRulesOf(options),
     access,

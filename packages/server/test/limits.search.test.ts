@@ -140,9 +140,9 @@ test("a request that is too large is rejected, and the connection goes on", asyn
 });
 
 test("a frame that is too large, or is not complete in time, ends the connection", async () => {
-  cluster = await Cluster.start({ maxFrameBytes: 1000, frameMs: 2000 });
+  cluster = await Cluster.start({ frameMs: 2000 });
   const [large, slow] = [await RawClient.open(cluster), await RawClient.open(cluster)];
-  large.send(...many(100));
+  large.near.channel.write(encodeFrame("requests", new Uint8Array(maxFrameBytes + 1)));
   slow.near.channel.write(encodeFrame("requests", new Uint8Array(9)).subarray(0, 25));
   await cluster.clock.run(1000);
   expect(large.codes).toEqual(["QUORATE_DECODE_FAILED"]);

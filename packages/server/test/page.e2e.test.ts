@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { browserTest, visit } from "@quorate/testkit/browser";
 import { build } from "rolldown";
 import { expect, vi } from "vitest";
-import { hashToken, type ServerEvent } from "../src/index.ts";
+import { hashToken } from "../src/index.ts";
 import { proxiedCluster } from "./support/proxied-cluster.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -57,10 +57,8 @@ for (const access of ["open", { tokens }] as const) {
   browserTest(
     `with ${kind}, a rejected origin is reported to the page and logged once`,
     async () => {
-      const notices: ServerEvent[] = [];
       const http = { host: "127.0.0.1", port: 0, hosts: ["shop.localhost"] };
-      const onEvent = (notice: ServerEvent) => notices.push(notice);
-      const { origin } = await proxiedCluster({ http, access, onEvent }, script);
+      const { origin, nodes } = await proxiedCluster({ http, access }, script);
       const tryFrom = async (host: string) => {
         const { page } = await visit(origin.replace("127.0.0.1", host));
         return page.evaluate(`tryEndpoint("${origin}/a")`);
@@ -68,7 +66,8 @@ for (const access of ["open", { tokens }] as const) {
       expect(await tryFrom("shop.localhost")).toEqual(["ok", "ok"]);
       const rejected = "QUORATE_FORBIDDEN/origin";
       expect(await tryFrom("other.localhost")).toEqual([rejected, rejected]);
-      expect(notices.filter(({ type }) => type === "originRejected")).toMatchObject([
+      const events = nodes.flatMap(({ monitor }) => monitor.history.after());
+      expect(events.filter(({ text }) => text.includes(rejected))).toMatchObject([
         { detail: expect.stringContaining("http://other.localhost:") },
       ]);
     },

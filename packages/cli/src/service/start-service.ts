@@ -24,7 +24,7 @@ export type ServiceDefinition<S extends State> = {
 
 /** The options of `start` and of `serve`, without those in `ServiceDefinition`. */
 export type ServiceOptions<S extends State> = Omit<StartOptions<S>, "state" | "admin"> &
-  Omit<ServeOptions, keyof ServiceDefinition<S> | "onEvent">;
+  Omit<ServeOptions, keyof ServiceDefinition<S>>;
 
 /** A running node of a service. */
 export type RunningService<S extends State> = ServedNode & { readonly node: StateNode<S> };
@@ -62,8 +62,6 @@ export async function startService<S extends State>(
       metrics: options.metrics,
       onAudit: options.onAudit,
       onDefect: options.onDefect,
-      // The monitor of the node records every event, so `serve` must not print them too.
-      onEvent: () => {},
       name,
       version,
       routes,

@@ -6,7 +6,7 @@ import type { ElectionCompleted } from "./elections.ts";
 
 /** An event of the program around a node, such as a server. `detail` is its description. */
 export type ServerEvent = {
-  readonly type: "joining" | "joined" | "removed" | "originRejected";
+  readonly type: "joining" | "joined" | "removed";
   readonly detail: string;
 };
 
@@ -240,7 +240,6 @@ const kinds: {
   },
   joining: { level: "info", sampling: "always", describe: detail },
   joined: { level: "info", sampling: "always", describe: detail },
-  originRejected: { level: "warn", sampling: "always", describe: detail },
 };
 
 /** Returns the kind of an event. Transports of other authors may emit types that are not listed. */

@@ -12,6 +12,7 @@ import {
   decodeRequest,
   encodeRequest,
   maxContentBytes,
+  maxFrameBytes,
   type Message,
   MessageReader,
   MessageWriter,
@@ -263,7 +264,7 @@ export class ClientConnection {
     this.#caller = caller;
     this.#state = "open";
     this.#liveness.opened();
-    this.#reader.limits = { requests: limits.maxFrameBytes, ping: 0 };
+    this.#reader.limits = { requests: maxFrameBytes, ping: 0 };
     const { clusterId } = this.#parts.handler;
     this.#sentClusterId = clusterId;
     this.#channel.write(

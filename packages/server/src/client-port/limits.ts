@@ -1,6 +1,6 @@
 // The limits of the client port.
 
-import { maxContentBytes, maxFrameBytes } from "@quorate/client/protocol";
+import { maxContentBytes } from "@quorate/client/protocol";
 import { type OptionTable, row } from "@quorate/contracts/internal";
 import { defaultsOf, limit } from "../sockets/limit-rows.ts";
 
@@ -17,8 +17,6 @@ export type ClientLimits = {
   readonly maxWatches: number;
   /** The largest request in bytes. Default 1 MiB + 64 KiB, the largest command of a node. */
   readonly maxRequestBytes: number;
-  /** The largest frame of requests in bytes. Default 4 MiB. */
-  readonly maxFrameBytes: number;
   /**
    * Bytes of responses that one client has not read. Beyond this limit, its connection is closed.
    * Default 64 MiB.
@@ -54,7 +52,6 @@ export const clientLimitOptions: OptionTable<keyof ClientLimits> = {
     ...row.wholeNumber({ from: 1, to: maxContentBytes }),
     default: MiB + 64 * 1024,
   },
-  maxFrameBytes: { ...row.wholeNumber({ from: 1, to: 2 ** 32 - 1 }), default: maxFrameBytes },
   maxUnreadBytes: limit(64 * MiB, "bytes of responses that one client has not read"),
   maxUnreadBytesTotal: limit(
     128 * MiB,

@@ -28,7 +28,6 @@ export type HttpServiceOptions = Omit<HttpOptions, "nodeRoutes" | "onOriginRejec
   readonly version?: string | undefined;
   readonly describeRejection?: Service["describeRejection"] | undefined;
   readonly onDefect: (error: unknown) => void;
-  readonly onEvent?: ((event: ServerEvent) => void) | undefined;
 };
 
 export type HttpService = HttpApp & {
@@ -43,12 +42,8 @@ export function startHttpService<S extends State>(
   options: HttpServiceOptions,
 ): HttpService {
   const { raft, machine, addresses } = node;
-  const print = node.monitor.logger === undefined ? printRejectedOrigin : undefined;
-  const { onDefect, onEvent: report = print } = options;
-  const onEvent = (event: ServerEvent): void => {
-    node.monitor.record(event);
-    report?.(event);
-  };
+  const { onDefect } = options;
+  const onEvent = (event: ServerEvent): void => node.monitor.record(event);
   const membership = new MembershipMonitor({ node: raft, addresses, clock, onEvent });
   membership.follow(raft.events()).catch(onDefect);
   const minute = new LastMinute(node, clock);
@@ -86,7 +81,7 @@ export function startHttpService<S extends State>(
       usageRoutes(service),
       statusPartRoutes(node, minute),
     ],
-    onOriginRejected: originReporter(clock, onEvent),
+    onOriginRejected: originReporter(clock, (incident) => node.reportIncident(incident)),
   });
 
   const drain = async (): Promise<void> => {
@@ -107,8 +102,4 @@ export function startHttpService<S extends State>(
 function withoutScheme(address = ""): string | undefined {
   const url = URL.parse(address);
   return url === null ? undefined : url.host + url.pathname.replace(/\/+$/, "");
-}
-
-function printRejectedOrigin({ type, detail }: ServerEvent): void {
-  if (type === "originRejected") console.warn(detail);
 }

@@ -26,7 +26,7 @@ export type { Conditions, Tags } from "./requests/conditions.ts";
 export { checkName, nameParam } from "./requests/names.ts";
 export { changesQuery, pageQuery } from "./requests/parameters.ts";
 export { decimal, optional } from "./requests/schemas.ts";
-export { validateHeaders, validateJson, validateQuery } from "./requests/validators.ts";
+export { validateJson, validateQuery } from "./requests/validators.ts";
 export type { JsonValue } from "../json/json-value.ts";
 
 export { isRequestError, rejectionFields, requestError } from "./responses/problem.ts";

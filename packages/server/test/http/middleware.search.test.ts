@@ -28,7 +28,6 @@ import {
   requestError,
   requireRole,
   type ServiceEnv,
-  validateHeaders,
   validateJson,
   validateQuery,
 } from "../../src/http/index.ts";
@@ -279,20 +278,22 @@ test("the validators of a route check its requests and describe it in the OpenAP
   const routes = new Hono().post(
     "/carts/:id{[0-9]+}",
     operation({ summary: "Fill a cart", responses: { 200: "application/json" } }),
-    validateHeaders({ "Shop-Version": decimal(1) }),
+    validateQuery({ version: decimal(1) }),
     validateJson({ item: v.string() }),
-    (c) => c.json({ ...c.req.valid("header"), ...c.req.valid("json") }),
+    (c) => c.json({ ...c.req.valid("query"), ...c.req.valid("json") }),
   );
   const ask = await start({ routes });
   const send = async (version: string) => {
-    const headers = { "content-type": "application/json", "shop-version": version };
-    return (await ask("write", "POST /carts/7", { headers, body: '{"item":"tea"}' })).json();
+    const headers = { "content-type": "application/json" };
+    return (
+      await ask("write", `POST /carts/7?version=${version}`, { headers, body: '{"item":"tea"}' })
+    ).json();
   };
-  expect(await send("2")).toEqual({ "Shop-Version": 2, item: "tea" });
-  expect(await send("0")).toMatchObject({ status: 400, field: "Shop-Version" });
+  expect(await send("2")).toEqual({ version: 2, item: "tea" });
+  expect(await send("0")).toMatchObject({ status: 400, field: "version" });
   const described = {
     summary: "Fill a cart",
-    parameters: [{ name: "id" }, { name: "Shop-Version" }, { name: "Raft-Cluster-Id" }],
+    parameters: [{ name: "id" }, { name: "version" }, { name: "Raft-Cluster-Id" }],
     requestBody: { required: true },
   };
   expect(await (await ask("read", "GET /openapi.json")).json()).toMatchObject({
@@ -311,7 +312,6 @@ test.each([
   };
   expect(() => validateJson(fields as never)).toThrow(expect.objectContaining(error));
   expect(() => validateQuery(fields as never)).toThrow(expect.objectContaining(error));
-  expect(() => validateHeaders(fields as never)).toThrow(expect.objectContaining(error));
 });
 
 test("an onError changes no role", async () => {

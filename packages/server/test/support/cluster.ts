@@ -25,7 +25,7 @@ import { AccessControl, type Caller } from "../../src/access/access-control.ts";
 import { tokenOf } from "../../src/http/middleware/authentication.ts";
 import { RequestWrites } from "../../src/http/request-writes.ts";
 import { handleClientRequest } from "../../src/http/routes/client.ts";
-import { type ClientLimits, defaultClientLimits } from "../../src/index.ts";
+import { type ClientLimits, defaultClientLimits } from "../../src/client-port/limits.ts";
 import { RequestHandler } from "../../src/node/request-handler.ts";
 import { WatchStreams } from "../../src/http/streams/watch-streams.ts";
 import { type End, pipe } from "./pipe.ts";

@@ -3,9 +3,8 @@
 
 import type { LogStorage, Transport } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
-import type { NodeEvent, RaftTuning } from "@quorate/raft";
+import type { NodeEvent, RaftTuning, ServerEvent } from "@quorate/raft";
 import { eventually } from "@quorate/testkit/eventually";
-import type { ServerEvent } from "../../src/index.ts";
 import { type Reply, replyOf, type RequestOptions } from "./fake-node.ts";
 import { type AnyService, startSample, type StartService } from "./sample-service.ts";
 

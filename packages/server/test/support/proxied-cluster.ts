@@ -34,6 +34,7 @@ export async function proxiedCluster(options: ServeOptions = {}, script = "") {
   const leader = () => nodes.find(({ raft }) => raft.currentStatus().role === "leader");
   return {
     origin,
+    nodes,
     services,
     leader,
     /** Stops the leader without a transfer, and cuts all connections of the proxy. */

@@ -4,8 +4,7 @@
 // page must get the same 401 as any other client without a token.
 
 import { clusterIdHeader, keyWindowHeader } from "@quorate/client/protocol";
-import type { Clock } from "@quorate/contracts";
-import type { ServerEvent } from "@quorate/raft";
+import type { Clock, Incident } from "@quorate/contracts";
 import type { MiddlewareHandler } from "hono";
 import { earlyProblem } from "../responses/early-problems.ts";
 import type { Service } from "../service.ts";
@@ -47,10 +46,10 @@ export function clientCors(
   };
 }
 
-/** Returns the function that reports a rejected origin as an event, once in each period. */
+/** Returns the function that reports a rejected origin as an incident, once in each period. */
 export function originReporter(
   clock: Clock,
-  onEvent: (event: ServerEvent) => void,
+  report: (incident: Incident) => void,
 ): (origin: string) => void {
   const reported = new Set<string>();
   let periodStartMs = clock.now();
@@ -62,10 +61,9 @@ export function originReporter(
     const origin = JSON.stringify(given.slice(0, 256));
     if (reported.has(origin) || reported.size >= ORIGIN_LOG.maxOrigins) return;
     reported.add(origin);
-    const detail =
-      `QUORATE_FORBIDDEN/origin: rejected a page of ${origin}; ` +
-      "if the page is yours, add its host name to http.hosts";
-    onEvent({ type: "originRejected", detail });
+    const detail = `rejected a page of ${origin}`;
+    const hint = "if the page is yours, add its host name to http.hosts";
+    report({ code: "QUORATE_FORBIDDEN", reason: "origin", detail, hint });
   };
 }
 

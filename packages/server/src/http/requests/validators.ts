@@ -1,4 +1,4 @@
-// Hono validators for the query, the headers and the JSON body. They reject an invalid request
+// Hono validators for the query and the JSON body. They reject an invalid request
 // with a problem that names the field, and they add their schemas to the OpenAPI document.
 
 import type { StandardSchema } from "@quorate/state";
@@ -30,14 +30,6 @@ export function validateQuery<F extends Fields>(fields: F): Validator<"query", F
   const parse = (_all: unknown, c: Context): object => checkQuery(c, fields);
   const middleware: MiddlewareHandler = validator("query", parse);
   return declaring({ query: fields }, middleware);
-}
-
-/** Checks headers for `c.req.valid("header")`. The result keeps the spelling of the names. */
-export function validateHeaders<F extends Fields>(fields: F): Validator<"header", F> {
-  checkSchemas(fields);
-  const parse = (_all: unknown, c: Context): object => checkHeaders(c, fields);
-  const middleware: MiddlewareHandler = validator("header", parse);
-  return declaring({ headers: fields }, middleware);
 }
 
 /**
