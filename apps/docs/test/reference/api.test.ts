@@ -30,7 +30,9 @@ test.each(reported)("$name has a place for each export of its report", (owner) =
     // A namespace is shown through its contents, such as `schema.text`.
     const shown = [...own.map(({ name }) => name.split(".")[0]), ...linked.map(({ text }) => text)];
     expect(shown).not.toEqual([]);
-    expect(shown).toEqual(expect.arrayContaining(exportsInReport(owner.folder, entryPoint)));
+    // Hono has its own reference.
+    const exported = exportsInReport(owner.folder, entryPoint).filter((name) => name !== "Hono");
+    expect(shown).toEqual(expect.arrayContaining(exported));
   }
 });
 

@@ -47,6 +47,7 @@ export const openStreamKind = 8;
 const changeStreamKind = 9;
 const maxTextLength = 64;
 
+/** Encodes a request that only HTTP has. `decodeHttpRequest` reads it. */
 export function encodeStreamRequest(request: StreamRequest): EncodedRequest {
   const { type, streamId, replacedId, ended, started } = request;
   const content = bytesOf((writer) => {

@@ -40,6 +40,7 @@ export const emptyQuery: Call = { path: "" };
 
 const SINGLE_CALL = 0;
 
+/** Returns the calls of a batch, or the single call. */
 export function callsIn(body: Call | CallBatch): readonly Call[] {
   return "path" in body ? [body] : body.calls;
 }

@@ -57,6 +57,7 @@ export function encodeCompletion(completion: Completion): Uint8Array {
   return bytesOf((writer) => writeCompletion(writer, completion));
 }
 
+/** Reads the bytes of `encodeCompletion`. */
 export function decodeCompletion(bytes: Uint8Array): Completion {
   return readCompletion(new Decoder(bytes));
 }

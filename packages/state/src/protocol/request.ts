@@ -162,6 +162,7 @@ export function traceBytesOf({ traceparents }: Pick<CallRequest, "traceparents">
   return (traceparents?.length ?? 0) * (TRACEPARENT_LENGTH + 5);
 }
 
+/** Returns true for the request of a bundle, without decoding it. */
 export function isBundleRequest(bytes: Uint8Array): boolean {
   const first = bytes[0] ?? 0;
   return isCall(first) && (first & flags.bundle) !== 0;
@@ -180,6 +181,7 @@ export function markRetry(bytes: Uint8Array, marks: PoisonMarks): Uint8Array {
   });
 }
 
+/** Returns the bytes of a call, or of a request about a session. */
 export function encodeRequest(request: Request): Uint8Array {
   return bytesOf((writer) => {
     if (request.type === "call") {

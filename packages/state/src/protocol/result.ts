@@ -26,6 +26,7 @@ const REPLAYED = 1;
 const LEASE_MISSING = 2;
 const FAILURE = 4;
 
+/** Adds the position in the log to a completion. */
 export function resultOf(
   completion: Completion,
   { index, term }: EntryId,
@@ -41,6 +42,7 @@ export function unwrap(result: CallResult): unknown {
   throw errorOf(result);
 }
 
+/** Returns the bytes with which a node responds to a call. */
 export function encodeResult(result: CallResult): Uint8Array {
   return bytesOf((writer) => {
     writer.byte(firstByteOf(result));
