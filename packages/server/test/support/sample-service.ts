@@ -21,6 +21,6 @@ export async function startSample(options: SampleOptions): Promise<RunningSample
   const { http, metrics, onDefect, ...ofNode } = options;
   const { state, routes, version } = sampleService;
   const node = await startNode({ version, ...ofNode, state });
-  const served = await serve(node, { http, metrics, onDefect, routes, version, onEvent: () => {} });
+  const served = await serve(node, { http, metrics, onDefect, routes, version });
   return { ...served, node };
 }
