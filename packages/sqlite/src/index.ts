@@ -23,7 +23,7 @@ export type { MigrateOptions } from "./calls/steps.ts";
 export { QuorateError } from "@quorate/contracts";
 export type { BatchStatement, Database, Transaction, TransactionOptions } from "./database.ts";
 export { sql, type SqlFragment, type SqlPart, type SqlTag } from "./fragments.ts";
-export type { WatchOptions } from "@quorate/state";
+export { traceWith, type WatchOptions } from "@quorate/state";
 export { openDatabase } from "./open-database.ts";
 export type { DatabaseOptions } from "./options.ts";
 export type { Executed, Queries } from "./queries.ts";

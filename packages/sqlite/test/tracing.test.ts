@@ -1,5 +1,5 @@
 // The spans of calls, statements and jobs, as the real SDK of OpenTelemetry records them.
-import { context, propagation, SpanKind, trace } from "@opentelemetry/api";
+import * as openTelemetry from "@opentelemetry/api";
 import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
 import { W3CTraceContextPropagator } from "@opentelemetry/core";
 import {
@@ -9,11 +9,15 @@ import {
   TracerProvider,
 } from "@opentelemetry/sdk-trace";
 import { expect, onTestFinished, test } from "vitest";
+import { traceWith } from "../src/index.ts";
 import { libsql } from "../src/libsql/index.ts";
 import { startShop } from "./support/shop.ts";
 
+const { context, propagation, SpanKind, trace } = openTelemetry;
+
 /** The SDK starts after the nodes. */
 async function startTraced(options?: Parameters<typeof startShop>[0]) {
+  traceWith(openTelemetry);
   const shop = await startShop(options);
   const exporter = new InMemorySpanExporter();
   const spanProcessors = [new SimpleSpanProcessor({ exporter })];
@@ -21,6 +25,7 @@ async function startTraced(options?: Parameters<typeof startShop>[0]) {
   context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable());
   propagation.setGlobalPropagator(new W3CTraceContextPropagator());
   onTestFinished(() => {
+    traceWith(undefined);
     for (const api of [trace, context, propagation]) api.disable();
   });
   const spans = () => exporter.getFinishedSpans();

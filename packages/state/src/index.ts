@@ -57,3 +57,4 @@ export type { StateSize } from "./engine/table-engine.ts";
 export type { Call } from "./protocol/call.ts";
 export type { StateLimits } from "./limits.ts";
 export { localState, type LocalState, type LocalStateOptions } from "./local-state.ts";
+export { traceWith } from "./tracing/span.ts";

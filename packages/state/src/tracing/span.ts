@@ -3,15 +3,7 @@
 
 import type * as otel from "@opentelemetry/api";
 import { codeOf } from "@quorate/contracts";
-import {
-  activeContext,
-  inContext,
-  registered,
-  remoteContext,
-  traceIdIn,
-  traceparentOf,
-  withSpan,
-} from "./opentelemetry.ts";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 type SpanAttributes = Readonly<Record<string, string | number | boolean | undefined>>;
 
@@ -28,35 +20,57 @@ type SpanOptions = {
 
 type HttpHeaders = { get(name: string): string | null; keys(): Iterable<string> };
 
-// oxlint-disable typescript/no-unsafe-enum-assignment -- importing the enums would load the API
+/** The module `@opentelemetry/api`. Its own types would not compile where it is not installed. */
+type OpenTelemetry = Readonly<Record<"trace" | "context" | "propagation" | "SpanKind", object>>;
 
-/** The values of `SpanKind` and `SpanStatusCode`. */
-const kinds = { internal: 0, server: 1, client: 2 } as const;
-const STATUS_ERROR = 2;
+const apiSchema = schema.object<OpenTelemetry>({
+  trace: schema.port("the API for traces", "getTracer"),
+  context: schema.port("the API for contexts", "active", "with"),
+  propagation: schema.port("the API for propagation", "extract"),
+  SpanKind: schema.object({}),
+});
+const kinds = { internal: "INTERNAL", server: "SERVER", client: "CLIENT" } as const;
+const SAMPLED = 1;
+const TRACEPARENT = /^00-([\da-f]{32})-([\da-f]{16})-([\da-f]{2})$/;
 
-/** True if the application has registered an SDK. Check it before you describe a span. */
-export function isTracing(): boolean {
-  return registered()?.trace !== undefined;
+// The application passes its copy. A copy of our own would load 50 modules into every program, and
+// would ignore an SDK that was registered through an older copy.
+let api: typeof otel | undefined;
+
+/**
+ * Makes all nodes and clients of this thread record spans. Pass the whole module
+ * `@opentelemetry/api`, version 1, or undefined to stop. The SDK may start later.
+ */
+export function traceWith(openTelemetry: OpenTelemetry | undefined): void {
+  checkArgument(schema.optional(apiSchema), "openTelemetry", openTelemetry);
+  api = openTelemetry as typeof otel | undefined; // checked above
 }
 
-/** A span that starts when it is created. Without an SDK, it records nothing. */
+/** True after `traceWith`. Check it before you describe a span. */
+export function isTracing(): boolean {
+  return api !== undefined;
+}
+
+/** A span that starts when it is created. Without `traceWith`, it records nothing. */
 export class Span {
   /** Lets another node continue the trace. Undefined if the span is not sampled. */
   readonly traceparent: string | undefined;
   readonly #span: otel.Span | undefined;
-  readonly #context: otel.Context;
+  readonly #context: otel.Context | undefined;
   readonly #isOfDatabase: boolean;
 
   constructor(name: string, { kind, attributes: own, node, parent }: SpanOptions) {
     const ofNode = node && { "db.namespace": node.cluster, "quorate.node.id": node.id };
     const attributes = { ...ofNode, ...own };
-    const context = Span.#contextOf(parent);
-    const tracer = registered()?.trace?.getTracer("quorate");
-    const span = tracer?.startSpan(name, { kind: kinds[kind], attributes }, context);
-    this.traceparent = span && traceparentOf(span.spanContext());
-    this.#span = span;
-    this.#context = span === undefined ? context : withSpan(context, span);
     this.#isOfDatabase = "db.system.name" in attributes;
+    if (api === undefined) return;
+    const ofParent =
+      typeof parent === "string" ? remoteContext(api, parent) : parent && parent.#context;
+    const context = ofParent ?? api.context.active();
+    const options = { kind: api.SpanKind[kinds[kind]], attributes };
+    this.#span = api.trace.getTracer("quorate").startSpan(name, options, context);
+    this.#context = api.trace.setSpan(context, this.#span);
+    this.traceparent = traceparentOf(this.#span.spanContext());
   }
 
   set(attributes: SpanAttributes): void {
@@ -68,7 +82,7 @@ export class Span {
     const code = codeOf(error);
     this.set({ "error.type": code ?? (error instanceof Error ? error.name : "_OTHER") });
     if (this.#isOfDatabase) this.set({ "db.response.status_code": code });
-    this.#span?.setStatus({ code: STATUS_ERROR });
+    if (api !== undefined) this.#span?.setStatus({ code: api.SpanStatusCode.ERROR });
   }
 
   end(): void {
@@ -77,7 +91,8 @@ export class Span {
 
   /** Calls `run`, whose spans become children of this span. */
   activate<Value>(run: () => Value): Value {
-    return inContext(this.#context, run);
+    if (api === undefined || this.#context === undefined) return run();
+    return api.context.with(this.#context, run);
   }
 
   /** Like `activate`, and ends the span with the result of `run`. */
@@ -91,21 +106,32 @@ export class Span {
       this.end();
     }
   }
-
-  static #contextOf(parent: SpanOptions["parent"]): otel.Context {
-    if (parent === undefined) return activeContext();
-    return typeof parent === "string" ? remoteContext(parent) : parent.#context;
-  }
 }
 
 /** Calls `handle` in the trace that the headers of an HTTP request name. */
 export function continueTrace<Value>(headers: HttpHeaders, handle: () => Value): Value {
-  const active = activeContext();
-  const extracted = registered()?.propagation?.extract(active, headers, {
+  if (api === undefined) return handle();
+  const { context, propagation, trace } = api;
+  const active = context.active();
+  const extracted = propagation.extract(active, headers, {
     get: (_carrier, name) => headers.get(name) ?? undefined,
     keys: () => [...headers.keys()],
   });
   // An instrumentation of HTTP may have continued the trace. Its span must stay the parent.
-  if (extracted === undefined || traceIdIn(extracted) === traceIdIn(active)) return handle();
-  return inContext(extracted, handle);
+  const isContinued =
+    trace.getSpanContext(extracted)?.traceId === trace.getSpanContext(active)?.traceId;
+  return isContinued ? handle() : context.with(extracted, handle);
+}
+
+/** Returns the ids of a span as in W3C Trace Context, or undefined if it is not sampled. */
+function traceparentOf({ traceId, spanId, traceFlags }: otel.SpanContext): string | undefined {
+  return (traceFlags & SAMPLED) === 0 ? undefined : `00-${traceId}-${spanId}-01`;
+}
+
+/** Returns a context with only a span of another process. It is empty for a malformed string. */
+function remoteContext({ ROOT_CONTEXT, trace }: typeof otel, traceparent: string): otel.Context {
+  const [, traceId, spanId, flags = ""] = TRACEPARENT.exec(traceparent) ?? [];
+  if (traceId === undefined || spanId === undefined) return ROOT_CONTEXT;
+  const ids = { traceId, spanId, traceFlags: Number.parseInt(flags, 16), isRemote: true };
+  return trace.setSpanContext(ROOT_CONTEXT, ids);
 }

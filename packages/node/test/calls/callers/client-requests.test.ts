@@ -2,6 +2,7 @@
 import { VirtualClock } from "@quorate/memory";
 import type { CallOptions } from "@quorate/raft";
 import { Operation, stopped } from "@quorate/raft/internal";
+import { traceWith } from "@quorate/state";
 import { encodeBody, type Request } from "@quorate/state/protocol";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ClientRequests } from "../../../src/calls/callers/client-requests.ts";
@@ -104,7 +105,7 @@ test("a client that leaves cancels its call, but not the end of its session", as
   expect(end).toMatchObject({ error: { outcome: "none" } });
 });
 
-/** Registers a stand-in for an SDK of OpenTelemetry. Returns the names of the spans that end. */
+/** Registers a stand-in for the API of OpenTelemetry. Returns the names of the spans that end. */
 function recordSpans(): readonly string[] {
   const ended: string[] = [];
   const startSpan = (name: string) => ({
@@ -113,9 +114,13 @@ function recordSpans(): readonly string[] {
     setStatus() {},
     end: () => ended.push(name),
   });
-  const registrations = Symbol.for("opentelemetry.js.api.1");
-  Reflect.set(globalThis, registrations, { trace: { getTracer: () => ({ startSpan }) } });
-  onTestFinished(() => void Reflect.deleteProperty(globalThis, registrations));
+  traceWith({
+    trace: { getTracer: () => ({ startSpan }), setSpan() {} },
+    context: { active() {}, with() {} },
+    propagation: { extract() {} },
+    SpanKind: {},
+  });
+  onTestFinished(() => traceWith(undefined));
   return ended;
 }
 
