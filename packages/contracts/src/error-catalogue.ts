@@ -67,7 +67,7 @@ const descriptions = {
       ),
     },
   },
-  QUORATE_RUNTIME_UNSUPPORTED: rejection("The runtime is too old", "Use Node 22.12 or later."),
+  QUORATE_RUNTIME_UNSUPPORTED: rejection("The runtime is unsupported", "Use Node 22.12 or later."),
   QUORATE_CLOSED: permanent(
     "The node, client, store or transport is closed",
     "Create a new instance. A closed instance cannot be used again.",

@@ -4,9 +4,22 @@
 // caller has scheduled it. A command that reads the signed-in user would so get another user. The
 // caller's own context is no alternative, because it does not travel to the leader.
 
+import { QuorateError } from "../errors.ts";
+
 type Scope = { runInAsyncScope<Value>(run: () => Value): Value };
-type AsyncHooks = { readonly AsyncResource: new (type: string) => Scope };
-type Runtime = { readonly process?: { getBuiltinModule?(name: string): AsyncHooks | undefined } };
+type Storage = {
+  run<Value>(store: unknown, run: () => Value): Value;
+  getStore(): unknown;
+  disable(): void;
+};
+type AsyncHooks = {
+  readonly AsyncResource: new (type: string) => Scope;
+  readonly AsyncLocalStorage: new () => Storage;
+};
+type Runtime = {
+  readonly process?: { getBuiltinModule?(name: string): AsyncHooks | undefined };
+  readonly navigator?: { readonly userAgent?: string };
+};
 
 /** Matches the symbols under which the versions of Node keep the stores of a resource. */
 const STORE_SYMBOL = /context|store/i;
@@ -54,6 +67,28 @@ function newEmptyScope(): Scope | undefined {
   // An import would break the bundles for browsers.
   const hooks = (globalThis as Runtime).process?.getBuiltinModule?.("node:async_hooks");
   if (hooks === undefined) return undefined;
+  // Bun and Deno keep the stores in private fields, which cannot be cleared.
+  const isNode = (globalThis as Runtime).navigator?.userAgent?.startsWith("Node.js/");
+  if (isNode) checkClearing(hooks);
+  return newClearedScope(hooks);
+}
+
+/** Throws if this version of Node keeps its stores where `newClearedScope` does not find them. */
+function checkClearing(hooks: AsyncHooks): void {
+  const probe = new hooks.AsyncLocalStorage();
+  const scope = probe.run("a caller", () => newClearedScope(hooks));
+  const leaked = scope.runInAsyncScope(() => probe.getStore());
+  // In Node 22, an enabled storage slows every promise.
+  probe.disable();
+  if (leaked === undefined) return;
+  throw new QuorateError({
+    code: "QUORATE_RUNTIME_UNSUPPORTED",
+    message: "in this version of Node, commands could read the AsyncLocalStorage of another caller",
+    hint: "Update Quorate, or use an earlier version of Node.",
+  });
+}
+
+function newClearedScope(hooks: AsyncHooks): Scope {
   const scope = new hooks.AsyncResource("Quorate");
   // A framework may load this module during its first request, whose context the scope has then
   // captured. Node has no public way to create an empty context.

@@ -25,3 +25,17 @@ test.each(["--async-context-frame", "--no-async-context-frame"])(
     expect(output).toBe("undefined\nundefined ada\n");
   },
 );
+
+test("a version of Node whose stores cannot be cleared is rejected", () => {
+  const withHiddenStores = `
+    const hooks = require("node:async_hooks");
+    const { AsyncResource } = hooks;
+    hooks.AsyncResource = class {
+      #hidden = new AsyncResource("hidden");
+      runInAsyncScope = (run) => this.#hidden.runInAsyncScope(run);
+    };
+    require(${JSON.stringify(path)});`;
+  const flags = ["--conditions=quorate-source", "--eval", withHiddenStores];
+  const load = () => execFileSync(process.execPath, flags, { stdio: "pipe" });
+  expect(load).toThrow("QUORATE_RUNTIME_UNSUPPORTED");
+});
