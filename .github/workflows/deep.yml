@@ -20,3 +20,4 @@ jobs:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: npx -y pnpm@12.21.0 test:deep
+      - run: QUORATE_DEPTH=deep npx -y pnpm@12.21.0 release-check install

@@ -21,13 +21,19 @@ test.each(names)("every order of events keeps the invariants: %s", (name) => {
   expect(states, "a search that sees little proves little").toBeGreaterThan(1_000);
 });
 
-test.each([
-  "elections",
-  "entries in one term",
-  "a leader crashes",
-  "figure 8",
-  "a learner is promoted",
-])("the short cuts of the search miss nothing: %s", (name) => {
+// These tests check the search, not the core, and each repeats a search of the test above twice.
+const compared = byDepth({
+  normal: ["elections"],
+  deep: [
+    "elections",
+    "entries in one term",
+    "a leader crashes",
+    "figure 8",
+    "a learner is promoted",
+  ],
+});
+
+test.each(compared)("the short cuts of the search miss nothing: %s", (name) => {
   const scope = scopeOf(name, core);
   const literal = search({ ...scope, isLiteral: true });
   const { states, views } = search(scope);

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
+import { byDepth } from "@quorate/repo/depth";
 import { firstExample } from "@quorate/repo/documents";
 import { publishedPackages, root } from "@quorate/repo/workspace";
 import { type Command, type Ended, type Place, run, start } from "@quorate/testkit/processes";
@@ -50,6 +51,8 @@ export const managers: readonly Manager[] = [
     node,
   },
 ];
+/** Whole clusters take a minute or two for each manager, and run the same files with each. */
+const managersOfClusters = byDepth({ normal: [npm], deep: managers });
 
 const compilerOptions = {
   target: "es2024",
@@ -85,26 +88,7 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
         assert.match(await run([...manager.exec, command, "--help"], project), /usage/i),
       ),
     );
-    await check(`${manager.name}: three processes of the locks' README elect one`, () =>
-      runLocksExample(rehearsal, manager),
-    );
-    await check(`${manager.name}: the README's ten lines run a job in three processes`, () =>
-      runTenLines(rehearsal, project, [manager.node, manager.node, manager.node]),
-    );
-    await check(
-      `${manager.name}: the demo starts, kills the leader and loses nothing`,
-      async () => {
-        const output = await run(
-          [...manager.exec, "quorate-demo", "--once", "--page", "--seconds", "1"],
-          project,
-        );
-        assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
-      },
-    );
-    await check(`${manager.name}: the shop on SQLite survives the loss of its leader`, async () => {
-      const flags = ["--app", "sqlite", "--once", "--seconds", "1"];
-      assert.match(await run([...manager.exec, "quorate-demo", ...flags], project), /"ok":true/);
-    });
+    if (managersOfClusters.includes(manager)) await checkClusters(rehearsal, manager);
     await check(`${manager.name}: the command quorate stores a write in files and in SQLite`, () =>
       forAll(["file", "sqlite"], (storage) => runService(manager, project, storage)),
     );
@@ -119,6 +103,27 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
   await check("the commands in the service's README run three nodes", async () =>
     runServiceExample(await install(rehearsal, npm)),
   );
+}
+
+async function checkClusters(rehearsal: Rehearsal, manager: Manager): Promise<void> {
+  const project = await install(rehearsal, manager);
+  await check(`${manager.name}: three processes of the locks' README elect one`, () =>
+    runLocksExample(rehearsal, manager),
+  );
+  await check(`${manager.name}: the README's ten lines run a job in three processes`, () =>
+    runTenLines(rehearsal, project, [manager.node, manager.node, manager.node]),
+  );
+  await check(`${manager.name}: the demo starts, kills the leader and loses nothing`, async () => {
+    const output = await run(
+      [...manager.exec, "quorate-demo", "--once", "--page", "--seconds", "1"],
+      project,
+    );
+    assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
+  });
+  await check(`${manager.name}: the shop on SQLite survives the loss of its leader`, async () => {
+    const flags = ["--app", "sqlite", "--once", "--seconds", "1"];
+    assert.match(await run([...manager.exec, "quorate-demo", ...flags], project), /"ok":true/);
+  });
 }
 
 /**
