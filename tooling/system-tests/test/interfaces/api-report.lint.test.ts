@@ -20,7 +20,7 @@ test("comments and the order of declarations do not change a report", () => {
   expect(normalize(before)).toBe(normalize(after));
 });
 
-test("a report has only the internal members that other packages use", async () => {
+test("a report has each declaration once, and only the internal members that others use", async () => {
   const folder = temporaryDirectory();
   const config = { compilerOptions: { declaration: true, isolatedDeclarations: true } };
   writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
@@ -47,9 +47,13 @@ test("a report has only the internal members that other packages use", async () 
       attach(wiring: Wiring): void {}
     }`;
   writeFileSync(join(folder, "index.ts"), source);
+  writeFileSync(join(folder, "other.ts"), 'export { Machine } from "./index.js";');
 
-  const report = normalize(await bundleDeclarations(folder, "./index.ts", new Set(["fail"])));
+  const entryFiles = { index: "./index.ts", other: "./other.ts" };
+  const files = await bundleDeclarations(folder, entryFiles, new Set(["fail"]));
+  const report = [...files.values()].map(normalize).join("\n");
 
+  expect(report.match(/class Machine/g)).toHaveLength(1);
   expect(report).toContain("readonly id: string;");
   expect(report).toContain("close(): void;");
   expect(report).toMatch(/@internal \*\/\s+fail\(\): void;/);
