@@ -35,6 +35,7 @@ const texts = translated(
     emptyDetail: "It waits for the leader of an existing cluster, or bootstraps a new one.",
     outsideDetail: "Open the page of a member to see the cluster.",
     suspended: "It is suspended, because it has found another cluster or a copy of itself.",
+    checkVolumes: "Check the volumes: either side may have the wrong data.",
     needs: (needed: number, voters: number) =>
       `Writes need ${needed} of ${voters} nodes that reach each other.`,
     waitForElection: "Writes wait until a node wins an election.",
@@ -66,6 +67,7 @@ const texts = translated(
     emptyDetail: "它在等待已有集群的领导者，或者组建新集群。",
     outsideDetail: "请打开某个成员的页面来查看集群。",
     suspended: "它发现了另一个集群或自己的副本，因此已暂停服务。",
+    checkVolumes: "请检查存储卷：任何一方都可能用错了数据。",
     needs: (needed, voters) => `写入需要 ${voters} 个节点中有 ${needed} 个互相连通。`,
     waitForElection: "写入将等待，直到有节点赢得选举。",
     waitAtViewer: (id) => `发往 ${id} 的写入将等待，直到它找到领导者或自己当选。`,
@@ -150,6 +152,9 @@ function outageHeadlineOf(picture: Picture, leader: Member | undefined): Headlin
   const noLeader = viewer === undefined ? texts().noLeader : texts().hasNoLeader(viewer);
   if (suspensionOf(picture) !== undefined) {
     return { title: noLeader, detail: texts().suspended, tone: "bad" };
+  }
+  if (members.some(({ trouble }) => trouble === "in another cluster")) {
+    return { title: noLeader, detail: detailWith(texts().checkVolumes), tone: "bad" };
   }
   if (tolerates < 0) {
     const { needed, voters } = quorumOf(picture);

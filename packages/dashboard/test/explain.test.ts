@@ -109,7 +109,7 @@ test("the headline names a wrong volume, and the condition appears once", () => 
   const picture = pictureOf({ ...electing, conditions, diagnosis }, new History());
   expect(headlineOf(picture)).toMatchObject({
     title: "n1 has no leader",
-    detail: expect.stringMatching(/^n3 is in another cluster\. Writes /),
+    detail: expect.stringMatching(/^n3 is in another cluster\. Check the volumes/),
     tone: "bad",
   });
   expect(picture.conditions.map((condition) => condition.detail)).toEqual([detail]);
