@@ -66,10 +66,8 @@ export async function runCommand<S extends State>(
  * Returns true if a state has the definition of @quorate/locks under the name `locks`. Without a
  * state, the program may meet any cluster, so it offers the commands for locks too.
  */
-export function hasLocks(state: object | undefined): boolean {
-  if (state === undefined) return true;
-  const { locks } = state as { readonly locks?: { readonly queries?: object } }; // as in `State`
-  return Object.hasOwn(locks?.queries ?? {}, "listJobs");
+export function hasLocks(state: State | undefined): boolean {
+  return state === undefined || state["locks"]?.kind === "locks";
 }
 
 /** The help lists the commands in this order. */

@@ -136,7 +136,10 @@ const rules = defineState({
 export const definition = owningPrivateTables(rules);
 
 // The assignment lets the compiler compare the public signatures with the definition.
-const publicPart: PublicDefinition<typeof jobs.jobTables> = definition;
+const publicPart: PublicDefinition<typeof jobs.jobTables> = Object.freeze({
+  ...definition,
+  kind: "locks",
+});
 
 /** The value of `locks.state`. The cast only hides the types of the records. */
 export const state = publicPart as unknown as LocksState;

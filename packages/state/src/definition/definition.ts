@@ -99,6 +99,12 @@ export type Definition<
   readonly migrations: { readonly [step: string]: CheckedMigration };
   /** The commands for which a service requires the role `admin`. */
   readonly adminCommands: readonly string[];
+  /**
+   * Set by `@quorate/locks`, whose locks and jobs appear in metrics, pages and commands.
+   *
+   * @internal
+   */
+  readonly kind?: "locks";
   onRestore?(tables: WritableTables<T>, restoredAt: number, context: Context): void;
 };
 
