@@ -1,9 +1,8 @@
-// The commands tls init, tls rotate and tls show. They import ../tls only when they run, because
-// node-forge is large and would delay every other command.
+// The commands tls init and tls rotate. They import ../tls only when they run, because node-forge
+// is large and would delay every other command.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { statSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "@quorate/contracts";
 import type { ListedMember, NodeStatus } from "@quorate/server/http";
@@ -15,12 +14,12 @@ import type { InitOptions, InitResult } from "../tls/init.ts";
 import type { RotationStep } from "../tls/rotate.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { askMembers } from "../cluster/members.ts";
-import { addClusterOptions, addOutputOption } from "../program/options.ts";
+import { addClusterOptions, addOutputOption, wholeNumber } from "../program/options.ts";
 import { askNode } from "../cluster/requests.ts";
 
 type InitFlags = Readonly<{
   directory: string;
-  days: string;
+  days: number;
   renew?: boolean;
   config?: string;
   cluster?: string;
@@ -28,9 +27,10 @@ type InitFlags = Readonly<{
   hosts?: string;
   clients?: string;
 }>;
-type RotateFlags = Readonly<{ directory: string; days: string; copy?: string; until?: string }>;
+type RotateFlags = Readonly<{ directory: string; days: number; copy?: string; until?: string }>;
 
-const DEFAULT_DAYS = "365";
+const DEFAULT_DAYS = 365;
+const parseDays = wholeNumber(1, { to: 3650 });
 /** Kubernetes needs up to two minutes to update the files of a secret. */
 const STEP_TIMEOUT_MS = 300_000;
 const POLL_MS = 200;
@@ -38,10 +38,9 @@ const POLL_MS = 200;
 export function addTlsCommands(cli: Cli): void {
   const tls = cli.program
     .command("tls")
-    .description("create, replace and show certificates for nodes and clients");
+    .description("create and replace certificates for nodes and clients");
   addInitCommand(cli, tls);
   addRotateCommand(cli, tls);
-  addShowCommand(cli, tls);
 }
 
 function addInitCommand(cli: Cli, tls: Command): void {
@@ -61,13 +60,14 @@ function addInitCommand(cli: Cli, tls: Command): void {
     .option(
       "--days <n>",
       "days for which the nodes' certificates are valid, 1 to 3650",
+      parseDays,
       DEFAULT_DAYS,
     )
     .option("--renew", "replace existing certificates too")
     .action(async (flags: InitFlags) => {
       const { directory, days, renew = false } = flags;
       const { initTls } = await import("../tls/init.ts");
-      const files = await initTls({ directory, ...namesOf(flags), validDays: daysOf(days), renew });
+      const files = await initTls({ directory, ...namesOf(flags), validDays: days, renew });
       cli.report(files, describeFiles(files));
     });
 }
@@ -86,14 +86,18 @@ function addRotateCommand(cli: Cli, tls: Command): void {
     .addOption(
       new Option("--until <step>", "stop after this step, to update clients").choices(["1", "2"]),
     )
-    .option("--days <n>", "days for which the new certificates are valid, 1 to 3650", DEFAULT_DAYS)
+    .option(
+      "--days <n>",
+      "days for which the new certificates are valid, 1 to 3650",
+      parseDays,
+      DEFAULT_DAYS,
+    )
     .action(async ({ directory, days, copy, until }: RotateFlags) => {
-      const validDays = daysOf(days);
       // This throws if the endpoints are missing, before any file has changed.
       cli.endpoints();
       const { rotationSteps } = await import("../tls/rotate.ts");
       let steps = 0;
-      for await (const step of rotationSteps(directory, validDays)) {
+      for await (const step of rotationSteps(directory, days)) {
         await step.write();
         if (copy !== undefined) await runCopy(copy);
         await waitUntilLoaded(cli, step);
@@ -106,19 +110,6 @@ function addRotateCommand(cli: Cli, tls: Command): void {
           ? "The authority is replaced."
           : "Update the clients, then run this command again.";
       cli.report({ steps }, `${text}\n`);
-    });
-}
-
-function addShowCommand(cli: Cli, tls: Command): void {
-  addOutputOption(tls.command("show <file>"))
-    .description("print the node names in a certificate file, and when the certificates expire")
-    .action(async (file: string) => {
-      if (statSync(file, { throwIfNoEntry: false })?.isDirectory() !== false) {
-        throw new UsageError(`${file} is not a file`, "Name a PEM file with certificates.");
-      }
-      const { describeCertificate, inspectCertificates } = await import("../tls/show.ts");
-      const certificates = inspectCertificates(file);
-      cli.report({ certificates }, certificates.map(describeCertificate).join(""));
     });
 }
 
@@ -141,13 +132,6 @@ function namesOf(flags: InitFlags): Pick<InitOptions, "cluster" | "nodes" | "hos
     return [...ownHosts, ...(flags.hosts?.split(",") ?? [])];
   };
   return { cluster, nodes, hostsOf, clients: flags.clients?.split(",") ?? [] };
-}
-
-function daysOf(text: string): number {
-  const days = Number(text);
-  if (Number.isInteger(days) && days >= 1 && days <= 3650) return days;
-  const message = `--days must be a whole number from 1 to 3650, not "${text}".`;
-  throw new UsageError(message, `The default is ${DEFAULT_DAYS}.`);
 }
 
 /** Returns a line for each certificate, with the configuration or the flags that use it. */

@@ -91,7 +91,7 @@ const hints: Readonly<Record<string, string>> = {
     "Set QUORATE_TOKEN or --token-file to a token that the nodes list in access.",
   "QUORATE_TLS_FAILED/required": "Give every member an https:// address.",
   "QUORATE_TLS_FAILED/certificateMismatch":
-    "Use a separate certificate for each node; quorate tls show prints its name.",
+    "Use a separate certificate for each node, as quorate tls init creates them.",
 };
 
 /** Any other error ends with `failure`. An unknown outcome overrides the exit code of its error. */

@@ -10,6 +10,7 @@
 
 import { X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, rmSync } from "node:fs";
+import { certificatesIn } from "@quorate/connection";
 import { identitiesOf, formatDistinguishedName } from "@quorate/connection/certificates";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
 import { writeOutputFile } from "../files/output-file.ts";
@@ -23,7 +24,6 @@ import {
   readAuthority,
   writePair,
 } from "./authority.ts";
-import { readCertificates } from "./show.ts";
 
 /** A change of the files, and the test of whether a node has loaded that change. */
 export type RotationStep = {
@@ -143,6 +143,10 @@ async function reissue(rotation: Rotation, fileName: string): Promise<void> {
     isServer: identity !== undefined || permitsServer,
   });
   await writePair(files, replacement);
+}
+
+function readCertificates(file: string): readonly X509Certificate[] {
+  return certificatesIn(readTextFile(file), file).map((pem) => new X509Certificate(pem));
 }
 
 function subjectOf(certificate: X509Certificate): string {

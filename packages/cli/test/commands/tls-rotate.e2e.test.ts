@@ -82,13 +82,12 @@ test("nodes and clients get certificates of a new authority with the same names,
   expect(await init(join(directory, "tls"))).toMatchObject({ exitCode: 0 });
 });
 
-test("a certificate without a subject is shown by its node, and is replaced by one without a subject", async () => {
+test("a certificate without a subject is replaced by one without a subject", async () => {
   const file = join(directory, "tls/n1.pem");
   const nameless = forge.pki.certificateFromPem(read("tls/n1.pem"));
   nameless.setSubject([]);
   nameless.sign(forge.pki.privateKeyFromPem(read("tls/ca-key.pem")), forge.md.sha256.create());
   writeFileSync(file, forge.pki.certificateToPem(nameless));
-  expect((await run(["tls", "show", file], {})).stdout).toMatch(/^quorate:\/\/demo\/n1 {2}until /);
   expect(await rotate(everywhere("tls"))).toMatchObject({ exitCode: 0 });
   const now = certificate("tls/n1.pem");
   expect([now.subject, now.subjectAltName]).toEqual([

@@ -1,11 +1,10 @@
-// `quorate tls init` creates, adds and renews certificates, and `quorate tls show` describes them.
+// `quorate tls init` creates, adds and renews certificates.
 
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { X509Certificate } from "node:crypto";
 import { Authority } from "@quorate/testkit/certificates";
-import { renewedBundles } from "@quorate/testkit/certificates/bundles";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { run } from "../support/run.ts";
 
@@ -114,7 +113,7 @@ describe("quorate tls init", () => {
     [
       "with an invalid number of days",
       ["--cluster", "demo", "--nodes", "n1", "--days", "0"],
-      /--days must be/,
+      /--days.*from 1 to 3650/,
     ],
   ])("%s is a usage error", async (_what, args, message) => {
     const { exitCode, stderr } = await init(...args);
@@ -142,66 +141,5 @@ describe("quorate tls init", () => {
     const { exitCode, stderr } = await forDemo();
     expect(exitCode).toBe(2);
     expect(stderr).toMatch(/QUORATE_TLS_FAILED\/unusable: .* one of them is missing/);
-  });
-});
-
-describe("quorate tls show", () => {
-  test("prints the node of a certificate, and when it expires", async () => {
-    await forDemo();
-    const { stdout } = await run(["tls", "show", join(directory, "n2.pem")], {});
-    expect(stdout).toMatch(/^quorate:\/\/demo\/n2 {2}until \d{4}-\d{2}-\d{2}T/);
-  });
-
-  test("prints when a certificate becomes unusable because its issuer expires", async () => {
-    const department = new Authority("Department", new Authority("Root"), [-1, 3]);
-    const chain = join(directory, "chain.pem");
-    writeFileSync(
-      chain,
-      department.issue({ name: "n1", uris: ["quorate://demo/n1"] }).cert + department.pem,
-    );
-    const { stdout } = await run(["tls", "show", chain], {});
-    const inThreeDays = new Date(Date.now() + 3 * dayMs).toISOString().slice(0, 10);
-    expect(stdout).toContain(`usable until ${inThreeDays}`);
-  });
-
-  test.each(Object.entries(renewedBundles()({ name: "n1", uris: ["quorate://demo/n1"] })))(
-    "prints how long a certificate is usable, with %s",
-    async (name, { ca, cert }) => {
-      const file = join(directory, "all.pem");
-      writeFileSync(file, ca + cert);
-      const { stdout } = await run(["tls", "show", file, "-o", "json"], {});
-      const { certificates } = JSON.parse(stdout);
-      const current = certificates.find(
-        ({ validUntil }: { validUntil: string }) =>
-          Math.abs(Date.parse(validUntil) - Date.now() - 365 * dayMs) < dayMs,
-      );
-      // With the expired root in the file, its intermediate is no longer the top of the chain.
-      const isLimited = name.includes("root above");
-      expect(current.usableUntil === current.validUntil).toBe(!isLimited);
-    },
-  );
-
-  test("prints all certificates of a file", async () => {
-    await forDemo();
-    const both = join(directory, "both.pem");
-    writeFileSync(
-      both,
-      readFileSync(join(directory, "ca.pem"), "utf8") +
-        readFileSync(join(directory, "n1.pem"), "utf8"),
-    );
-    const { stdout } = await run(["tls", "show", both, "-o", "json"], {});
-    expect(JSON.parse(stdout)).toMatchObject({
-      certificates: [
-        { name: expect.stringContaining("Quorate development CA of demo") },
-        { name: "quorate://demo/n1" },
-      ],
-    });
-  });
-
-  test("rejects a file without a certificate", async () => {
-    await forDemo();
-    const { exitCode, stderr } = await run(["tls", "show", join(directory, "n1-key.pem")], {});
-    expect(exitCode).toBe(2);
-    expect(stderr).toMatch(/n1-key\.pem cannot be used: there is no certificate in it/);
   });
 });

@@ -125,8 +125,6 @@ test("no error of a start ends with 4, or reports an unknown outcome", async () 
 });
 
 test.each([
-  ["tls show ~/missing", 2],
-  ["tls show ~", 2],
   ["log show ~/missing", 2],
   ["snapshot inspect ~/missing", 2],
   ["restore ~/missing --data ~/new --cluster a --id a", 2],

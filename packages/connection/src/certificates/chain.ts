@@ -6,7 +6,6 @@ import type { X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
 import { messageOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { certificateSchema } from "./identity.ts";
 
 /** More links than any real chain has. */
 const maxChainLength = 8;
@@ -22,11 +21,6 @@ export type Chain = {
   readonly isTrusted: boolean;
 };
 
-const chainsSchema = schema.is(
-  "a result of buildChains",
-  (chains) => Array.isArray(chains) && chains.length > 0,
-);
-
 /**
  * Returns every chain from `own` through `intermediates` to an authority. If no chain reaches an
  * authority, returns the incomplete chains.
@@ -39,9 +33,6 @@ export function buildChains(
   intermediates: readonly X509Certificate[],
   authorities: readonly X509Certificate[],
 ): readonly Chain[] {
-  checkArgument(certificateSchema, "own", own);
-  checkArgument(schema.listOf(certificateSchema), "intermediates", intermediates);
-  checkArgument(schema.listOf(certificateSchema), "authorities", authorities);
   const trusted: Chain[] = [];
   const untrusted: Chain[] = [];
   // The certificates that expire last are tried first, in case the search reaches its bound.
@@ -72,8 +63,6 @@ export function firstToExpire(
   chains: readonly Chain[],
   nowMs: number,
 ): { readonly subject: string; readonly validUntilMs: number } {
-  checkArgument(chainsSchema, "chains", chains);
-  checkArgument(schema.number, "nowMs", nowMs);
   const { links } = lastingChain(chains, nowMs);
   const first = links.reduce((found, next) => (endOf(next) < endOf(found) ? next : found));
   return { subject: formatDistinguishedName(first.subject), validUntilMs: endOf(first) };

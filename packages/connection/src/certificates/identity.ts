@@ -8,7 +8,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 const scheme = "quorate://";
 
-export const certificateSchema: schema.Schema = schema.port("an X509Certificate", "checkIssued");
+const certificateSchema = schema.port("an X509Certificate", "checkIssued");
 
 /**
  * Returns the URI that identifies a node in its certificate. Letters, digits, "-", "_", "." and

@@ -1,6 +1,6 @@
 // Loads, watches and checks certificates, and names the node of a certificate. Needs Node.
 
-export { buildChains, firstToExpire, formatDistinguishedName, PeerTrust } from "./chain.ts";
+export { formatDistinguishedName, PeerTrust } from "./chain.ts";
 export { createCredentials } from "./credentials.ts";
 export type { CertificateSet, CertificateUse, Credentials, TlsFiles } from "./credentials.ts";
 export { CertificateFiles } from "./files.ts";
