@@ -1,4 +1,4 @@
-// The commands that take the configuration of a node: start, config check and config schema.
+// The commands that take the configuration of a node: start and config check.
 
 import type { Command } from "commander";
 import { archiveAt } from "quorate/internal";
@@ -6,7 +6,6 @@ import type { Adapters } from "../adapters.ts";
 import { configOptions } from "../config/flags.ts";
 import { describeBootstrap } from "../config/bootstrap.ts";
 import type { Unchecked } from "../config/json.ts";
-import { fileJsonSchema } from "../config/keys.ts";
 import { loadConfigs } from "../config/load.ts";
 import type { Cli } from "../program/cli.ts";
 import { addOutputOption } from "../program/options.ts";
@@ -27,9 +26,7 @@ export function addStartCommand(cli: Cli, adapters: Adapters): void {
 }
 
 export function addConfigCommands(cli: Cli, adapters: Adapters): void {
-  const config = cli.program
-    .command("config")
-    .description("check a configuration, or print its JSON schema");
+  const config = cli.program.command("config").description("check a configuration");
   addConfigOptions(addOutputOption(config.command("check [file]")), adapters)
     .description(
       "check the configuration and the certificates of a node; " +
@@ -38,13 +35,6 @@ export function addConfigCommands(cli: Cli, adapters: Adapters): void {
     .action((file: string | undefined, flags: Flags) => {
       const program = { env: cli.io.env, adapters };
       return check(cli, loadConfigs(file ?? fileOf(cli, flags), flags, program));
-    });
-  config
-    .command("schema")
-    .description("print the JSON schema of the configuration file, for editors")
-    .action(() => {
-      const schema = JSON.stringify(fileJsonSchema(), undefined, 2);
-      cli.io.stdout(`${schema}\n`);
     });
 }
 

@@ -21,25 +21,6 @@ export const configKeys: readonly ConfigKey[] = listKeys(rootSchema, []).toSorte
   (a, b) => Number(a.path.length > 1) - Number(b.path.length > 1),
 );
 
-/** Returns the JSON Schema of the configuration file, for editors. */
-export function fileJsonSchema(): JsonSchema {
-  const notInJsonSchema = ["argument", "hint", "isSecret"];
-  const text = JSON.stringify(rootSchema, (keyword, value: unknown) =>
-    notInJsonSchema.includes(keyword) ? undefined : value,
-  );
-  const schema: JsonSchema = JSON.parse(text);
-  return {
-    ...schema,
-    title: "Configuration of a Quorate node",
-    properties: {
-      $schema: { type: "string", description: "location of this schema" },
-      ...schema.properties,
-    },
-    // A flag or a variable may supply a required key.
-    required: [],
-  };
-}
-
 /** Returns the keys that the object at a path may have. The path may lead through lists. */
 export function knownKeysAt(path: readonly unknown[]): readonly string[] {
   let schema = rootSchema;

@@ -70,10 +70,9 @@ function checkMerged(
   file: string | undefined,
   { env, adapters = defaultAdapters }: Required<Program>,
 ): CheckedConfig {
-  const { $schema: _forEditors, ...unchecked } = merged;
   const hasVariables = Object.keys(override({}, env, {})).length > 0;
   const source = `${file ?? "command line"}${hasVariables ? " and QUORATE_… variables" : ""}`;
-  const checked = checkConfig(fillInId(unchecked, source, adapters), source, { adapters });
+  const checked = checkConfig(fillInId(merged, source, adapters), source, { adapters });
   return { ...checked, warnings: [...checked.warnings, ...misspelledVariables(env)] };
 }
 

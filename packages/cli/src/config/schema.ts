@@ -3,7 +3,7 @@
 //
 // To add a key of the command line's own:
 //
-// 1. Add its entry here. Its type, flag, variable, help text and JSON schema derive from the entry.
+// 1. Add its entry here. Its type, flag, variable and help text derive from the entry.
 // 2. Use it in ../service/server.ts. In `http` and `client`, also add it beside `tls` in check.ts
 //    and types.ts, which collect the remaining keys of these two sections in `limits`.
 // 3. Run `vitest run documents -u` in this package, which updates the table of keys in docs/.

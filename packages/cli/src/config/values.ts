@@ -18,7 +18,7 @@ export const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 export const nameHint =
   "Use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit.";
 
-/** Adds the description that the help text, the JSON schema and the list of keys show. */
+/** Adds the description that the help text and the list of keys show. */
 export function described<Schema extends v.GenericSchema>(schema: Schema, description: string) {
   return v.pipe(schema, v.description(description));
 }
@@ -36,7 +36,7 @@ export function adapterSection<Entries extends v.ObjectEntries>(entries: Entries
   return v.pipe(jsonObject, v.looseObject(entries));
 }
 
-/** A key that its adapter checks. `json` describes it in JSON Schema, for flags and editors. */
+/** A key that its adapter checks. `json` describes it in JSON Schema, for its flag. */
 export function adapterKey(json: Readonly<Record<string, unknown>>) {
   return v.optional(v.pipe(v.unknown(), v.metadata(json)));
 }

@@ -7,7 +7,7 @@ import { Ajv } from "ajv";
 import { afterAll, expect, test } from "vitest";
 import { override } from "../../src/config/flags.ts";
 import { valueAt, withValue } from "../../src/config/json.ts";
-import { configKeys, fileJsonSchema } from "../../src/config/keys.ts";
+import { configKeys } from "../../src/config/keys.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { parseSettings } from "../../src/config/parse.ts";
 import { Problems } from "../../src/config/problems.ts";
@@ -21,7 +21,6 @@ const members = Object.fromEntries(
   [1, 2, 3].map((n) => [`n${n}`, { peer: `127.0.0.1:710${n}`, http: `127.0.0.1:810${n}` }]),
 );
 const shared = {
-  $schema: "./schema.json",
   cluster: "demo",
   data: "data/{id}",
   members,
@@ -135,13 +134,8 @@ test("config check with an id reads the certificates of that node", async () => 
   expect((await check(envOf("n1"), "--id", "n2")).stderr).toContain("does not name");
 });
 
-const ajv = new Ajv();
-
-test("the schema accepts a shared file, and rejects unknown keys and incomplete members", async () => {
-  const accepts = ajv.compile(JSON.parse((await run(["config", "schema"], {})).stdout));
-  const files = [shared, { raft: { heartbeat: 1 } }, { members: { n1: {} } }];
-  expect(files.map((one) => accepts(one))).toEqual([true, false, false]);
-});
+// The reference of the site prints these schemas. They have keywords of our own, such as `hint`.
+const ajv = new Ajv({ strict: false });
 
 // The JSON schema does not know the form of an address or of a time. A transport checks its own
 // keys: see adapters.test.ts.
@@ -157,7 +151,6 @@ test.each(exactKeys)("the JSON schema and the check of $name agree", ({ path, na
     parseSettings(withValue({}, path, value), problems);
     return !problems.has(name);
   };
-  const pathInSchema = path.flatMap((key) => ["properties", key]);
-  const passesSchema = ajv.compile(valueAt(fileJsonSchema(), pathInSchema) as object);
+  const passesSchema = ajv.compile(schema as object);
   expect(values.filter((value) => passesSchema(value))).toEqual(values.filter(passesCheck));
 });
