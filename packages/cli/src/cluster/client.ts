@@ -6,9 +6,6 @@ import { fullCodeOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { Cli } from "../program/cli.ts";
 
-/** The part of a request's URL that follows the endpoint. */
-const ROUTE = /\/v1\/(?:client|cluster|status)\b.*/;
-
 /** Returns a client of the cluster. Throws `UsageError` for missing or malformed endpoints. */
 export function connectClient<S extends State>(cli: Cli): StateClient<S> {
   return connect<S>({
@@ -43,8 +40,6 @@ export function fetchFromAnyNode(cli: Cli): FetchFunction {
       throw error;
     });
     if (response.status === 401) skipOnce(url, "it does not accept the token");
-    const isProblem = response.headers.get("content-type") === "application/problem+json";
-    if (response.ok || isProblem) cli.lastResponder = url.replace(ROUTE, "");
     return response;
   };
 }

@@ -76,22 +76,6 @@ export async function askCluster(
   }
 }
 
-/**
- * Returns `node`, `term` and `leader` as in a problem of HTTP, from the status of the last node
- * that has responded. Returns no fields if that node does not respond again.
- */
-export async function describeLastResponder(cli: Cli): Promise<Body> {
-  const endpoint = cli.lastResponder;
-  if (endpoint === undefined) return {};
-  const signal = AbortSignal.timeout(STATUS_TIMEOUT_MS);
-  try {
-    const { body } = await sendJson(cli.fetch, { endpoint, path: "/v1/status", signal }, 0);
-    return { node: body["id"], term: body["term"], leader: body["leader"] };
-  } catch {
-    return {};
-  }
-}
-
 /** Reads JSON from one node. Rejects with the error of the node, or with `QUORATE_UNREACHABLE`. */
 export function askNode(cli: Cli, { endpoint, path }: NodeRequest): Promise<Body> {
   return retryWhileLimited(async () => {

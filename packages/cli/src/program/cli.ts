@@ -65,8 +65,6 @@ export class Cli {
   errorOfChange: unknown;
   /** True once the command `lock` has its lock, and starts its program. */
   hasHeldLock = false;
-  /** The endpoint of the last node that has responded to a request for the cluster. */
-  lastResponder: string | undefined;
   /** The cluster id in the first response. Later requests of the command require this id. */
   clusterId: string | undefined;
   /** The remedy, if a request has failed as it does at a wrong port. See `wrongPortHintOf`. */

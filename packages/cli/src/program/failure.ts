@@ -5,7 +5,6 @@
 
 import { codeOf, fullCodeOf, QuorateError } from "@quorate/contracts";
 import { CommanderError } from "commander";
-import { describeLastResponder } from "../cluster/requests.ts";
 import { type Cli, UsageError } from "./cli.ts";
 import { describeCode, exitCodes } from "./exit-codes.ts";
 
@@ -18,7 +17,7 @@ export async function reportFailure(cli: Cli, error: unknown): Promise<number> {
   if (error instanceof CommanderError && error.exitCode === 0) return exitCodes.ok;
   // Other branches of a `Promise.all` still run. Their writes would falsify the reported outcome.
   await cli.endChanges();
-  const exitCode = await printError(cli, error);
+  const exitCode = printError(cli, error);
   if (hasEarlierChange(cli, error)) cli.io.stderr(`  ${EARLIER_STEP_WARNING}\n`);
   return exitCodeOfFailure(cli, exitCode);
 }
@@ -31,8 +30,8 @@ export function exitCodeOfFailure(cli: Cli, exitCode: number): number {
   return cli.possibleChanges > 0 ? exitCodes.outcomeUnknown : exitCode;
 }
 
-/** Resolves with the exit code that the error has if the command has changed nothing. */
-async function printError(cli: Cli, error: unknown): Promise<number> {
+/** Returns the exit code that the error has if the command has changed nothing. */
+function printError(cli: Cli, error: unknown): number {
   // Commander has printed its message already.
   if (error instanceof CommanderError) return exitCodes.usage;
   if (error instanceof UsageError) {
@@ -49,7 +48,7 @@ async function printError(cli: Cli, error: unknown): Promise<number> {
   const details = isOurError(error) ? error : { message: error.message };
   const fullCode = fullCodeOf(error);
   const hint = hintOf(cli, fullCode, details);
-  if (cli.isJson) await printJson(cli, details, { code, hint });
+  if (cli.isJson) printJson(cli, details, { code, hint });
   // The message of a system error begins with its code.
   const hasCode = error.message.startsWith(`${code}: `);
   printText(cli, { message: hasCode ? error.message : `${fullCode}: ${error.message}`, hint });
@@ -74,14 +73,12 @@ function hintOf(cli: Cli, code: string, { hint, details }: Partial<QuorateError>
   return hint || describeCode(code).hint;
 }
 
-async function printJson(
+function printJson(
   cli: Cli,
   error: Partial<QuorateError>,
   { code, hint }: { code: string; hint: string },
-): Promise<void> {
+): void {
   const { message, details = {} } = error;
-  // A problem of HTTP names the node, its term and its leader. An error of the client does not.
-  const responder = "leader" in details ? {} : await describeLastResponder(cli);
   const isAfterChange = hasEarlierChange(cli, error);
   const json = {
     code,
@@ -89,7 +86,7 @@ async function printJson(
     hint: isAfterChange ? `${hint}\n${EARLIER_STEP_WARNING}` : hint,
     outcome: cli.possibleChanges > 0 ? "unknown" : "none",
     retryable: error.retryable === true && !isAfterChange,
-    details: { ...responder, ...details },
+    details,
   };
   cli.print({ error: json }, "");
 }

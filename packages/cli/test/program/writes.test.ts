@@ -124,22 +124,13 @@ test.each<[string, Parameters<Context["write"]>[0]]>([
   expect(await service.node.read.sales.get("misused")).toBe(0);
 });
 
-test("rejections alone have the outcome none, and name the node, the leader and the term", async () => {
+test("rejections alone have the outcome none", async () => {
   const ended = await runAction((cli) => reject(cli).catch(() => reject(cli)));
   expect(ended.exitCode).toBe(1);
   expect(errorOf(ended)).toMatchObject({
     outcome: "none",
-    details: { item: "tea", node: "n1", leader: { id: "n1", http: "http://n1.test" }, term: 1 },
+    details: { item: "tea" },
   });
-});
-
-test("a missing leader is reported with the node and its term", async () => {
-  const { service: node, nodes } = oneNode();
-  node.failure = noLeader;
-  const ended = await inVirtualTime(() =>
-    run(["members", "list", "--timeout-ms", "100", "-o", "json"], nodes),
-  );
-  expect(errorOf(ended).details).toMatchObject({ node: "n1", term: expect.any(Number) });
 });
 
 test.each<[string, (cli: Context) => Promise<unknown>]>([
