@@ -11,6 +11,5 @@ export type {
   ReportedEntry,
   SegmentReport,
   SnapshotReport,
-  SnapshotsReport,
 } from "./inspect.ts";
 export { checkNoWalIsMissing } from "./missing-wal.ts";

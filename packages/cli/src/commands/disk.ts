@@ -1,5 +1,6 @@
-// The commands log show, log verify and snapshot inspect. They read the data directory of a stopped
-// node, and import the storage only when they run. ../offline/reports.ts formats their output.
+// The commands log show and log verify, for the data directory of a stopped node, and snapshot
+// inspect, for a backup. They import the storage only when they run. ../offline/reports.ts formats
+// their output.
 
 import { readdirSync, statSync } from "node:fs";
 import type { Command } from "commander";
@@ -11,7 +12,6 @@ import {
   describeIntact,
   describeLog,
   describeSavedSnapshot,
-  describeSnapshots,
   describeSqliteFile,
   type Inconsistency,
   jsonOfEntry,
@@ -21,7 +21,7 @@ import {
 import { exitCodes } from "../program/exit-codes.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { addOutputOption, wholeNumber } from "../program/options.ts";
-import type { SnapshotReport, SnapshotsReport } from "../offline/storages.ts";
+import type { SnapshotReport } from "../offline/storages.ts";
 
 type ShowFlags = { readonly from?: number; readonly to?: number };
 
@@ -43,11 +43,9 @@ export function addDiskCommands(cli: Cli, snapshot: Command): void {
     )
     .action((directory: string) => verifyDirectory(cli, directory));
 
-  addOutputOption(snapshot.command("inspect <path>"))
-    .description(
-      "print and verify the snapshots in a data directory or file; exit code 1 if one is corrupted",
-    )
-    .action((path: string) => inspectSnapshots(cli, path));
+  addOutputOption(snapshot.command("inspect <file>"))
+    .description("print and verify a backup; exit code 1 if it is corrupted")
+    .action((path: string) => inspectBackup(cli, path));
 }
 
 async function showLog(cli: Cli, directory: string, { from, to }: ShowFlags): Promise<void> {
@@ -68,7 +66,8 @@ async function showLog(cli: Cli, directory: string, { from, to }: ShowFlags): Pr
 
 async function verifyDirectory(cli: Cli, directory: string): Promise<void> {
   const { report } = await inspectLogIn(directory);
-  const { snapshots, unfinished: unfinishedSnapshots } = await inspectSnapshotsIn(directory);
+  const { inspectFileSnapshots } = await import("../offline/storages.ts");
+  const { snapshots, unfinished: unfinishedSnapshots } = await inspectFileSnapshots(directory);
   const latest = snapshots.at(-1);
   const database = await inspectDatabaseIn(directory, latest);
   const corruptions = [report, ...snapshots, database].flatMap((part) => part?.corruption ?? []);
@@ -90,28 +89,22 @@ async function verifyDirectory(cli: Cli, directory: string): Promise<void> {
   }
 }
 
-/** `path` is a data directory, or a backup of either kind. */
-async function inspectSnapshots(cli: Cli, path: string): Promise<void> {
+async function inspectBackup(cli: Cli, path: string): Promise<void> {
+  if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) {
+    const hint = "Name a backup. For a data directory, use quorate log verify.";
+    throw new UsageError(`${path} is not a file`, hint);
+  }
   const { isSqliteFile, verifySqliteFile } = await import("../offline/sqlite-file.ts");
   if (await isSqliteFile(path)) {
     const database = verifySqliteFile(path);
     cli.report({ format: "sqlite", database }, describeSqliteFile(path, database.sizeBytes));
     return;
   }
-  if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) {
-    const { verifySnapshotFile } = await import("@quorate/server/snapshot-file/internal");
-    const saved = await verifySnapshotFile(path);
-    const { databaseInBackup } = await import("../offline/database.ts");
-    const database = await databaseInBackup(path);
-    cli.report({ ...saved, database }, describeSavedSnapshot(path, saved, database));
-    return;
-  }
-  const report = await inspectSnapshotsIn(path);
-  const database = await inspectDatabaseIn(path, report.snapshots.at(-1));
-  cli.report({ ...report, database }, describeSnapshots(report) + describeDatabase(database));
-  if ([...report.snapshots, database].some((part) => part?.corruption !== undefined)) {
-    cli.exitCode = exitCodes.failure;
-  }
+  const { verifySnapshotFile } = await import("@quorate/server/snapshot-file/internal");
+  const saved = await verifySnapshotFile(path);
+  const { databaseInBackup } = await import("../offline/database.ts");
+  const database = await databaseInBackup(path);
+  cli.report({ ...saved, database }, describeSavedSnapshot(path, saved, database));
 }
 
 async function inspectLogIn(directory: string) {
@@ -127,12 +120,6 @@ async function inspectLogIn(directory: string) {
   const { clusterIdInMetadata } = await import("@quorate/raft/internal");
   const report: Log = { ...found, clusterId: clusterIdInMetadata({ identity, metadata }) };
   return { ...inspection, report };
-}
-
-async function inspectSnapshotsIn(directory: string): Promise<SnapshotsReport> {
-  await requireFileStorage(directory);
-  const { inspectFileSnapshots } = await import("../offline/storages.ts");
-  return inspectFileSnapshots(directory);
 }
 
 async function requireFileStorage(directory: string): Promise<void> {

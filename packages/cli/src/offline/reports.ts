@@ -4,13 +4,7 @@
 import { basename } from "node:path";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
 import { bytesText } from "../program/table.ts";
-import type {
-  Corruption,
-  LogReport,
-  ReportedEntry,
-  SegmentReport,
-  SnapshotsReport,
-} from "./storages.ts";
+import type { Corruption, LogReport, ReportedEntry, SegmentReport } from "./storages.ts";
 import type { DatabaseReport } from "./inspect-database.ts";
 
 /** Describes files that are intact, but do not belong together. */
@@ -85,31 +79,10 @@ export function describeCorrupted(
   return `${log.directory}: corrupted\n${problems.map(describeProblem).join("")}`;
 }
 
-export function describeSnapshots({ snapshots, unfinished, directory }: SnapshotsReport): string {
-  let text = snapshots.length === 0 ? `no snapshot in ${directory}\n` : "";
-  for (const snapshot of snapshots) {
-    const { file, index, stored, corruption } = snapshot;
-    const isLatest = snapshot === snapshots.at(-1);
-    const use = isLatest ? "the node starts from it" : "an older one, which the next start removes";
-    text += field("snapshot", `${basename(file)}  ${use}`);
-    if (stored !== undefined) {
-      text += describeContent({ ...stored, index });
-    }
-    text += corruption === undefined ? verifiedLine : describeProblem(corruption);
-  }
-  for (const name of unfinished) {
-    text += field("unfinished", `${name}: the next start removes it`);
-  }
-  return text;
-}
-
+/** Describes an intact database. */
 export function describeDatabase(database: DatabaseReport | undefined): string {
   if (database === undefined) return "";
-  const { corruption } = database;
-  return (
-    describePages(database) +
-    (corruption === undefined ? verifiedLine : describeProblem(corruption))
-  );
+  return describePages(database) + verifiedLine;
 }
 
 function describePages({ sizeBytes, files }: DatabaseReport): string {

@@ -19,7 +19,6 @@ export {
   type ReportedEntry,
   type SegmentReport,
   type SnapshotReport,
-  type SnapshotsReport,
 } from "@quorate/storage-file/internal";
 
 export type StorageType = (typeof storageTypes)[number];

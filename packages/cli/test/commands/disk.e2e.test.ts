@@ -185,18 +185,28 @@ describe("log verify", () => {
   ])("exits with 2 after a usage error: %j", async (argv) => {
     await expect(run(argv, {})).resolves.toMatchObject({ exitCode: 2, stdout: "" });
   });
+
+  test("rejects a directory of SQLite, instead of reporting no snapshots", async () => {
+    const other = mkdtempSync(join(tmpdir(), "quorate-disk-"));
+    onTestFinished(() => rmSync(other, { recursive: true, force: true }));
+    writeFileSync(join(other, "raft-log.sqlite"), "");
+    const { exitCode, stderr } = await run(["log", "verify", other], {});
+    expect(exitCode).toBe(2);
+    expect(stderr).toContain("contains SQLite databases");
+  });
+
+  test("names a corrupted snapshot, and exits with 1", async () => {
+    const file = join(directory, "snapshot-0000000000000005.bin");
+    const bytes = readFileSync(file);
+    bytes.write("THE", bytes.indexOf("the state"));
+    writeFileSync(file, bytes);
+    const { exitCode, stdout } = await run(["log", "verify", directory], {});
+    expect(exitCode).toBe(1);
+    expect(stdout).toContain(`QUORATE_SNAPSHOT_CORRUPT in ${file}, offset `);
+  });
 });
 
 describe("snapshot inspect", () => {
-  test("prints what the snapshot holds, and exits with 0 if it is intact", async () => {
-    const { exitCode, stdout } = await run(["snapshot", "inspect", directory], {});
-    expect(exitCode).toBe(0);
-    expect(stdout).toContain("the state after entry 5 of term 1, 9 bytes");
-    expect(stdout).toContain("voters n1, n2");
-    expect(stdout).toContain("cluster id  c1");
-    expect(stdout).toContain("every byte is intact");
-  });
-
   test("verifies a saved snapshot, and reports its corruption", async () => {
     const service = new FakeService();
     const chunks = async function* (): AsyncIterable<Uint8Array> {
@@ -227,25 +237,6 @@ describe("snapshot inspect", () => {
     expect(changed.stderr).toMatch(
       /QUORATE_SNAPSHOT_CORRUPT: .*expected checksum [0-9a-f]{8}, found [0-9a-f]{8}/,
     );
-  });
-
-  test("rejects a directory of SQLite, instead of reporting no snapshots", async () => {
-    const other = mkdtempSync(join(tmpdir(), "quorate-disk-"));
-    onTestFinished(() => rmSync(other, { recursive: true, force: true }));
-    writeFileSync(join(other, "raft-log.sqlite"), "");
-    const { exitCode, stderr } = await run(["snapshot", "inspect", other], {});
-    expect(exitCode).toBe(2);
-    expect(stderr).toContain("contains SQLite databases");
-  });
-
-  test("names the corruption, and exits with 1", async () => {
-    const file = join(directory, "snapshot-0000000000000005.bin");
-    const bytes = readFileSync(file);
-    bytes.write("THE", bytes.indexOf("the state"));
-    writeFileSync(file, bytes);
-    const { exitCode, stdout } = await run(["snapshot", "inspect", directory], {});
-    expect(exitCode).toBe(1);
-    expect(stdout).toContain(`QUORATE_SNAPSHOT_CORRUPT in ${file}, offset `);
   });
 });
 

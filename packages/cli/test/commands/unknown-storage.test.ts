@@ -13,7 +13,6 @@ describe.each([
   test.each([
     "log verify ROOT/data",
     "log show ROOT/data",
-    "snapshot inspect ROOT/data",
     "recover --data ROOT/data --into ROOT/new",
   ])("is rejected by %s", async (line) => {
     const root = mkdtempSync(join(tmpdir(), "quorate-unknown-"));

@@ -144,14 +144,14 @@ describe("recover", () => {
 });
 
 describe("a corrupted page", () => {
-  it("fails log verify, snapshot inspect and recover", async () => {
+  it("fails log verify and recover", async () => {
     const data = await stoppedShop();
     const recover = ["recover", "--data", data, "--into", join(data, "new"), "--yes"];
     expect(await quorate(["log", "verify", data])).toMatchObject({ exitCode: 0 });
 
     corruptSecondPage(data);
 
-    for (const argv of [["log", "verify", data], ["snapshot", "inspect", data], recover]) {
+    for (const argv of [["log", "verify", data], recover]) {
       const { exitCode, stdout, stderr } = await quorate(argv);
       expect(stdout + stderr).toContain("a wrong checksum in 1 of them, first in page 2");
       expect(stdout + stderr).toContain("To export the intact data");
