@@ -1,5 +1,6 @@
 // If-Match and If-None-Match on every route that has an ETag. RFC 9110, section 13.
 
+import { fakeClusterId } from "@quorate/server/fixtures";
 import { beforeEach, expect, test } from "vitest";
 import { FakeService } from "../support/fake-node.ts";
 
