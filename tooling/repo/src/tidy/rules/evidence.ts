@@ -1,29 +1,25 @@
-// The page of evidence names tests. This rule keeps it true when a test is renamed, moved or
-// deleted.
+// The commands on the page of evidence name test files. This rule keeps them true when a file is
+// renamed, moved or deleted: vitest ignores a filter without a file if another filter has one.
 import { posix } from "node:path";
+import { tierOfFile, tierOfTask } from "../../tiers.ts";
 import type { Findings, Repository } from "../repository.ts";
 import { lineAt } from "../source.ts";
 
 const path = "docs/understand/evidence.md";
+const command = /pnpm -C (?<folder>\S+) (?<script>test[:\w]*) (?<filters>[^`]+)`/g;
 
-/** A link whose text is in quotes: `["title"](file)`. */
-const testLink = /\["(?<title>.+?)"\]\((?<target>[^)]+)\)/g;
-
-/** A link to a test has the title of a test in the linked file. */
+/** Each filter of a command matches a test file of its package and its tier. */
 export function* citedTests({ files }: Repository): Findings {
   const page = files.get(path) ?? "";
-  for (const { groups = {}, index } of page.matchAll(testLink)) {
-    const { title = "", target = "" } = groups;
-    const file = posix.join(posix.dirname(path), target);
-    if (hasTitle(files.get(file) ?? "", title)) continue;
-    const message = `${file} has no test "${title}": name the test that guards this now`;
-    yield { path, line: lineAt(page, index), message };
+  for (const { groups = {}, index } of page.matchAll(command)) {
+    const { folder = "", script, filters = "" } = groups;
+    const tests = [...files.keys()]
+      .filter((file) => file.startsWith(`${folder}/`) && tierOfFile(file) === tierOfTask(script))
+      .map((file) => posix.relative(folder, file));
+    for (const filter of filters.split(/\s+/)) {
+      if (filter.startsWith("-") || tests.some((test) => test.includes(filter))) continue;
+      const message = `${folder} has no test file "${filter}": correct the command`;
+      yield { path, line: lineAt(page, index), message };
+    }
   }
-}
-
-/** A title is the first argument of a call. It may continue with a placeholder of a template. */
-function hasTitle(source: string, title: string): boolean {
-  const unwrapped = source.replaceAll(/\(\s+/g, "(");
-  const forms = [`("${title}",`, `(\`${title}\`,`, `(\`${title}\${`];
-  return forms.some((form) => unwrapped.includes(form));
 }

@@ -3,36 +3,22 @@ import { expect, test } from "vitest";
 import { citedTests } from "../../../src/tidy/rules/evidence.ts";
 import { findingsIn } from "../fixtures.ts";
 
-const source = `
-test("a vote is durable", () => {});
-test.each([1])(
-  "a log of %i entries",
-  () => {},
-);
-test(\`a disk fails\${reason}\`, () => {});
-// a comment
-`;
-
-function check(page: string): readonly string[] {
+function check(command: string): readonly string[] {
   return findingsIn(citedTests, {
-    "docs/understand/evidence.md": page,
-    "packages/a/test/votes.test.ts": source,
+    "docs/understand/evidence.md": `\`${command}\``,
+    "packages/a/test/votes.test.ts": "",
+    "packages/a/test/helper.ts": "",
   });
 }
 
-const linkTo = (title: string, name = "votes") =>
-  `["${title}"](../../packages/a/test/${name}.test.ts)`;
+test("a command whose test file exists is accepted", () => {
+  expect(check("CI=true pnpm -C packages/a test votes")).toEqual([]);
+});
 
-test.each(["a vote is durable", "a log of %i entries", "a disk fails"])(
-  "the title %s is accepted",
-  (title) => {
-    expect(check(linkTo(title))).toEqual([]);
-  },
-);
-
-test.each([linkTo("a vote"), linkTo("a comment"), linkTo("a vote is durable", "moved")])(
-  "%s is reported",
-  (link) => {
-    expect(check(link)).toEqual([expect.stringContaining("has no test")]);
-  },
-);
+test.each([
+  "pnpm -C packages/a test votes helper",
+  "pnpm -C packages/a test:e2e votes",
+  "pnpm -C packages/b test votes",
+])("the command %s is reported", (command) => {
+  expect(check(command)).toEqual([expect.stringContaining("has no test file")]);
+});
