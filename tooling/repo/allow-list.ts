@@ -4,11 +4,6 @@ import type { Allowance } from "./src/tidy/check.ts";
 
 export const allowList: readonly Allowance[] = [
   {
-    rule: "importArrows",
-    path: "packages/sqlite/test/store/databases.ts",
-    reason: "It shares the crashing disk of the tests of storage-file, which is not published.",
-  },
-  {
     rule: "manifests",
     path: "packages/storage-sqlite/package.json",
     reason: "It needs Node 22.13: in 22.12, node:sqlite exists only behind a flag.",

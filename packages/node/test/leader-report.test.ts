@@ -1,11 +1,12 @@
 // A follower requests the facts that only its leader has.
 
+import { Site } from "@quorate/raft/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { callTypes } from "../src/peer-calls.ts";
-import { Site } from "./support/site.ts";
+import { startCounting } from "./support/counting-node.ts";
 
 async function startCluster() {
-  const site = new Site();
+  const site = new Site(startCounting);
   onTestFinished(() => site.close());
   const nodes = await site.bootstrap(1);
   const follower = site.leader === nodes[0] ? nodes[1] : nodes[0];

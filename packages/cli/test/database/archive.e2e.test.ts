@@ -2,11 +2,11 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { serve } from "@quorate/server";
+import { state } from "@quorate/sqlite/test-support";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { start } from "quorate";
 import { expect, it } from "vitest";
 import { quorate } from "./commands.ts";
-import { state } from "@quorate/sqlite/test/support/notes.ts";
 import {
   clusterAt,
   contentsOf,

@@ -4,15 +4,14 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { serve } from "@quorate/server";
+import { corruptSecondPage, state, tearCheckpoint } from "@quorate/sqlite/test-support";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { start } from "quorate";
 import { describe, expect, it } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
 import { startServer } from "../../src/service/server.ts";
 import { openDatabase } from "@quorate/sqlite";
-import { corruptSecondPage, tearCheckpoint } from "@quorate/sqlite/test/support/corrupted-files.ts";
 import { quorate } from "./commands.ts";
-import { state } from "@quorate/sqlite/test/support/notes.ts";
 import { adapters } from "../support/adapters.ts";
 
 const PAGE_BYTES = 4096;

@@ -1,8 +1,7 @@
 // The line that `status` prints for a database.
 
 import { serve } from "@quorate/server";
-import { blockWrites } from "@quorate/sqlite/test/support/blocked-writes.ts";
-import { VirtualCluster } from "@quorate/sqlite/test/support/virtual-cluster.ts";
+import { blockWrites, VirtualCluster } from "@quorate/sqlite/test-support";
 import { expect, it } from "vitest";
 import { quorate } from "./commands.ts";
 

@@ -1,21 +1,22 @@
 // `close()` and changes through any member, in a cluster with named members and without `voters`.
 
+import { listOf, Site, votersOf } from "@quorate/raft/test-support";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { listOf, Site, votersOf } from "../support/site.ts";
+import { type CountingNode, startCounting } from "../support/counting-node.ts";
 import { hit } from "../support/state-cluster.ts";
 
-const graceful = { closeTimeoutMs: 10_000 };
+const CLOSE_TIMEOUT_MS = 10_000;
 const never = new Promise<void>(() => {});
 
-let site: Site;
+let site: Site<CountingNode>;
 beforeEach(() => {
-  site = new Site();
+  site = new Site((options) => startCounting(options, CLOSE_TIMEOUT_MS));
 });
 afterEach(() => site.close());
 
 describe("close", () => {
   test("a leader hands over its leadership, and its calls in flight succeed", async () => {
-    const [a] = await site.bootstrap(0, graceful);
+    const [a] = await site.bootstrap(0);
     const startMs = site.clock.now();
     site.tamper = (sent) => (sent.type === "appendResponse" ? undefined : sent);
     const call = a.call.counters.add(hit);
@@ -28,7 +29,7 @@ describe("close", () => {
   });
 
   test("a leader passes over a voter that has just stopped", async () => {
-    const [a, b] = await site.bootstrap(0, graceful);
+    const [a, b] = await site.bootstrap(0);
     await b.close({ timeoutMs: 0 });
     await site.run(10);
     await site.settle(a.close());
@@ -36,7 +37,7 @@ describe("close", () => {
   });
 
   test("a leader gives up when no voter takes over", async () => {
-    const [a] = await site.bootstrap(0, graceful);
+    const [a] = await site.bootstrap(0);
     site.tamper = (sent) => (sent.type === "timeoutNow" ? undefined : sent);
     const startMs = site.clock.now();
     await site.settle(a.close());
@@ -44,8 +45,8 @@ describe("close", () => {
   });
 
   test("a follower and a single node stop while time stands still", async () => {
-    const [, b] = await site.bootstrap(0, graceful);
-    const single = await site.start("x", { ...graceful, voters: 3, members: listOf("x") });
+    const [, b] = await site.bootstrap(0);
+    const single = await site.start("x", { voters: 3, members: listOf("x") });
     await site.settle(single.ready());
     await Promise.all([b.close(), single.close()]);
     expect([b.signal.aborted, single.signal.aborted]).toEqual([true, true]);
@@ -54,7 +55,7 @@ describe("close", () => {
 
 describe("beforeClose", () => {
   test("hooks make calls, and a removed hook does not run", async () => {
-    const [a, b] = await site.bootstrap(0, graceful);
+    const [a, b] = await site.bootstrap(0);
     const add = async () => void (await a.call.counters.add(hit));
     a.beforeClose(add);
     a.beforeClose(add);
@@ -64,7 +65,7 @@ describe("beforeClose", () => {
   });
 
   test("a hook that hangs is aborted after nine tenths of the time", async () => {
-    const [, b] = await site.bootstrap(0, graceful);
+    const [, b] = await site.bootstrap(0);
     const signals: AbortSignal[] = [];
     b.beforeClose((signal) => never.finally(void signals.push(signal)));
     const closed = b.close({ timeoutMs: 1000 });
@@ -77,7 +78,7 @@ describe("beforeClose", () => {
   });
 
   test("a hook can still make a call after its signal has aborted", async () => {
-    const [a, b] = await site.bootstrap(0, graceful);
+    const [a, b] = await site.bootstrap(0);
     b.beforeClose(async (signal) => {
       await new Promise((resolve) => signal.addEventListener("abort", resolve));
       await b.call.counters.add(hit);
@@ -87,14 +88,14 @@ describe("beforeClose", () => {
   });
 
   test("a second call with no time ends the wait", async () => {
-    const [, b] = await site.bootstrap(0, graceful);
+    const [, b] = await site.bootstrap(0);
     b.beforeClose(() => never);
     await Promise.all([b.close(), b.close({ timeoutMs: 0 })]);
     expect(b.raft.currentStatus().state).toBe("closed");
   });
 
   test("an error of a hook is an incident", async () => {
-    const [, b] = await site.bootstrap(0, graceful);
+    const [, b] = await site.bootstrap(0);
     b.beforeClose(() => Promise.reject(new Error("no luck")));
     await b.close();
     expect(b.events).toContainEqual(

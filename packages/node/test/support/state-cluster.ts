@@ -9,7 +9,7 @@ import {
   VirtualClock,
 } from "@quorate/memory";
 import type { NodeEvent } from "@quorate/raft";
-import { ListedConditions } from "@quorate/raft/test/support/listed-conditions.ts";
+import { ListedConditions } from "@quorate/raft/test-support";
 import { defineState, rejection, type State, table } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import { seededRandom } from "@quorate/testkit/random";

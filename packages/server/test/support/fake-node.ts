@@ -7,7 +7,7 @@ import {
   QuorateError,
   systemClock,
 } from "@quorate/contracts";
-import { InstantState } from "@quorate/node/test/support/instant-state.ts";
+import { InstantState } from "@quorate/node/test-support";
 import {
   type CallOptions,
   type MembershipChange,

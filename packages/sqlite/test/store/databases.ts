@@ -3,9 +3,8 @@
 import { crc32 } from "node:zlib";
 import type { SnapshotPosition, SnapshotReader, SnapshotStore } from "@quorate/contracts";
 import type { FileSystem } from "@quorate/storage-file/internal";
+import { openFileSnapshotStore, TestDisk } from "@quorate/storage-file/test-support";
 import { mulberry } from "@quorate/testkit/random";
-import { openFileSnapshotStore } from "../../../storage-file/src/snapshots/file-snapshot-store.ts";
-import { TestDisk } from "../../../storage-file/test/test-disk.ts";
 import { checksumOf, emptyDatabase, PAGE_BYTES } from "../../src/pages/page.ts";
 import { encodeHeader, encodeRecord, type StreamHeader } from "../../src/pages/page-stream.ts";
 import { databaseStore } from "../../src/store/database-store.ts";

@@ -2,8 +2,7 @@
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
-import { reportError, runCommand } from "create-quorate/src/command.ts";
-import { createPackage, type NewPackage } from "create-quorate/src/create-package.ts";
+import { createPackage, type NewPackage, reportError, runCommand } from "create-quorate/workspace";
 import { parse } from "yaml";
 import { hostVersion, isTooOld, nodePackage, withOwnNode } from "./host-node.ts";
 import { type Project, projectFolder, writeProject } from "./project.ts";

@@ -1,7 +1,6 @@
 // The program behind `pnpm pack-all`: puts packages of this clone into a new or existing project.
 import { parseArgs } from "node:util";
-import { reportError } from "create-quorate/src/command.ts";
-import { reject } from "create-quorate/src/create-package.ts";
+import { reject, reportError } from "create-quorate/workspace";
 import { hostVersion, isTooOld, nodePackage, withOwnNode } from "./host-node.ts";
 import { projectFolder, readProject } from "./project.ts";
 import { ours, select } from "./selection.ts";

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { type Manifest, root } from "@quorate/repo/workspace";
-import { reject } from "create-quorate/src/create-package.ts";
+import { reject } from "create-quorate/workspace";
 
 export type Project = Partial<Manifest>;
 

@@ -1,6 +1,6 @@
 // Decides which of our packages a project needs, and where its package.json lists them.
 import { type Manifest, publishedPackages } from "@quorate/repo/workspace";
-import { reject } from "create-quorate/src/create-package.ts";
+import { reject } from "create-quorate/workspace";
 import type { Project } from "./project.ts";
 
 /** Our published packages, by name. */

@@ -2,7 +2,7 @@
 
 import type { Message } from "@quorate/contracts";
 import { describe, expect, test } from "vitest";
-import { idsOf, type Instance, NAME, reported, votersOf, YESTERDAY } from "../support/fleet.ts";
+import { idsOf, type Instance, NAME, reported, voterIdsOf, YESTERDAY } from "../support/fleet.ts";
 import { fleet, listing, useFleet } from "../support/fleet-setup.ts";
 
 useFleet();
@@ -13,7 +13,7 @@ const hasData = ({ raft }: Instance) => raft.clusterId !== undefined;
 test("a list bootstraps a cluster at once, without bootstrapUntil", async () => {
   const instances = await fleet.bootstrap(LIST);
   expect(fleet.clock.now()).toBeLessThan(2000);
-  expect(votersOf(instances[0])).toEqual(idsOf(instances));
+  expect(voterIdsOf(instances[0])).toEqual(idsOf(instances));
   expect(instances.flatMap(reported)).toEqual([]);
 });
 
@@ -103,7 +103,7 @@ test.each([6, 7, 8])("%i nodes bootstrap one cluster of the three lowest ids", a
   fleet.publish(numbers);
   const instances = await fleet.startEach(numbers);
   await fleet.until(() => instances.some(hasData));
-  expect(instances.filter(hasData).map(votersOf)).toContainEqual(idsOf(instances).slice(0, 3));
+  expect(instances.filter(hasData).map(voterIdsOf)).toContainEqual(idsOf(instances).slice(0, 3));
   await fleet.run(10_000);
   expect(fleet.clusterIds).toHaveLength(1);
 });
@@ -170,7 +170,7 @@ describe("a first start that is interrupted", () => {
     fleet.publish([...others.map(({ number }) => number), 4]);
     const four = await fleet.start(4);
     await fleet.ready([...others, four]);
-    expect(votersOf(four)).toEqual(idsOf([...others, four]));
+    expect(voterIdsOf(four)).toEqual(idsOf([...others, four]));
   });
 
   test("a late initial voter joins the cluster that runs, and not the abandoned winner", async () => {

@@ -5,12 +5,12 @@
 // process on a copy of its disk stands for the machine after that time.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { startMember } from "../support/member.ts";
 import { closeAll, failureOf, Site } from "../support/site.ts";
-import { hit } from "../support/state-cluster.ts";
 
 let site: Site;
 beforeEach(() => {
-  site = new Site();
+  site = new Site(startMember);
 });
 afterEach(() => site.close());
 
@@ -21,7 +21,7 @@ async function revert({ cSeesLaterLife }: { readonly cSeesLaterLife: boolean }) 
   const later = await site.start("b", { disk: structuredClone(b.disk) });
   await site.run(1000);
   site.unplug("c");
-  for (let count = 0; count < 10; count += 1) await site.settle(a.call.counters.add(hit));
+  for (let count = 0; count < 10; count += 1) await site.settle(a.hit());
   await later.close();
   site.unplug("a");
   b.plugIn();
@@ -120,7 +120,7 @@ test.each(["was cut off", "was stopped"])(
     const [a, b, c] = await site.bootstrap(0);
     const copy = structuredClone(b.disk);
     site.unplug("c");
-    for (let count = 0; count < 10; count += 1) await site.settle(a.call.counters.add(hit));
+    for (let count = 0; count < 10; count += 1) await site.settle(a.hit());
     await b.close();
     site.unplug("a");
     c.plugIn();

@@ -2,15 +2,14 @@
 // match by index and term, so only the cluster id keeps them apart.
 
 import { memoryDisk, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
-import { healthOf, readClusterData, writeNewCluster } from "@quorate/raft";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { restoreCommand } from "../../src/index.ts";
+import { healthOf, readClusterData, writeNewCluster } from "../../src/index.ts";
+import { startMember } from "../support/member.ts";
 import { closeAll, failureOf, listOf, type Process, Site, warningsOf } from "../support/site.ts";
-import { hit } from "../support/state-cluster.ts";
 
 let site: Site;
 beforeEach(() => {
-  site = new Site();
+  site = new Site(startMember);
 });
 afterEach(() => site.close());
 
@@ -33,11 +32,7 @@ async function recovered({ id: nodeId, disk: from }: Process) {
   const disk = memoryDisk();
   const beginning = await readClusterData(storesOn(structuredClone(from)));
   const stores = storesOn(disk);
-  await writeNewCluster(
-    beginning,
-    { cluster: "app", id: nodeId, commands: [restoreCommand()] },
-    stores,
-  );
+  await writeNewCluster(beginning, { cluster: "app", id: nodeId }, stores);
   await Promise.all([stores.storage.close(), stores.snapshots.close()]);
   return disk;
 }
@@ -103,7 +98,7 @@ test("a disk of another cluster gives no majority to the only other running node
 
 test("a member on the disk of another, single-node cluster stops leading that cluster", async () => {
   const laptop = await site.start("a", { members: listOf("a") });
-  await site.settle(laptop.call.counters.add(hit));
+  await site.settle(laptop.hit());
   await laptop.close();
   const [a] = await site.bootstrap(20);
   await a.close();
@@ -138,7 +133,7 @@ test("a recovered cluster has a new id, and old members of its name do not rejoi
   const [a, b, c] = await site.bootstrap(3);
   await closeAll([a, c]);
   const first = await site.start("a", { disk: await recovered(a) });
-  await site.settle(first.call.counters.add(hit));
+  await site.settle(first.hit());
   await site.run(3000);
   expect(first.raft.clusterId).not.toBe(b.raft.clusterId);
   expect(await site.hitsAt(first)).toBe(4);
@@ -179,7 +174,7 @@ test("an old leader that fills an empty node stops a recovered node, but commits
 
 test("a recovered node that the old cluster has stopped keeps its writes for its next start", async () => {
   const { oldLeader, emptied, initialVoter } = await recoveredBesideOldLeader();
-  await site.settle(initialVoter.call.counters.add(hit));
+  await site.settle(initialVoter.hit());
   await site.run(3000);
   expect(failureOf(initialVoter)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
   await closeAll([oldLeader, emptied]);

@@ -2,15 +2,15 @@
 
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { memoryDisk } from "@quorate/memory";
+import { startMember } from "../support/member.ts";
 import { listOf, type Process, Site, votersOf, warningsOf } from "../support/site.ts";
-import { hit } from "../support/state-cluster.ts";
 
 const automatic = { voters: 3, bootstrapUntil: "2027-01-15T08:00:01Z" };
 const graceful = { timeoutMs: 10_000 };
 
 let site: Site;
 beforeEach(() => {
-  site = new Site();
+  site = new Site(startMember);
 });
 afterEach(() => site.close());
 
@@ -223,7 +223,7 @@ describe("close", () => {
 
   test("the only voter hands the cluster over", async () => {
     const a = await site.start("a", { ...automatic, voters: 1, members: listOf("a") });
-    await site.settle(a.call.counters.add(hit));
+    await site.settle(a.hit());
     await site.run(1000);
     const b = await join("b", 1);
     await site.settle(a.close(graceful));
@@ -233,7 +233,7 @@ describe("close", () => {
 
   test("a leader that is needed repeats a transfer that has failed", async () => {
     const a = await site.start("a", { ...automatic, voters: 1, members: listOf("a") });
-    await site.settle(a.call.counters.add(hit));
+    await site.settle(a.hit());
     await site.run(1000);
     await join("b", 1);
     site.tamper = (sent) => (sent.type === "timeoutNow" ? undefined : sent);
@@ -251,7 +251,7 @@ describe("close", () => {
     await site.run(1500);
     const closed = c.close(graceful);
     await site.run(3000);
-    expect(c.signal.aborted).toBe(false);
+    expect(c.hasStopped).toBe(false);
     site.tamper = (sent) => sent;
     await site.settle(closed);
     expect(members()).toBe("abd/");
@@ -276,44 +276,16 @@ describe("close", () => {
     expect(members()).toBe("ade/");
   });
 
-  test("a voter that is needed stops after the time limit", async () => {
-    const [, b, c] = await bootstrap();
-    await c.close();
-    await site.run(500);
-    const closed = b.close(graceful);
-    await site.run(9990);
-    expect(b.signal.aborted).toBe(false);
-    await site.run(10);
-    await closed;
-  });
-
   test("a learner waits until it is removed", async () => {
     await bootstrap();
     const d = await join("d");
     site.tamper = (sent) => (sent.type === "announcement" && sent.to === "a" ? undefined : sent);
     const closed = d.close(graceful);
     await site.run(2000);
-    expect(d.signal.aborted).toBe(false);
+    expect(d.hasStopped).toBe(false);
     site.tamper = (sent) => sent;
     await site.settle(closed);
     expect(members()).toBe("abc/");
-  });
-
-  test("a member makes calls during its hooks, after it has given up its vote", async () => {
-    const [a] = await bootstrap();
-    await join("d");
-    const job = Promise.withResolvers<void>();
-    a.beforeClose(async () => {
-      await job.promise;
-      await a.call.counters.add(hit);
-    });
-    const closed = a.close(graceful);
-    await site.run(2000);
-    expect(members()).toBe("bcd/a");
-    job.resolve();
-    await site.settle(closed);
-    expect(members()).toBe("bcd/");
-    expect(await site.hitsAt(site.leader)).toBe(2);
   });
 
   test("a late announcement of a closing voter does not remove its successor on a new disk", async () => {

@@ -1,15 +1,24 @@
 // Whole deploys with `peers` and `voters`, while one caller writes continuously. Each message takes
 // 2 ms. The permission to bootstrap a cluster ends after the first start.
 
+import {
+  Fleet,
+  idsOf,
+  type Instance as InstanceOf,
+  type InstanceOptions,
+  voterIdsOf,
+} from "@quorate/raft/test-support";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { Fleet, idsOf, type Instance, type InstanceOptions, votersOf } from "../support/fleet.ts";
-import { hit } from "../support/state-cluster.ts";
+import { type CountingNode, startCounting } from "./support/counting-node.ts";
+import { hit } from "./support/state-cluster.ts";
+
+type Instance = InstanceOf<CountingNode>;
 
 const LATENCY_MS = 2;
 const WRITE_EVERY_MS = 10;
 const bootstrapUntil = "2027-01-15T08:00:08Z";
 
-class Deployment extends Fleet {
+class Deployment extends Fleet<CountingNode> {
   running: Instance[] = [];
   acknowledged = 0;
   /** Calls that have failed. Each may have had an effect. */
@@ -111,7 +120,7 @@ class Deployment extends Fleet {
 
 let fleet: Deployment;
 beforeEach(() => {
-  fleet = new Deployment();
+  fleet = new Deployment(startCounting);
 });
 afterEach(() => fleet.crash());
 
@@ -122,7 +131,7 @@ async function expectIntact(): Promise<void> {
   const hits = await fleet.settle(fleet.leader.read.counters.get("hits"));
   expect({ hits, failed: fleet.failed }).toEqual({ hits: fleet.acknowledged, failed: 0 });
   expect(fleet.clusterIds).toHaveLength(1);
-  expect(votersOf(fleet.leader)).toEqual(idsOf(fleet.running));
+  expect(voterIdsOf(fleet.leader)).toEqual(idsOf(fleet.running));
 }
 
 test("a rolling deploy with a surge pauses writes for at most 100 ms", async () => {
@@ -169,10 +178,10 @@ test("a cluster grows from 1 to 3 to 5 voters, and shrinks to 3", async () => {
   await fleet.begin(1);
   await fleet.roll({ voters: 3 });
   await fleet.add(2, { voters: 3 });
-  expect(votersOf(fleet.leader)).toHaveLength(3);
+  expect(voterIdsOf(fleet.leader)).toHaveLength(3);
   await fleet.roll({ voters: 5 });
   await fleet.add(2, { voters: 5 });
-  expect(votersOf(fleet.leader)).toHaveLength(5);
+  expect(voterIdsOf(fleet.leader)).toHaveLength(5);
   await fleet.roll({ voters: 3 });
   await fleet.stop(fleet.running.slice(0, 2));
   await expectIntact();

@@ -2,8 +2,7 @@
 
 import { memoryDisk, memoryLogStorage, memoryNetwork, VirtualClock } from "@quorate/memory";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { startNode } from "../../src/index.ts";
-import { counters } from "../support/state-cluster.ts";
+import { startMember } from "../support/member.ts";
 
 /** Returns a cluster of a, b and c that has bootstrapped. */
 async function bootstrap() {
@@ -13,15 +12,13 @@ async function bootstrap() {
     for (let passedMs = 0; passedMs < ms; passedMs += 10) await clock.jump(10);
   };
   const start = async (id: string, address = id, disk = memoryDisk()) => {
-    const node = await startNode({
+    const node = await startMember({
       cluster: "app",
       id,
       members: { a: "a", b: "b", c: "c", [id]: address },
-      state: { counters },
       storage: memoryLogStorage(disk),
       transport: network.transport(id),
       onEvent: () => {},
-      closeTimeoutMs: 0,
       clock,
     });
     onTestFinished(() => node.close());

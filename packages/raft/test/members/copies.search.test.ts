@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { addressOf, type Instance, reported } from "../support/fleet.ts";
 import { ALONE, fleet, listing, useFleet } from "../support/fleet-setup.ts";
-import { hit } from "../support/state-cluster.ts";
+import { failureOf } from "../support/site.ts";
 
 useFleet();
 
@@ -18,7 +18,7 @@ async function copyFollowers(members: readonly Instance[]) {
     throw new Error("no leader");
   }
   const disks = [structuredClone(one.disk), structuredClone(other.disk)] as const;
-  await fleet.settle(leader.call.counters.add(hit));
+  await fleet.settle(leader.hit());
   await fleet.run(100);
   return { leader, one, other, disks };
 }
@@ -30,7 +30,7 @@ test("a copy of a neighbour's disk is rejected at every start, and the neighbour
   const copy = await fleet.start(other.number, { ...options, disk: disks[0] });
   await fleet.run(5000);
   expect(await fleet.writing([leader, one])).toHaveLength(2);
-  expect(copy.signal.reason).toMatchObject(REJECTED);
+  expect(failureOf(copy)).toMatchObject(REJECTED);
   await fleet.crash([copy, one]);
   await expect(fleet.start(other.number, { disk: disks[0] })).rejects.toMatchObject(REJECTED);
 });
@@ -41,8 +41,8 @@ test("clones of both followers are rejected, and no write is lost", async () => 
   fleet.publish([1, 2, 3, 4, 5]);
   const clones = await Promise.all(disks.map((disk, at) => fleet.start(4 + at, { disk })));
   expect(await fleet.writing(clones)).toEqual([]);
-  expect(clones.map(({ signal }) => signal.reason)).toMatchObject([REJECTED, REJECTED]);
-  expect(await fleet.settle(leader.read.counters.get("hits"))).toBe(1);
+  expect(clones.map(failureOf)).toMatchObject([REJECTED, REJECTED]);
+  expect(await fleet.settle(leader.hits())).toBe(1);
   expect(await fleet.writing(members)).toEqual([1, 2, 3]);
 });
 
@@ -79,7 +79,7 @@ test("a copy that fails while its original is down does not keep the original ou
   const { one, disks } = await copyFollowers(await fleet.bootstrap());
   await one.close();
   const copy = await fleet.start(one.number, { disk: disks[0] });
-  await fleet.until(() => copy.signal.aborted);
+  await fleet.until(() => copy.hasStopped);
   const original = await fleet.start(one.number, { disk: one.disk });
   expect(await fleet.writing([original])).toHaveLength(1);
 });

@@ -1,29 +1,29 @@
 // Nodes with random ids: their identity, their addresses, their options and their conditions.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
-import { healthOf } from "@quorate/raft";
 import { describe, expect, test, vi } from "vitest";
+import { healthOf } from "../../src/index.ts";
 import {
   addressOf,
   idsOf,
   type InstanceOptions,
   NAME,
   reported,
-  votersOf,
+  voterIdsOf,
   YESTERDAY,
 } from "../support/fleet.ts";
 import { ALONE, fleet, listing, useFleet } from "../support/fleet-setup.ts";
-import { hit } from "../support/state-cluster.ts";
+import { failureOf } from "../support/site.ts";
 
 useFleet();
 
 describe("a member without peers", () => {
   test("ignores bootstrapUntil, and keeps its id and its data", async () => {
     const first = await fleet.start(1, { ...ALONE, bootstrapUntil: YESTERDAY });
-    await fleet.settle(first.call.counters.add(hit));
+    await fleet.settle(first.hit());
     await first.close();
     const second = await fleet.start(1, { ...ALONE, disk: first.disk });
-    expect(await fleet.settle(second.read.counters.get("hits"))).toBe(1);
+    expect(await fleet.settle(second.hits())).toBe(1);
     expect(second.id).toBe(first.id);
     expect((await fleet.start(2, ALONE)).id).not.toBe(first.id);
   });
@@ -43,18 +43,18 @@ describe("a member without peers", () => {
     ["a list", listing(1, 2, 3)],
   ])("grows into a cluster of three with %s", async (_, options) => {
     const alone = await fleet.start(1, ALONE);
-    await fleet.settle(alone.call.counters.add(hit));
+    await fleet.settle(alone.hit());
     await alone.close();
     fleet.publish([1, 2, 3]);
     const first = await fleet.start(1, { ...options, disk: alone.disk });
     await fleet.run(2000);
     const two = await fleet.start(2, options);
     const three = await fleet.start(3, options);
-    await fleet.until(() => votersOf(first).length === 3);
+    await fleet.until(() => voterIdsOf(first).length === 3);
     await fleet.run(5000);
     expect([first, two, three].flatMap(reported)).toEqual([]);
     await first.close();
-    expect(await fleet.settle(two.read.counters.get("hits"))).toBe(1);
+    expect(await fleet.settle(two.hits())).toBe(1);
   });
 });
 
@@ -90,7 +90,7 @@ describe("a list", () => {
     for (const instance of lost) {
       await instance.close();
       const successor = await fleet.start(instance.number, options);
-      await fleet.until(() => votersOf(one).includes(successor.id));
+      await fleet.until(() => voterIdsOf(one).includes(successor.id));
       await fleet.ready([successor]);
     }
     expect(fleet.clock.now() - startedAtMs).toBeLessThan(10_000);
@@ -104,14 +104,14 @@ describe("a list", () => {
       bootstrapUntil: undefined,
     });
     await fleet.ready([one]);
-    expect(votersOf(one)).toEqual([one.id]);
+    expect(voterIdsOf(one)).toEqual([one.id]);
   });
 });
 
 describe("addresses", () => {
   test("all members restart with each other's addresses and new ones", async () => {
     const before = await fleet.bootstrap();
-    await fleet.settle(before[0].call.counters.add(hit));
+    await fleet.settle(before[0].hit());
     await fleet.crash();
     fleet.publish([2, 3, 4]);
     const restartedAtMs = fleet.clock.now();
@@ -123,9 +123,11 @@ describe("addresses", () => {
     await fleet.ready(after);
     expect(fleet.clock.now() - restartedAtMs).toBeLessThan(1500);
     await fleet.run(1000);
-    for (const { addresses, read } of after) {
-      expect(after.map(({ id }) => addresses.of(id)?.peer)).toEqual([2, 3, 4].map(addressOf));
-      expect(await fleet.settle(read.counters.get("hits"))).toBe(1);
+    for (const member of after) {
+      expect(after.map(({ id }) => member.addresses.of(id)?.peer)).toEqual(
+        [2, 3, 4].map(addressOf),
+      );
+      expect(await fleet.settle(member.hits())).toBe(1);
     }
   });
 
@@ -144,26 +146,10 @@ describe("addresses", () => {
     await fleet.startEach([2, 3]);
     await fleet.run(15_000);
     expect(one.raft.currentStatus().leaderId).toBeUndefined();
-    expect(votersOf(one)).toEqual(idsOf(initialVoters));
+    expect(voterIdsOf(one)).toEqual(idsOf(initialVoters));
     expect(reported(one)).toEqual([expect.stringMatching(/NO_LEADER.*reaches 1 of 3 voters/)]);
     const { conditions } = healthOf(one);
     expect(conditions.filter(({ code }) => code === "QUORATE_NO_LEADER")).toHaveLength(1);
-  });
-
-  test("advertise gives every member the addresses for clients", async () => {
-    const advertise = { http: "https://{host}:8100", client: "{host}:8200" };
-    const [one, two] = await fleet.bootstrap({ advertise });
-    const expected = { peer: addressOf(2), http: "https://10.0.0.2:8100", client: "10.0.0.2:8200" };
-    expect(one.addresses.of(two.id)).toEqual(expected);
-    expect(two.addresses.of(two.id)).toEqual(expected);
-  });
-
-  test("the option address replaces the address that a node finds", async () => {
-    fleet.publish([1]);
-    const one = await fleet.start(1, { voters: 1, address: "one.example:9000" });
-    await fleet.ready([one]);
-    const { records } = one.raft.currentStatus().configuration;
-    expect(records?.[0]?.address).toContain("one.example:9000");
   });
 
   test.each<[InstanceOptions, string]>([
@@ -237,7 +223,7 @@ describe("conditions", () => {
     fleet.publish([1, 2, 3, 4]);
     const wrong = await fleet.start(4, { disk: staging.disk });
     await fleet.run(3000);
-    expect(wrong.signal.reason).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
+    expect(failureOf(wrong)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
   });
 });
 

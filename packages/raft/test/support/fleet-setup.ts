@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach } from "vitest";
 import { addressOf, Fleet, type InstanceOptions } from "./fleet.ts";
+import { startMember } from "./member.ts";
 
 /** The fleet of the running test. */
 export let fleet: Fleet;
@@ -9,7 +10,7 @@ export let fleet: Fleet;
 /** Call it once at the top of a test file. */
 export function useFleet(): void {
   beforeEach(() => {
-    fleet = new Fleet();
+    fleet = new Fleet(startMember);
   });
   afterEach(() => fleet.crash());
 }

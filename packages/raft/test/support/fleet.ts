@@ -1,4 +1,4 @@
-// Instances of `startNode` with `peers`, in virtual time on a network in memory. Instance number n
+// Instances with `peers`, in virtual time on a network in memory. Instance number n
 // listens at 10.0.0.n:7100.
 
 import type { Message, Transport } from "@quorate/contracts";
@@ -11,20 +11,19 @@ import {
   memorySnapshotStore,
   VirtualClock,
 } from "@quorate/memory";
-import type { NodeEvent } from "@quorate/raft";
-import { ListedConditions } from "@quorate/raft/test/support/listed-conditions.ts";
 import { seededRandom } from "@quorate/testkit/random";
-import { startNode, type StartNodeOptions } from "../../src/index.ts";
+import type { NodeEvent } from "../../src/index.ts";
+import { ListedConditions } from "./listed-conditions.ts";
+import type { Member, MemberOptions, RaftMember, StartMember } from "./member.ts";
 import { WALL_START } from "./site.ts";
-import { counters, hit, type Node } from "./state-cluster.ts";
 
-export type InstanceOptions = Partial<StartNodeOptions<{ readonly counters: typeof counters }>> & {
+export type InstanceOptions = Partial<MemberOptions> & {
   readonly disk?: MemoryDisk;
   /** The addresses that DNS returns to this instance alone. */
   readonly sees?: () => readonly number[];
 };
 
-export type Instance = Node & {
+export type Instance<Node = RaftMember> = Node & {
   readonly number: number;
   readonly disk: MemoryDisk;
   readonly events: readonly NodeEvent[];
@@ -39,17 +38,18 @@ export function addressOf(number: number): string {
   return `10.0.0.${number}:7100`;
 }
 
-export class Fleet {
+export class Fleet<Node extends Member = RaftMember> {
   readonly clock = new VirtualClock();
   readonly network: MemoryNetwork = memoryNetwork();
-  readonly instances: Instance[] = [];
+  readonly instances: Instance<Node>[] = [];
   readonly counts = { announcements: 0, lookups: 0, handshakes: 0 };
   /** A message is dropped if this returns true. */
   isLost: (message: Message) => boolean = () => false;
-  readonly #random: () => number;
+  readonly #random = seededRandom(1);
+  readonly #startMember: StartMember<Node>;
 
-  constructor(seed = 1) {
-    this.#random = seededRandom(seed);
+  constructor(startMember: StartMember<Node>) {
+    this.#startMember = startMember;
   }
 
   /** Sets the DNS response. */
@@ -58,20 +58,18 @@ export class Fleet {
   }
 
   /** Defaults: an empty disk, the DNS name, three voters and the permission to bootstrap. */
-  async start(number: number, options: InstanceOptions = {}): Promise<Instance> {
+  async start(number: number, options: InstanceOptions = {}): Promise<Instance<Node>> {
     const { disk = memoryDisk(), sees, ...others } = options;
     const events: NodeEvent[] = [];
     const listed = new ListedConditions();
-    const node = await startNode({
+    const node = await this.#startMember({
       cluster: "app",
       peers: NAME,
       voters: 3,
       bootstrapUntil: TODAY,
-      state: { counters },
       storage: memoryLogStorage(disk),
       snapshots: { store: memorySnapshotStore(disk) },
       transport: () => this.transport(number, sees),
-      closeTimeoutMs: 0,
       onEvent(event) {
         events.push(event);
         listed.check(event);
@@ -87,14 +85,19 @@ export class Fleet {
     return instance;
   }
 
-  async startEach(numbers: readonly number[], options?: InstanceOptions): Promise<Instance[]> {
-    const started: Instance[] = [];
+  async startEach(
+    numbers: readonly number[],
+    options?: InstanceOptions,
+  ): Promise<Instance<Node>[]> {
+    const started: Instance<Node>[] = [];
     for (const number of numbers) started.push(await this.start(number, options));
     return started;
   }
 
   /** Publishes and starts the instances 1, 2 and 3, and waits until they are ready. */
-  async bootstrap(options?: InstanceOptions): Promise<[Instance, Instance, Instance]> {
+  async bootstrap(
+    options?: InstanceOptions,
+  ): Promise<[Instance<Node>, Instance<Node>, Instance<Node>]> {
     this.publish([1, 2, 3]);
     const one = await this.start(1, options);
     const two = await this.start(2, options);
@@ -108,8 +111,8 @@ export class Fleet {
   }
 
   /** Makes a write at each instance. Returns the numbers of those that acknowledge it. */
-  async writing(instances: readonly Instance[]): Promise<readonly number[]> {
-    const writes = instances.map(({ call }) => call.counters.add(hit, { timeoutMs: 3000 }));
+  async writing(instances: readonly Instance<Node>[]): Promise<readonly number[]> {
+    const writes = instances.map((instance) => instance.hit({ timeoutMs: 3000 }));
     const results = await this.settle(Promise.allSettled(writes));
     return instances.flatMap(({ number }, at) =>
       results[at]?.status === "fulfilled" ? number : [],
@@ -190,10 +193,10 @@ export function reported({ events }: Pick<Instance, "events">): readonly string[
   );
 }
 
-export function votersOf({ raft }: Node): readonly string[] {
+export function voterIdsOf({ raft }: Member): readonly string[] {
   return raft.currentStatus().configuration.voters.toSorted();
 }
 
-export function idsOf(instances: readonly Node[]): readonly string[] {
+export function idsOf(instances: readonly Member[]): readonly string[] {
   return instances.map(({ id }) => id).toSorted();
 }

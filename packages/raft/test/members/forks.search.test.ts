@@ -1,16 +1,15 @@
 // Clusters with different ids that find each other. At most one of them may serve.
 
 import { expect, test } from "vitest";
-import { type Instance, type InstanceOptions, reported, votersOf } from "../support/fleet.ts";
+import { type Instance, type InstanceOptions, reported, voterIdsOf } from "../support/fleet.ts";
 import { ALONE, fleet, listing, useFleet } from "../support/fleet-setup.ts";
-import { hit } from "../support/state-cluster.ts";
 
 useFleet();
 
 /** Starts an instance with `peers` on a directory with which it has run alone. */
 async function afterRunningAlone(number: number, options?: InstanceOptions): Promise<Instance> {
   const alone = await fleet.start(number, ALONE);
-  await fleet.settle(alone.call.counters.add(hit));
+  await fleet.settle(alone.hit());
   await alone.close();
   return fleet.start(number, { ...options, disk: alone.disk });
 }
@@ -45,8 +44,8 @@ test.each([
 
     await fleet.crash(others);
     await fleet.startEach([2, 3], options);
-    await fleet.until(() => votersOf(one).length === 3);
-    expect(await fleet.settle(one.read.counters.get("hits"))).toBe(1);
+    await fleet.until(() => voterIdsOf(one).length === 3);
+    expect(await fleet.settle(one.hits())).toBe(1);
   },
 );
 

@@ -2,12 +2,13 @@
 // outdated.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { encodeAddress } from "@quorate/raft";
+import { encodeAddress } from "../../src/index.ts";
+import { startMember } from "../support/member.ts";
 import { closeAll, failureOf, listOf, Site, votersOf, warningsOf } from "../support/site.ts";
 
 let site: Site;
 beforeEach(() => {
-  site = new Site();
+  site = new Site(startMember);
 });
 afterEach(() => site.close());
 

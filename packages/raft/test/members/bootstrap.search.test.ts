@@ -2,14 +2,14 @@
 
 import type { Message } from "@quorate/contracts";
 import { memoryDisk, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
-import type { MembershipChange } from "@quorate/raft";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import type { MembershipChange } from "../../src/index.ts";
+import { startMember } from "../support/member.ts";
 import { closeAll, listOf, type Process, Site, votersOf, warningsOf } from "../support/site.ts";
-import { hit } from "../support/state-cluster.ts";
 
 let site: Site;
 beforeEach(() => {
-  site = new Site();
+  site = new Site(startMember);
 });
 afterEach(() => site.close());
 
@@ -198,7 +198,7 @@ describe("a first start that is interrupted", () => {
     await a.close();
     site.tamper = (message) => message;
     const wiped = await site.start("a");
-    await site.settle(wiped.call.counters.add(hit));
+    await site.settle(wiped.hit());
     expect(b?.raft.clusterId).toBe(wiped.raft.clusterId);
     expect([a.raft.clusterId, undefined]).not.toContain(wiped.raft.clusterId);
   });
@@ -289,7 +289,7 @@ describe("bootstrapUntil", () => {
 describe("a first member that lists only itself", () => {
   async function grown(options: { bootstrapUntil?: string } = {}) {
     const a = await site.start("a", { members: listOf("a"), ...options });
-    await site.settle(a.call.counters.add(hit));
+    await site.settle(a.hit());
     const b = await site.start("b");
     await site.start("c");
     await site.settle(a.raft.changeMembership(additions("bc")));
@@ -410,7 +410,7 @@ test("a part of a snapshot does not bind an empty store to a cluster that is gon
   const [b, c] = [await site.start("b"), await site.start("c")];
   await site.settle(a.ready());
   await c.close();
-  await site.settle(a.call.counters.add(hit));
+  await site.settle(a.hit());
   await site.settle(a.raft.takeSnapshot());
   site.tamper = (message) => {
     if (message.type !== "snapshotRequest") return message;

@@ -1,4 +1,4 @@
-// Processes of `startNode` in virtual time, on a network that delivers by address. So two processes
+// Processes in virtual time, on a network that delivers by address. So two processes
 // can have one node id, and a node can move. Like a broker, the network reports no connections.
 
 import type {
@@ -15,14 +15,13 @@ import {
   memorySnapshotStore,
   VirtualClock,
 } from "@quorate/memory";
-import type { NodeEvent } from "@quorate/raft";
 import { seededRandom } from "@quorate/testkit/random";
-import { startNode, type StartNodeOptions } from "../../src/index.ts";
-import { counters, hit, type Node } from "./state-cluster.ts";
+import type { NodeEvent } from "../../src/index.ts";
+import type { Member, MemberOptions, RaftMember, StartMember } from "./member.ts";
 
-type Options = Partial<StartNodeOptions<{ readonly counters: typeof counters }>>;
+type Options = Partial<MemberOptions>;
 
-export type Process = Node & {
+export type Process<Node = RaftMember> = Node & {
   readonly disk: MemoryDisk;
   readonly events: readonly NodeEvent[];
   /** Connects the process to its address again, after another process has had that address. */
@@ -37,7 +36,7 @@ export function listOf(ids: string, suffix = ""): Record<string, string> {
   return Object.fromEntries(ids.split("").map((id) => [id, id + suffix]));
 }
 
-export class Site {
+export class Site<Node extends Member = RaftMember> {
   readonly clock = new VirtualClock();
   /** The messages that were delivered. */
   readonly messages: Message[] = [];
@@ -47,19 +46,23 @@ export class Site {
   isBroker = false;
   readonly #listeners = new Map<string, TransportReceiver>();
   readonly #deliveries = new WeakMap<Message, () => void>();
-  readonly processes: Process[] = [];
+  readonly processes: Process<Node>[] = [];
   readonly #random = seededRandom(1);
+  readonly #startMember: StartMember<Node>;
+
+  constructor(startMember: StartMember<Node>) {
+    this.#startMember = startMember;
+  }
 
   /** Starts a process. Defaults: an empty disk, and the members a, b and c. */
-  async start(id: string, options: Options & { disk?: MemoryDisk } = {}): Promise<Process> {
+  async start(id: string, options: Options & { disk?: MemoryDisk } = {}): Promise<Process<Node>> {
     const { disk = memoryDisk(), members = listOf("abc"), ...others } = options;
     const events: NodeEvent[] = [];
     let plugIn = (): void => {};
-    const node = await startNode({
+    const node = await this.#startMember({
       cluster: "app",
       id,
       members,
-      state: { counters },
       storage: memoryLogStorage(disk),
       snapshots: { store: memorySnapshotStore(disk) },
       transport: (address) =>
@@ -67,9 +70,6 @@ export class Site {
           plugIn = connect;
         }),
       onEvent: (event) => events.push(event),
-      // `close()` stands for a crash. It must not wait, because time stands still while it is
-      // awaited.
-      closeTimeoutMs: 0,
       clock: this.clock,
       wallClock: () => Date.parse(WALL_START) + this.clock.now(),
       random: this.#random,
@@ -81,18 +81,21 @@ export class Site {
   }
 
   /** Starts the initial voters a, b and c, and increments the counter `hits` times. */
-  async bootstrap(hits: number, options: Options = {}): Promise<[Process, Process, Process]> {
+  async bootstrap(
+    hits: number,
+    options: Options = {},
+  ): Promise<[Process<Node>, Process<Node>, Process<Node>]> {
     const a = await this.start("a", options);
     const b = await this.start("b", options);
     const c = await this.start("c", options);
     await this.settle(a.ready());
-    for (let count = 0; count < hits; count += 1) await this.settle(a.call.counters.add(hit));
+    for (let count = 0; count < hits; count += 1) await this.settle(a.hit());
     await this.run(100);
     return [a, b, c];
   }
 
   /** Closes a process, and starts another one on its disk. */
-  async restart(process: Process, options: Options = {}): Promise<Process> {
+  async restart(process: Process<Node>, options: Options = {}): Promise<Process<Node>> {
     await process.close();
     return this.start(process.id, { disk: process.disk, ...options });
   }
@@ -113,7 +116,7 @@ export class Site {
   }
 
   /** The running process that leads. */
-  get leader(): Process {
+  get leader(): Process<Node> {
     const leaders = this.processes.filter(({ raft }) => raft.currentStatus().role === "leader");
     const [leader] = leaders;
     if (leader === undefined || leaders.length > 1) throw new Error(`${leaders.length} leaders`);
@@ -136,8 +139,8 @@ export class Site {
     return promise;
   }
 
-  hitsAt(process: Process): Promise<number | undefined> {
-    return this.settle(process.read.counters.get("hits"));
+  hitsAt(process: Process<Node>): Promise<number | undefined> {
+    return this.settle(process.hits());
   }
 
   async close(): Promise<void> {
@@ -181,20 +184,20 @@ export class Site {
   }
 }
 
-export async function closeAll(processes: readonly Process[]): Promise<void> {
+export async function closeAll(processes: readonly Process<Member>[]): Promise<void> {
   for (const process of processes) await process.close({ timeoutMs: 0 });
 }
 
 /** Returns the codes of a process's current conditions. */
-export function warningsOf({ raft }: Process): readonly string[] {
+export function warningsOf({ raft }: Process<Member>): readonly string[] {
   return raft.currentStatus().conditions.map(({ code }) => code);
 }
 
 /** Returns the event with which a process has stopped by itself. */
-export function failureOf({ events }: Process): NodeEvent | undefined {
+export function failureOf({ events }: Pick<Process, "events">): NodeEvent | undefined {
   return events.find(({ type }) => type === "failed");
 }
 
-export function votersOf({ raft }: Process): string {
+export function votersOf({ raft }: Process<Member>): string {
   return raft.currentStatus().configuration.voters.toSorted().join("");
 }

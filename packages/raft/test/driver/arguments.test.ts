@@ -1,0 +1,198 @@
+// Programs without a type checker: a value of a wrong type is rejected before it has any effect,
+// with an error that names the value.
+import { memoryNetwork, memoryLogStorage } from "@quorate/memory";
+import {
+  clusterDataFromSnapshot,
+  encodeAddress,
+  healthOf,
+  metricsOf,
+  RaftNode,
+  registerMetrics,
+} from "../../src/index.ts";
+import { TestCluster, type TestNode, WordList, word } from "../support/cluster.ts";
+import { afterEach, describe, expect, test } from "vitest";
+
+let cluster: TestCluster;
+afterEach(() => cluster?.close());
+
+/** The methods of a node as a program without types sees them. */
+type Untyped = Readonly<
+  Record<
+    "propose" | "query" | "changeMembership" | "transferLeadership",
+    (...values: unknown[]) => Promise<unknown>
+  >
+>;
+
+async function leader(): Promise<TestNode> {
+  cluster = await TestCluster.started(1);
+  return cluster.node(await cluster.elect());
+}
+
+describe("a call with a wrong argument", () => {
+  test.each<[keyof Untyped, readonly unknown[], string]>([
+    ["propose", ["hello"], 'data must be a Uint8Array, not "hello".'],
+    ["propose", [{ add: 1 }], "data must be a Uint8Array, not an object."],
+    ["propose", [], "data must be a Uint8Array, not undefined."],
+    [
+      "propose",
+      [word("a"), { timeoutMs: Number.NaN }],
+      "options.timeoutMs must be a number of milliseconds, 0 or more, not NaN.",
+    ],
+    [
+      "propose",
+      [word("a"), { signal: new AbortController() }],
+      "options.signal must be an AbortSignal, not an object of type AbortController.",
+    ],
+    [
+      "query",
+      ["all", { consistency: "strong" }],
+      'options.consistency must be "linearizable" or "lease" or "stale", not "strong".',
+    ],
+    [
+      "query",
+      ["all", { minIndex: "5" }],
+      'options.minIndex must be a whole number of at least 0, not "5".',
+    ],
+    [
+      "changeMembership",
+      [{ type: "remove", id: "n1" }],
+      "changes must be an array, not an object.",
+    ],
+    [
+      "changeMembership",
+      [[{ type: "remove" }]],
+      "changes[0].id must be a string that is not empty, not undefined.",
+    ],
+    [
+      "changeMembership",
+      [[{ type: "addLearner", id: "d", address: { peer: "d" } }]],
+      "changes[0].address must be a string that is not empty, not an object.",
+    ],
+    [
+      "changeMembership",
+      [[{ type: "addLearner", id: "d", promotes: "yes" }]],
+      'changes[0].promotes must be true or false, not "yes".',
+    ],
+    [
+      "changeMembership",
+      [[{ type: "move", id: "n1" }]],
+      "changes[0].address must be a string that is not empty, not undefined.",
+    ],
+    ["transferLeadership", [{ to: "n2" }], "to must be a string that is not empty, not an object."],
+  ])("%s(%j) is rejected", async (call, values, message) => {
+    const node = await leader();
+    const { lastIndex } = node.currentStatus();
+    // The real types would not allow these calls.
+    const untyped = node as unknown as Untyped;
+    await expect(untyped[call](...values)).rejects.toMatchObject({
+      code: "QUORATE_ARGUMENT_INVALID",
+      outcome: "none",
+      message,
+    });
+    expect(node.currentStatus()).toMatchObject({ state: "running", lastIndex });
+  });
+});
+
+test("a command reaches every state machine as the bytes that it had at the call, in any kind of buffer", async () => {
+  cluster = new TestCluster(3);
+  const seen = new Map<string, unknown[]>();
+  for (const id of cluster.ids) {
+    const machine = new WordList();
+    const apply = machine.apply.bind(machine);
+    machine.apply = (batch) => {
+      seen.set(id, [
+        ...(seen.get(id) ?? []),
+        ...batch.map(({ data }) => [data.constructor.name, String(data)]),
+      ]);
+      return apply(batch);
+    };
+    await cluster.start(id, { stateMachine: machine });
+  }
+  const node = cluster.node(await cluster.elect());
+  const buffer = Buffer.from("a");
+  const shared = new Uint8Array(new SharedArrayBuffer(1));
+  const scratch = new Uint8Array(100);
+  const written = [
+    node.propose(buffer),
+    node.propose(shared),
+    node.propose(scratch.subarray(0, 1)),
+  ];
+  buffer.write("b");
+  shared[0] = 1;
+  scratch[0] = 1;
+  await cluster.clock.run(200);
+  await Promise.all(written);
+  const expected = [
+    ["Uint8Array", "97"],
+    ["Uint8Array", "0"],
+    ["Uint8Array", "0"],
+  ];
+  expect([...seen.values()]).toEqual([expected, expected, expected]);
+});
+
+describe("a start with a wrong option", () => {
+  const correct = () => ({
+    id: "n1",
+    members: { n1: {} },
+    storage: memoryLogStorage(),
+    transport: memoryNetwork().transport("n1"),
+    stateMachine: new WordList(),
+  });
+
+  test.each<[object, string]>([
+    [{ cluster: "" }, "cluster must be a string that is not empty"],
+    [{ cluster: "\uFEFForders" }, "cluster must be text of 1 to 256 characters without"],
+    [{ id: "n\uFFFD" }, "id must be text of 1 to 256 characters without"],
+    [{ members: { n1: {}, "n\uFFFD": {} } }, "a property of members must be text"],
+    [{ members: ["n1"] }, "members must be an object, not an array of 1."],
+    [{ members: { n1: 7100 } }, "members.n1 must be a string"],
+    [{ raft: { heartbeat: 5 } }, "RaftNode.start has no option raft.heartbeat"],
+    [{ raft: { electionTimeoutMs: 5 } }, "raft.electionTimeoutMs is 5, which is invalid"],
+    [{ raft: { readmission: "never" } }, 'raft.readmission is "never", which is invalid'],
+    [{ limits: { maxPendingReads: 0 } }, "limits.maxPendingReads is 0, which is invalid"],
+    [{ storage: undefined }, "storage must be a log storage with the methods"],
+    [
+      { stateMachine: { apply: () => [] } },
+      "stateMachine must be a state machine with the methods",
+    ],
+    [
+      { snapshots: { store: memoryLogStorage() } },
+      "snapshots.store must be a snapshot store with the methods",
+    ],
+    [{ onEvent: "log" }, 'onEvent must be a function, not "log".'],
+    [{ snapshot: {} }, "RaftNode.start has no option snapshot"],
+  ])("%j is rejected", async (wrong, message) => {
+    const started = RaftNode.start({ ...correct(), ...wrong });
+    await expect(started).rejects.toMatchObject({ code: "QUORATE_OPTIONS_INVALID" });
+    await expect(started).rejects.toThrow(message);
+  });
+
+  test("no options at all are rejected", async () => {
+    // As a program without types would call it.
+    await expect(RaftNode.start(undefined as never)).rejects.toThrow(
+      "the argument with the options must be an object, not undefined.",
+    );
+  });
+});
+
+test.each([clusterDataFromSnapshot, encodeAddress, healthOf, metricsOf, registerMetrics])(
+  "%o rejects text",
+  (call) => {
+    expect(() => Reflect.apply(call, undefined, ["127.0.0.1:7100"])).toThrow(
+      /must be .*, not "127.0.0.1:7100"/,
+    );
+  },
+);
+
+test("the hint for a wrong address shows the form of that address", () => {
+  const hint = expect.stringContaining('http: "http://localhost:8100"');
+  expect(() => encodeAddress({ http: "10.0.0.1:8100" })).toThrow(expect.objectContaining({ hint }));
+});
+
+test.each([
+  { http: "http://[::1]:8100", client: "[::1]:8200" },
+  { http: "https://shop.example", client: "n1:8200" },
+  { http: "https://proxy.example:8443/n1" },
+])("the addresses %j are accepted", (address) => {
+  expect(JSON.parse(encodeAddress(address))).toEqual(address);
+});
