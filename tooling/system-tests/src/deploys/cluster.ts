@@ -1,13 +1,13 @@
 // A cluster of three members, each in a process of its own. A test can replace any member with
 // another release of the application.
 
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { until } from "@quorate/demo/wait";
 import { findFreePorts } from "@quorate/testkit/ports";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { onTestFinished } from "vitest";
-import { MemberProcess } from "./member-process.ts";
+import { MemberProcess } from "../members/member-process.ts";
+import type { ReleaseProcess } from "./member.ts";
 import type { Release } from "./releases.ts";
 
 export const ids = ["a", "b", "c"] as const;
@@ -17,7 +17,7 @@ type Machine = { readonly flags?: readonly string[]; readonly processBytes?: num
 
 export class Cluster {
   /** Every process that was started, oldest first. */
-  readonly processes: MemberProcess[] = [];
+  readonly processes: ReleaseProcess[] = [];
   readonly #members: Readonly<Record<string, string>>;
   readonly #directory: string;
   readonly #machine: Machine;
@@ -30,11 +30,10 @@ export class Cluster {
 
   /** Starts a cluster that ends with the test. */
   static async start(release: Release, machine: Machine = {}): Promise<Cluster> {
-    const directory = await mkdtemp(join(tmpdir(), "quorate-deployment-"));
+    const directory = temporaryDirectory();
     const cluster = new Cluster(await findFreePorts(ids.length), directory, machine);
     onTestFinished(async () => {
       await Promise.all(cluster.processes.map((each) => each.kill()));
-      await rm(directory, { recursive: true });
     });
     await Promise.all(ids.map((id) => cluster.launch(id, release)));
     return cluster;
@@ -42,11 +41,11 @@ export class Cluster {
 
   /** The ids of the members whose process has ended without `stop` or `kill`. */
   get deaths(): string[] {
-    return this.processes.filter(({ hasDied }) => hasDied).map(({ setup }) => setup.id);
+    return this.processes.filter(({ hasDied }) => hasDied).map((each) => each.id);
   }
 
-  member(id: Id): MemberProcess {
-    const member = this.processes.findLast(({ setup }) => setup.id === id);
+  member(id: Id): ReleaseProcess {
+    const member = this.processes.findLast((each) => each.id === id);
     if (member === undefined) throw new Error(`${id} was not started`);
     return member;
   }
@@ -55,16 +54,25 @@ export class Cluster {
   async launch(id: Id, release: Release): Promise<void> {
     const { flags = [], processBytes } = this.#machine;
     const directory = join(this.#directory, id);
-    const setup = { id, members: this.#members, directory, release, processBytes };
-    const member = new MemberProcess(setup, flags);
+    const settings = { id, members: this.#members, directory, release, processBytes };
+    const program = new URL("member.ts", import.meta.url);
+    const member: ReleaseProcess = new MemberProcess({ id, program, settings, flags });
     this.processes.push(member);
-    await member.ask("ready");
+    await member.call("ready");
+  }
+
+  /** Closes the node and then ends the process, as a graceful deploy does. */
+  async stop(id: Id): Promise<void> {
+    const member = this.member(id);
+    member.isWanted = false;
+    await member.call("close");
+    await member.kill();
   }
 
   /** Replaces one member after the other. */
   async deploy(release: Release, members: readonly Id[] = ids): Promise<void> {
     for (const id of members) {
-      await this.member(id).stop();
+      await this.stop(id);
       await this.launch(id, release);
     }
   }
@@ -78,8 +86,8 @@ export class Cluster {
   async elect(id: Id): Promise<void> {
     await until({ what: `${id} to lead`, withinMs: 60_000 }, async () => {
       // Only the leader accepts the request.
-      await Promise.allSettled(ids.map((each) => this.member(each).ask("transferTo", id)));
-      const { role } = await this.member(id).ask("status");
+      await Promise.allSettled(ids.map((each) => this.member(each).call("transferTo", id)));
+      const { role } = await this.member(id).call("status");
       return role === "leader" ? true : undefined;
     });
   }
@@ -87,7 +95,7 @@ export class Cluster {
   /** Waits until all members hold the same records. */
   async converge(): Promise<void> {
     await until({ what: "equal hashes", withinMs: 60_000 }, async () => {
-      const statuses = await Promise.all(ids.map((id) => this.member(id).ask("status")));
+      const statuses = await Promise.all(ids.map((id) => this.member(id).call("status")));
       return new Set(statuses.map(({ hash }) => hash)).size === 1 ? true : undefined;
     });
   }

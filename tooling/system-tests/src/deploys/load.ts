@@ -49,13 +49,13 @@ export class Load {
     for (let turn = 0; !this.#isStopped; turn += 1) {
       await setTimeout(PACE_MS);
       const member = this.#cluster.member(id);
-      const names = commands[member.setup.release] ?? [];
+      const names = commands[member.settings.release] ?? [];
       const name = names[turn % names.length];
-      if (!member.isRunning || name === undefined) continue;
+      if (!member.isWanted || !member.isRunning || name === undefined) continue;
       this.#calls += 1;
       const key = `${name}-${this.#calls}`;
       // These commands return their payment.
-      await member.ask("call", name, key, TIMEOUT_MS).then(
+      await member.call("command", name, key, TIMEOUT_MS).then(
         (payment) => this.acknowledged.set(key, payment as Payment),
         (error: { outcome?: string }) => {
           if (error.outcome === "none") this.rejected.push(key);

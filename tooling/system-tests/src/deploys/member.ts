@@ -1,15 +1,17 @@
-// The program of one member, with files and TCP. Its parent calls `operations` by messages.
+// The program of one member, with files and TCP. Its parent calls `methods` by messages.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
-import { fullCodeOf, isQuorateError } from "@quorate/contracts";
+import { isQuorateError } from "@quorate/contracts";
 import { startNode, type StateNode } from "@quorate/node";
 import type { Data } from "@quorate/state";
 import { files } from "@quorate/storage-file";
 import { tcp } from "@quorate/transport-tcp";
+import type { MemberProcess } from "../members/member-process.ts";
+import { serveParent } from "../members/parent.ts";
 import { flood, type Flood } from "./floods.ts";
 import { type Release, releases, type store } from "./releases.ts";
 
-export type Setup = {
+export type Settings = {
   readonly id: string;
   readonly members: Readonly<Record<string, string>>;
   readonly directory: string;
@@ -20,13 +22,13 @@ export type Setup = {
    */
   readonly processBytes?: number | undefined;
 };
-export type Operations = typeof operations;
-export type Request = { readonly id: number; readonly name: keyof Operations; readonly args: [] };
-export type Reply = { readonly id: number; readonly value?: unknown; readonly error?: object };
+export type ReleaseProcess = MemberProcess<Settings, typeof methods>;
 
 type Functions = Record<string, (input: Data, options: object) => Promise<unknown>>;
 
-const { id, members, directory, release, processBytes }: Setup = JSON.parse(process.argv[2] ?? "");
+const { id, members, directory, release, processBytes }: Settings = JSON.parse(
+  process.argv[2] ?? "",
+);
 if (processBytes !== undefined) process.constrainedMemory = () => processBytes;
 
 const node = await startNode({
@@ -41,9 +43,9 @@ node.signal.addEventListener("abort", () => {
   if (isQuorateError(node.signal.reason)) throw node.signal.reason;
 });
 
-const operations = {
+const methods = {
   ready: () => node.ready(),
-  call: (name: string, input?: Data, timeoutMs = 60_000) =>
+  command: (name: string, input?: Data, timeoutMs = 60_000) =>
     invoke(node.call.app, name)(input ?? null, { timeoutMs }),
   read: (name: string, input?: Data) =>
     invoke(node.read.app, name)(input ?? null, { timeoutMs: 60_000 }),
@@ -69,18 +71,4 @@ function invoke(functions: object, name: string): Functions[string] {
   return found;
 }
 
-async function handle(request: Request): Promise<Reply> {
-  try {
-    const operation: (...args: never[]) => unknown = operations[request.name];
-    return { id: request.id, value: await operation(...request.args) };
-  } catch (error) {
-    const outcome = isQuorateError(error) ? error.outcome : undefined;
-    return { id: request.id, error: { message: String(error), code: fullCodeOf(error), outcome } };
-  }
-}
-
-process.on(
-  "message",
-  (request: Request) => void handle(request).then((reply) => process.send?.(reply)),
-);
-process.on("disconnect", () => process.exit());
+serveParent(methods);

@@ -7,8 +7,8 @@ const abandoned = { code: "QUORATE_POISON_COMMAND", outcome: "none" };
 
 async function expectRecovery(cluster: Cluster): Promise<void> {
   await cluster.restartAll("faulty");
-  for (const id of ids) await cluster.member(id).ask("call", "charge", id);
-  expect(await cluster.member("a").ask("read", "all")).toMatchObject({ calls: 3 });
+  for (const id of ids) await cluster.member(id).call("command", "charge", id);
+  expect(await cluster.member("a").call("read", "all")).toMatchObject({ calls: 3 });
 }
 
 /**
@@ -18,7 +18,7 @@ async function expectRecovery(cluster: Cluster): Promise<void> {
 async function loopOnLeader(): Promise<{ cluster: Cluster; end: Promise<unknown> }> {
   const cluster = await Cluster.start("faulty");
   await cluster.elect("a");
-  const call = cluster.member("c").ask("call", "loop");
+  const call = cluster.member("c").call("command", "loop");
   const end = call.catch((error: unknown) => error);
   const looping = () => ids.filter((id) => cluster.member(id).output.includes("looping"));
   await expect.poll(looping).not.toEqual([]);
@@ -33,7 +33,7 @@ test("an endless loop stops one node, and its caller gets QUORATE_POISON_COMMAND
   expect(await end).toMatchObject(abandoned);
 
   for (const id of ["b", "c"] as const) {
-    expect(await cluster.member(id).ask("read", "all")).toMatchObject({ calls: 0 });
+    expect(await cluster.member(id).call("read", "all")).toMatchObject({ calls: 0 });
   }
   await expectRecovery(cluster);
   expect(cluster.deaths).toEqual([]);
@@ -43,7 +43,7 @@ test("a command that exhausts the heap stops at most two nodes, which restart", 
   const cluster = await Cluster.start("faulty", { flags: ["--max-old-space-size=64"] });
   await cluster.elect("a");
   const progress = { isOver: false };
-  const call = cluster.member("c").ask("call", "exhaust");
+  const call = cluster.member("c").call("command", "exhaust");
   const end = call.catch((error: unknown) => error).finally(() => (progress.isOver = true));
 
   // Like a supervisor, this restarts every member that has died.

@@ -4,7 +4,7 @@
 
 import { expect, onTestFailed, onTestFinished, test } from "vitest";
 import { audit } from "../../src/deploys/fleet/audit.ts";
-import { Fleet, inOneHour, newSecret } from "../../src/deploys/fleet/fleet.ts";
+import { Fleet, inOneHour, newSecret, nodeIdOf } from "../../src/deploys/fleet/fleet.ts";
 
 async function emptyFleet(): Promise<Fleet> {
   const fleet = await Fleet.create();
@@ -57,7 +57,7 @@ test("three voters grow to five, and shrink to three", async () => {
   await fleet.restartInTurn();
   const { status } = await fleet.settle(3);
   // The worst case: the platform stops a majority of the voters at once.
-  const voters = fleet.running.filter(({ id = "" }) => status.voters.includes(id));
+  const voters = fleet.running.filter((each) => status.voters.includes(nodeIdOf(each)));
   await fleet.stop(...voters.slice(0, 2));
   await fleet.settle(3);
   expect(await audit(fleet)).toEqual([]);
@@ -83,9 +83,9 @@ test("after a rotation, a node with the old secret can neither read nor change t
       .poll(() => member.output.match(/QUORATE_TLS_FAILED\/secretMismatch/g))
       .toHaveLength(1);
   }
-  expect(await outsider.status()).toMatchObject({ clusterId: undefined, isLeader: false });
+  expect(await outsider.call("status")).toMatchObject({ clusterId: undefined, isLeader: false });
   const { voters, learners, clusterId } = status;
-  expect(await leader.status()).toMatchObject({ voters, learners, clusterId });
+  expect(await leader.call("status")).toMatchObject({ voters, learners, clusterId });
   await fleet.stop(outsider);
 
   expect(outsider.output).not.toMatch(new RegExp([clusterId, ...voters].join("|")));

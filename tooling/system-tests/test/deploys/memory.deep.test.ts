@@ -13,18 +13,18 @@ test(`random shapes fill members with little memory (QUORATE_SEED=${seed})`, asy
   const flags = ["--max-old-space-size=64"];
   const cluster = await Cluster.start("store", { flags, processBytes });
   const flood = (id: Id, kind: Flood["kind"], inFlight: number, maxCalls = Infinity) =>
-    cluster.member(id).ask("flood", { kind, seed, inFlight, maxCalls });
+    cluster.member(id).call("flood", { kind, seed, inFlight, maxCalls });
   const expectWithinLimit = async (...members: Id[]) => {
     for (const id of members) {
-      const { peakBytes } = await cluster.member(id).ask("status");
+      const { peakBytes } = await cluster.member(id).call("status");
       expect(peakBytes / MiB, `resident MiB of ${id}`).toBeLessThan(processBytes / MiB);
     }
   };
-  await cluster.member("c").stop();
+  await cluster.stop("c");
   await flood("a", "overwrites", 4, 100);
 
   expect(await flood("a", "shapes", 16)).toHaveProperty("QUORATE_STATE_FULL");
-  const snapshots = (["a", "b"] as const).map((id) => cluster.member(id).ask("takeSnapshot"));
+  const snapshots = (["a", "b"] as const).map((id) => cluster.member(id).call("takeSnapshot"));
   await flood("b", "overwrites", 16, 200);
   await Promise.all(snapshots);
   for (const id of ["a", "b"] as const) {
@@ -39,7 +39,7 @@ test(`random shapes fill members with little memory (QUORATE_SEED=${seed})`, asy
   expect(await flood("a", "keys", 2000)).toHaveProperty("QUORATE_BUSY");
   await expectWithinLimit("b");
 
-  await cluster.member("b").ask("takeSnapshot");
+  await cluster.member("b").call("takeSnapshot");
   await cluster.member("b").kill();
   await cluster.launch("b", "store");
   await cluster.converge();

@@ -10,7 +10,7 @@ type Shop = { readonly payments: Record<string, Payment>; readonly calls: number
 const unknown = { code: "QUORATE_NOT_DEFINED/command", outcome: "none" };
 const outdated = { code: "QUORATE_RELEASE_OUTDATED" };
 const shopAt = async (cluster: Cluster, id: Id) =>
-  (await cluster.member(id).ask("read", "all")) as Shop;
+  (await cluster.member(id).call("read", "all")) as Shop;
 
 /**
  * Repeats the call until it fails with the expected error. On a busy machine, an attempt may time
@@ -28,11 +28,12 @@ async function expectEverywhere(cluster: Cluster, payments: Shop["payments"]): P
 
 test("edited, renamed and removed commands keep their old effects after a restart", async () => {
   const cluster = await Cluster.start("first");
-  for (const name of ["charge", "tip", "gift"]) await cluster.member("a").ask("call", name, name);
-  await cluster.member("b").ask("takeSnapshot");
+  for (const name of ["charge", "tip", "gift"])
+    await cluster.member("a").call("command", name, name);
+  await cluster.member("b").call("takeSnapshot");
 
   await cluster.restartAll("third");
-  await cluster.member("a").ask("call", "charge", "new");
+  await cluster.member("a").call("command", "charge", "new");
 
   await expectEverywhere(cluster, {
     charge: { cents: 9900 },
@@ -46,17 +47,17 @@ test("with one or two updated nodes, the release of the leader decides", async (
   const cluster = await Cluster.start("first");
   await cluster.deploy("second", ["a"]);
   await cluster.elect("b");
-  await cluster.member("a").ask("call", "charge", "old leader");
-  await expectError(() => cluster.member("a").ask("call", "donate", "early", 300)).toMatchObject(
-    unknown,
-  );
+  await cluster.member("a").call("command", "charge", "old leader");
+  await expectError(() =>
+    cluster.member("a").call("command", "donate", "early", 300),
+  ).toMatchObject(unknown);
   await cluster.elect("a");
-  await cluster.member("b").ask("call", "charge", "canary leads");
-  await cluster.member("a").ask("call", "donate", "new command");
+  await cluster.member("b").call("command", "charge", "canary leads");
+  await cluster.member("a").call("command", "donate", "new command");
 
   await cluster.deploy("second", ["b"]);
   await cluster.elect("c");
-  await cluster.member("b").ask("call", "charge", "old leader again");
+  await cluster.member("b").call("command", "charge", "old leader again");
 
   await expectEverywhere(cluster, {
     "old leader": { cents: 9900 },
@@ -68,37 +69,37 @@ test("with one or two updated nodes, the release of the leader decides", async (
 
 test("a rollback keeps the effects of new commands, and a table that it does not know", async () => {
   const cluster = await Cluster.start("third");
-  await cluster.member("a").ask("call", "donate", "new");
-  await cluster.member("a").ask("call", "review", "new");
+  await cluster.member("a").call("command", "donate", "new");
+  await cluster.member("a").call("command", "review", "new");
 
   await cluster.restartAll("first");
-  await cluster.member("a").ask("call", "gift", "old");
+  await cluster.member("a").call("command", "gift", "old");
   await expectEverywhere(cluster, { new: { cents: 100, currency: "EUR" }, old: { cents: 0 } });
-  await cluster.member("a").ask("takeSnapshot");
+  await cluster.member("a").call("takeSnapshot");
 
   await cluster.deploy("third", ["a"]);
-  expect(await cluster.member("a").ask("read", "review", "new")).toBe("good");
+  expect(await cluster.member("a").call("read", "review", "new")).toBe("good");
 });
 
 test("a breaking step waits for all nodes, and then excludes the earlier release", async () => {
   const cluster = await Cluster.start("first");
-  await cluster.member("a").ask("call", "charge", "old");
+  await cluster.member("a").call("command", "charge", "old");
   await cluster.deploy("breaking", ["a", "b"]);
   await cluster.elect("a");
-  await expectError(() => cluster.member("a").ask("migrate", 500)).toMatchObject({
+  await expectError(() => cluster.member("a").call("migrate", 500)).toMatchObject({
     code: "QUORATE_MIGRATION_BLOCKED",
   });
   expect((await shopAt(cluster, "c")).payments).toEqual({ old: { cents: 9900 } });
 
   await cluster.deploy("breaking", ["c"]);
-  await cluster.member("c").ask("migrate");
+  await cluster.member("c").call("migrate");
   await expect(cluster.deploy("first", ["c"])).rejects.toMatchObject(outdated);
   await expect(shopAt(cluster, "c")).rejects.toMatchObject(outdated);
-  await expect(cluster.member("c").ask("call", "tip", "late")).rejects.toMatchObject(outdated);
+  await expect(cluster.member("c").call("command", "tip", "late")).rejects.toMatchObject(outdated);
 
   // The outdated member is needed for this commit.
-  await cluster.member("b").stop();
-  await cluster.member("a").ask("call", "charge", "new");
+  await cluster.stop("b");
+  await cluster.member("a").call("command", "charge", "new");
   await cluster.launch("b", "breaking");
   await cluster.deploy("breaking", ["c"]);
   await expectEverywhere(cluster, {
@@ -121,8 +122,8 @@ test("three releases, a migration and a rollback under load keep every value", a
 
   await load.acknowledgeMore();
   await rollOut("second");
-  await cluster.member("b").ask("migrate");
-  await cluster.member("a").ask("takeSnapshot");
+  await cluster.member("b").call("migrate");
+  await cluster.member("a").call("takeSnapshot");
   await rollOut("third");
   await rollOut("second");
   await load.stop();

@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { growArchive } from "../../src/faults/database/bank.ts";
 import { DatabaseCluster, ids, rounds } from "../../src/faults/database/database-cluster.ts";
-import type { MemberProcess } from "../../src/faults/database/member-process.ts";
+import type { DatabaseProcess } from "../../src/faults/database/member.ts";
 import { checkpointSteps, type Step } from "../../src/faults/database/stops.ts";
 import { whyNoLoopDisks } from "../../src/faults/loop-disk.ts";
 import { skipped } from "../../src/faults/obstacle.ts";
@@ -66,6 +66,6 @@ async function cutPowerAt(cluster: DatabaseCluster, step: Step, victims: readonl
 }
 
 /** Tries again after an election. A member that has stopped may not respond until it is killed. */
-async function insist(member: MemberProcess, sql: string): Promise<void> {
+async function insist(member: DatabaseProcess, sql: string): Promise<void> {
   while (member.isRunning && "failure" in (await member.ask("execute", sql)));
 }

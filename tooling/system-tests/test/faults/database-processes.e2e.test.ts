@@ -9,7 +9,7 @@ import {
   ids,
   rounds,
 } from "../../src/faults/database/database-cluster.ts";
-import type { MemberProcess } from "../../src/faults/database/member-process.ts";
+import type { DatabaseProcess } from "../../src/faults/database/member.ts";
 
 describe("a database keeps every acknowledged transfer, and shows no other", () => {
   test("if the leader, a follower or all nodes are killed", async () => {
@@ -85,7 +85,7 @@ async function cutOffLeader(cluster: DatabaseCluster): Promise<void> {
 }
 
 /** Starts an empty member, and holds its transfer after the first pages. Writes must continue. */
-async function startReceiving(cluster: DatabaseCluster, id: string): Promise<MemberProcess> {
+async function startReceiving(cluster: DatabaseCluster, id: string): Promise<DatabaseProcess> {
   const receiver = cluster.start(id, "a part of a database is received");
   await receiver.reported(/^stopped/);
   await cluster.writesOn(allExcept(id));
@@ -93,7 +93,7 @@ async function startReceiving(cluster: DatabaseCluster, id: string): Promise<Mem
 }
 
 /** Lets a held transfer continue without its link, and holds it again when the link is back. */
-async function cutLink(cluster: DatabaseCluster, receiver: MemberProcess): Promise<void> {
+async function cutLink(cluster: DatabaseCluster, receiver: DatabaseProcess): Promise<void> {
   await cluster.partition([receiver.id]);
   await receiver.call("order", { type: "stop", step: undefined });
   await cluster.writesOn(allExcept(receiver.id));

@@ -1,24 +1,32 @@
 // Compares the reports of all instances with each other, and with the state of the cluster.
 
 import type { Fleet } from "./fleet.ts";
+import type { Step, Write } from "./instance.ts";
 
 /**
  * Returns a description of each failed call, lost write, repeated write and overlap of two lock
  * holders. Waits first until every running instance has written once more and has held the lock.
  */
 export async function audit({ running, processes }: Fleet): Promise<readonly string[]> {
-  await Promise.all(running.flatMap((each) => [each.next("wrote"), each.next("worked")]));
-  const writes = processes.flatMap((each) => each.reported("wrote"));
-  const steps = processes.flatMap((each) =>
-    each.reported("worked").map((step) => ({ ...step, host: each.host })),
+  const nextReports = running.flatMap((each) =>
+    [/^wrote/, /^worked/].map((pattern) => each.reported(pattern, each.events.length)),
   );
-  const failures = processes.flatMap((each) => each.reported("failed"));
-  const violations = failures.map(({ error }) => `a call has failed: ${error}`);
+  await Promise.all(nextReports);
+  const writes = processes.flatMap((each) =>
+    each.textsOf("wrote").map((text): Write => JSON.parse(text)),
+  );
+  const steps = processes.flatMap((each) =>
+    each
+      .textsOf("worked")
+      .map((text): Step & { host: string } => ({ ...JSON.parse(text), host: each.id })),
+  );
+  const failures = processes.flatMap((each) => each.textsOf("failed"));
+  const violations = failures.map((error) => `a call has failed: ${error}`);
 
   for (const instance of running) {
-    const counts = await instance.counts();
+    const counts = await instance.call("counts");
     const lost = writes.filter(({ key, count }) => counts[key] !== count);
-    if (lost.length > 0) violations.push(`${instance.host} lacks ${lost.length} writes`);
+    if (lost.length > 0) violations.push(`${instance.id} lacks ${lost.length} writes`);
     const values = Object.values(counts);
     if (values.some((count) => count > values.length)) violations.push("a call has counted twice");
   }

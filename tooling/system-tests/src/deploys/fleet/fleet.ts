@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { until } from "@quorate/demo/wait";
 import { type DnsServer, startDnsServer } from "@quorate/testkit/dns-server";
 import { findFreePorts } from "@quorate/testkit/ports";
-import { InstanceProcess, PATIENCE_MS } from "./instance-process.ts";
-import type { Settings, Status } from "./instance.ts";
+import { MemberProcess, PATIENCE_MS } from "../../members/member-process.ts";
+import type { InstanceProcess, Settings, Status } from "./instance.ts";
 
 const NAME = "shop.test";
 const HOUR_MS = 3_600_000;
@@ -23,11 +23,16 @@ export function inOneHour(): string {
   return new Date(Date.now() + HOUR_MS).toISOString();
 }
 
+/** The `id` of an instance is its IP address. The node's own id is empty until it has started. */
+export function nodeIdOf(instance: InstanceProcess): string {
+  return instance.textsOf("started")[0] ?? "";
+}
+
 export class Fleet {
   /** Every process that was started, oldest first. */
   readonly processes: InstanceProcess[] = [];
   /** The settings of the instances that start from now on. */
-  template: Omit<Settings, "data">;
+  template: Omit<Settings, "data" | "dnsServer">;
   readonly #dns: DnsServer;
   readonly #port: number;
   readonly #directory: string;
@@ -51,11 +56,12 @@ export class Fleet {
   }
 
   /** Starts an instance, by default with an empty disk. DNS lists it before it listens. */
-  launch(settings: Partial<Settings> = {}): InstanceProcess {
+  launch(overrides: Partial<Settings> = {}): InstanceProcess {
     const host = `127.0.0.${this.processes.length + 2}`;
     const own = { data: join(this.#directory, host), listen: `${host}:${this.#port}` };
-    const place = { host, dnsServer: this.#dns.address };
-    const instance = new InstanceProcess(place, { ...this.template, ...own, ...settings });
+    const settings = { dnsServer: this.#dns.address, ...this.template, ...own, ...overrides };
+    const program = new URL("instance.ts", import.meta.url);
+    const instance: InstanceProcess = new MemberProcess({ id: host, program, settings });
     this.processes.push(instance);
     this.#dns.records.set(NAME, [...(this.#dns.records.get(NAME) ?? []), host]);
     return instance;
@@ -64,14 +70,14 @@ export class Fleet {
   /** Starts instances at once, and waits until they are ready. */
   async add(count: number, settings: Partial<Settings> = {}): Promise<void> {
     const added = Array.from({ length: count }, () => this.launch(settings));
-    await Promise.all(added.map((instance) => instance.ready()));
+    await Promise.all(added.map((instance) => instance.reported(/^ready/)));
   }
 
   /** Sends SIGTERM to instances at once. DNS lists them until all have ended. */
   async stop(...instances: readonly InstanceProcess[]): Promise<void> {
-    await Promise.all(instances.map((instance) => instance.stop()));
+    await Promise.all(instances.map(terminate));
     const listed = this.#dns.records.get(NAME) ?? [];
-    const remaining = listed.filter((record) => !instances.some(({ host }) => host === record));
+    const remaining = listed.filter((record) => !instances.some(({ id }) => id === record));
     this.#dns.records.set(NAME, remaining);
   }
 
@@ -97,9 +103,9 @@ export class Fleet {
    */
   settle(voters: number): Promise<{ readonly leader: InstanceProcess; readonly status: Status }> {
     return until({ what: `${voters} running voters`, withinMs: PATIENCE_MS }, async () => {
-      const ids = this.running.map(({ id }) => id ?? "");
+      const ids = this.running.map(nodeIdOf);
       for (const leader of this.running) {
-        const status = await leader.status();
+        const status = await leader.call("status");
         if (!status.isLeader || !status.isSettled || status.voters.length !== voters) continue;
         const members = [...status.voters, ...status.learners];
         const areVotersRunning = status.voters.every((id) => ids.includes(id));
@@ -111,7 +117,7 @@ export class Fleet {
 
   /** The output of all processes, for the report of a failure. */
   describe(): string {
-    return this.processes.map(({ host, id, output }) => `${host} is ${id}\n${output}`).join("");
+    return this.processes.map((each) => `${each.id} is ${nodeIdOf(each)}\n${each.output}`).join("");
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -119,4 +125,15 @@ export class Fleet {
     await this.#dns[Symbol.asyncDispose]();
     await rm(this.#directory, { recursive: true });
   }
+}
+
+/** Sends SIGTERM. Rejects unless the process then ends by itself, with the exit code 0. */
+async function terminate(instance: InstanceProcess): Promise<void> {
+  const { id } = instance;
+  void instance.kill("SIGTERM");
+  const exit = await until(
+    { what: `the end of ${id}`, withinMs: PATIENCE_MS },
+    () => instance.exit,
+  );
+  if (exit !== 0) throw new Error(`${id} has ended with ${exit} after SIGTERM`);
 }

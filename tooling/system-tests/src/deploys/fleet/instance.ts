@@ -4,8 +4,11 @@
 import { setServers } from "node:dns";
 import { setTimeout as delay } from "node:timers/promises";
 import { defineState, locks, start, table } from "quorate";
+import type { MemberProcess } from "../../members/member-process.ts";
+import { reportEvent, serveParent } from "../../members/parent.ts";
 
 export type Settings = {
+  readonly dnsServer: string;
   readonly data: string;
   readonly peers?: string | undefined;
   readonly listen?: string | undefined;
@@ -14,20 +17,12 @@ export type Settings = {
   readonly bootstrapUntil?: string | undefined;
 };
 
-/** Times are milliseconds of the machine's monotonic clock, which all processes share. */
-export type Report =
-  | { readonly type: "started"; readonly id: string }
-  | { readonly type: "ready" }
-  | {
-      readonly type: "wrote";
-      readonly key: string;
-      readonly count: number;
-      readonly tookMs: number;
-    }
-  | { readonly type: "worked"; readonly token: number; readonly atMs: number }
-  | { readonly type: "failed"; readonly error: string }
-  | { readonly type: "status"; readonly status: Status }
-  | { readonly type: "counts"; readonly counts: Readonly<Record<string, number>> };
+export type InstanceProcess = MemberProcess<Settings, typeof methods>;
+
+/** The JSON of the event `wrote`. */
+export type Write = { readonly key: string; readonly count: number };
+/** The JSON of the event `worked`. All processes share the machine's monotonic clock. */
+export type Step = { readonly token: number; readonly atMs: number };
 
 export type Status = {
   readonly clusterId: string | undefined;
@@ -56,35 +51,38 @@ const counter = defineState({
   queries: { counts: ({ counts }) => Object.fromEntries(counts.entries()) },
 });
 
-const [dnsServer = "", settings = ""] = process.argv.slice(2);
+const { dnsServer, ...place }: Settings = JSON.parse(process.argv[2] ?? "");
 setServers([dnsServer]);
-const place: Settings = JSON.parse(settings);
 const node = await start({ cluster: "shop", state: { counter, locks: locks.state }, ...place });
 let isStopping = false;
+
+const methods = {
+  status,
+  /** Returns the value of the counter after each call, by the key of the call. */
+  counts: () => node.read.counter.counts(undefined, patience),
+};
 
 process.on("SIGTERM", () => {
   isStopping = true;
   void node.close();
 });
-process.on("message", (request) => void handle(request).catch(reportFailure));
-process.on("disconnect", () => process.exit(1));
+serveParent(methods);
 // The process must end by itself when the node has closed.
 process.channel?.unref();
-report({ type: "started", id: node.id });
+reportEvent("started", node.id);
 await serve().catch(reportFailure);
 
 async function serve(): Promise<void> {
   await node.ready();
-  report({ type: "ready" });
+  reportEvent("ready");
   await Promise.all([write(), work()]);
 }
 
 async function write(): Promise<void> {
   for (let turn = 0; !node.signal.aborted; turn += 1) {
     const key = `${process.pid}-${turn}`;
-    const startedAtMs = now();
     const count = await node.call.counter.increment(key, patience);
-    report({ type: "wrote", key, count, tookMs: now() - startedAtMs });
+    reportEvent("wrote", JSON.stringify({ key, count } satisfies Write));
     await delay(PACE_MS);
   }
 }
@@ -97,31 +95,23 @@ async function work(): Promise<void> {
       // has a time at which it held the lock.
       const atMs = now();
       if (lock.signal.aborted) break;
-      report({ type: "worked", token: lock.token, atMs });
+      reportEvent("worked", JSON.stringify({ token: lock.token, atMs } satisfies Step));
       await delay(PACE_MS);
     }
   }
 }
 
-async function handle(request: unknown): Promise<void> {
-  if (request === "counts") {
-    report({ type: "counts", counts: await node.read.counter.counts(undefined, patience) });
-    return;
-  }
+function status(): Status {
   const { clusterId, role, configuration, ...log } = node.raft.currentStatus();
   const { voters, learners } = configuration;
   const isSettled = !("outgoing" in configuration) && log.configurationIndex <= log.commitIndex;
   const isLeader = role === "leader";
-  report({ type: "status", status: { clusterId, isLeader, voters, learners, isSettled } });
+  return { clusterId, isLeader, voters, learners, isSettled };
 }
 
 /** Reports an error, except during a stop: a node that closes rejects the calls in flight. */
 function reportFailure(error: unknown): void {
-  if (!isStopping) report({ type: "failed", error: String(error) });
-}
-
-function report(content: Report): void {
-  process.send?.(content);
+  if (!isStopping) reportEvent("failed", String(error));
 }
 
 function now(): number {

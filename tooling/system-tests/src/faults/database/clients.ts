@@ -1,10 +1,10 @@
 // The load: each process has two clients that write and two that read, until it ends.
 
 import { setTimeout as delay } from "node:timers/promises";
+import type { Failure } from "../../members/parent.ts";
 import { ACCOUNTS, type Transfer } from "./bank.ts";
 import { Checker, type Read } from "./checker.ts";
-import type { Failure } from "./member.ts";
-import type { MemberProcess } from "./member-process.ts";
+import type { DatabaseProcess } from "./member.ts";
 
 /** The pause of a client between its calls. It bounds the CPU time of a test that has to wait. */
 const PAUSE_MS = 60;
@@ -17,7 +17,7 @@ const limitsMs = [1, 2, 4, 8, 30, 300, 10_000];
 
 /** One process, as its clients know it. */
 type Served = {
-  readonly member: MemberProcess;
+  readonly member: DatabaseProcess;
   /** The position of its latest acknowledged transfer. Its stale reads must include that. */
   ownPosition: number;
 };
@@ -46,7 +46,7 @@ export class Clients {
     return this.#retries > 0 && required.every((result) => seen.has(result));
   }
 
-  serve(member: MemberProcess): void {
+  serve(member: DatabaseProcess): void {
     const served = { member, ownPosition: 0 };
     const calls = [
       () => this.#transfer(served, "batch"),
@@ -67,7 +67,7 @@ export class Clients {
     await Promise.all(this.#loops);
   }
 
-  async #repeat(member: MemberProcess, call: () => Promise<void>): Promise<void> {
+  async #repeat(member: DatabaseProcess, call: () => Promise<void>): Promise<void> {
     while (member.isRunning && !this.#isStopped) {
       const startMs = performance.now();
       await call();

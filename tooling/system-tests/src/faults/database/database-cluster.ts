@@ -12,10 +12,11 @@ import { until } from "@quorate/demo/wait";
 import { byDepth } from "@quorate/repo/depth";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { findFreePorts } from "@quorate/testkit/ports";
+import { MemberProcess, PATIENCE_MS } from "../../members/member-process.ts";
 import { LoopDisk } from "../loop-disk.ts";
 import { Clients } from "./clients.ts";
 import { databaseFileIn, inspectFile } from "./database-file.ts";
-import { MemberProcess, PATIENCE_MS } from "./member-process.ts";
+import type { DatabaseProcess } from "./member.ts";
 import type { Step } from "./stops.ts";
 
 /** How often each test repeats its faults. */
@@ -49,7 +50,7 @@ export class DatabaseCluster implements AsyncDisposable {
   readonly #folder = temporaryFolder("database");
   readonly #addresses: Record<string, string> = {};
   /** All processes that were ever started, oldest first. */
-  readonly #processes: MemberProcess[] = [];
+  readonly #processes: DatabaseProcess[] = [];
   readonly #disks = new Map<string, LoopDisk>();
   #options: Options = {};
   #faults = 0;
@@ -81,16 +82,18 @@ export class DatabaseCluster implements AsyncDisposable {
   }
 
   /** Returns the latest process of a member. */
-  member(id: string): MemberProcess {
+  member(id: string): DatabaseProcess {
     const member = this.#processes.findLast((each) => each.id === id);
     if (member === undefined) throw new Error(`${id} was never started`);
     return member;
   }
 
-  start(id: string, stopAt?: Step): MemberProcess {
+  start(id: string, stopAt?: Step): DatabaseProcess {
     const { retainEntries, archive } = this.#options;
     const common = { members: this.#addresses, retainEntries, archive };
-    const member = new MemberProcess({ ...common, id, data: this.dataOf(id), stopAt });
+    const settings = { ...common, id, data: this.dataOf(id), stopAt };
+    const program = new URL("member.ts", import.meta.url);
+    const member: DatabaseProcess = new MemberProcess({ id, program, settings });
     this.#processes.push(member);
     this.clients.serve(member);
     return member;

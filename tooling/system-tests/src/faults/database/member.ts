@@ -4,8 +4,9 @@
 import { once } from "node:events";
 import { statSync } from "node:fs";
 import { flushCompileCache } from "node:module";
-import { codeOf, isQuorateError, messageOf, type Outcome, reasonOf } from "@quorate/contracts";
 import { type Database, openDatabase, type Transaction } from "@quorate/sqlite";
+import type { MemberProcess } from "../../members/member-process.ts";
+import { reportEvent, serveParent } from "../../members/parent.ts";
 import type { Order } from "./adapters.ts";
 import { runTransfer, schema, type Transfer, VIEW_QUERY, type View } from "./bank.ts";
 import { walFileIn } from "./database-file.ts";
@@ -20,18 +21,7 @@ export type Settings = {
   readonly stopAt?: Step | undefined;
 };
 
-export type Methods = typeof methods;
-export type Request = { readonly number: number; readonly method: keyof Methods; argument: never };
-export type Failure = {
-  readonly code: string;
-  readonly reason?: string | undefined;
-  readonly message: string;
-  readonly outcome: Outcome;
-};
-export type Reply<Value> = { readonly value: Value } | { readonly failure: Failure };
-export type Message =
-  | { readonly type: "reply"; readonly number: number; readonly reply: Reply<unknown> }
-  | { readonly type: "event"; readonly name: string; readonly text: string };
+export type DatabaseProcess = MemberProcess<Settings, typeof methods>;
 
 const settings: Settings = JSON.parse(process.argv[2] ?? "");
 const { id, data, members, retainEntries, archive, stopAt } = settings;
@@ -109,10 +99,9 @@ const methods = {
 
 worker.addEventListener("message", (event) => {
   if ((event as MessageEvent).data === "done") ordersInFlight.shift()?.();
-  else send({ type: "event", name: "stopped", text: "" });
+  else reportEvent("stopped");
 });
-process.on("message", (request: Request) => void handle(request));
-process.on("disconnect", () => process.exit(1));
+serveParent(methods);
 
 const database = await openDatabase({
   id,
@@ -129,7 +118,7 @@ const database = await openDatabase({
     if (event.type === "spaceChanged" && event.isDiskLow) {
       walBytesWhenFull ??= statSync(walFileIn(data), { throwIfNoEntry: false })?.size;
     }
-    send({ type: "event", name: event.type, text: JSON.stringify(event) });
+    reportEvent(event.type, JSON.stringify(event));
   },
 });
 started.resolve(database.node);
@@ -137,18 +126,3 @@ await database.migrate([schema]);
 opened.resolve(database);
 // Node writes its compile cache when a process exits, but the test kills every member.
 flushCompileCache();
-
-async function handle({ number, method, argument }: Request): Promise<void> {
-  try {
-    send({ type: "reply", number, reply: { value: await methods[method](argument) } });
-  } catch (error) {
-    const outcome = isQuorateError(error) ? error.outcome : "unknown";
-    const code = codeOf(error) ?? "uncoded";
-    const failure = { code, reason: reasonOf(error), message: messageOf(error), outcome };
-    send({ type: "reply", number, reply: { failure } });
-  }
-}
-
-function send(message: Message): void {
-  process.send?.(message);
-}

@@ -1,52 +1,76 @@
-// The test's side of one process of member.ts.
+// The test's side of a member that runs in a child process. parent.ts is the other side.
 
 import { type ChildProcess, fork } from "node:child_process";
 import { until } from "@quorate/demo/wait";
 import { cleanUp } from "@quorate/testkit/clean-up";
-import type { Message, Methods, Reply, Settings } from "./member.ts";
+import type { AnyMethods, Message, Reply } from "./parent.ts";
 
-type Argument<Name extends keyof Methods> = Parameters<Methods[Name]>;
-type Result<Name extends keyof Methods> = Awaited<ReturnType<Methods[Name]>>;
+type Launch<Settings> = {
+  readonly id: string;
+  readonly program: URL;
+  /** The program receives them as JSON, in its only argument. */
+  readonly settings: Settings;
+  /** Flags of Node. */
+  readonly flags?: readonly string[];
+};
 
 /** The deadline of every condition. It is long, because a busy machine is many times slower. */
 export const PATIENCE_MS = 240_000;
 
 const ended = { code: "ended", message: "the process has ended", outcome: "unknown" } as const;
 
-export class MemberProcess {
+export class MemberProcess<Settings, Methods extends AnyMethods> {
   readonly id: string;
-  /** The events of the node, those of member.ts, and the output of the process. */
+  readonly settings: Settings;
+  /** The events that the program has reported, and the output of the process. */
   readonly events: { readonly name: string; readonly text: string }[] = [];
-  isRunning = true;
+  /** The exit code or the signal, once the process has ended. */
+  exit: number | string | undefined;
+  /** False once the test has begun to end the process. */
+  isWanted = true;
   isPaused = false;
   readonly #child: ChildProcess;
   readonly #exited = Promise.withResolvers<void>();
   readonly #waiting = new Map<number, (reply: Reply<unknown>) => void>();
   #lastNumber = 0;
-  #isKilled = false;
 
-  constructor(settings: Settings) {
-    const program = new URL("member.ts", import.meta.url);
-    const execArgv = ["--conditions=quorate-source"];
+  constructor({ id, program, settings, flags = [] }: Launch<Settings>) {
+    const execArgv = ["--conditions=quorate-source", ...flags];
     // JSON would drop a `value` that is undefined.
     const options = { execArgv, silent: true, serialization: "advanced" } as const;
     const child = fork(program, [JSON.stringify(settings)], options);
     const killer = cleanUp(() => child.kill("SIGKILL"));
-    this.id = settings.id;
+    this.id = id;
+    this.settings = settings;
     this.#child = child;
-    child.stdout?.resume();
-    child.stderr?.on("data", (text) => this.events.push({ name: "output", text: String(text) }));
+    for (const stream of [child.stdout, child.stderr]) {
+      stream?.on("data", (text) => this.events.push({ name: "output", text: String(text) }));
+    }
     child.on("message", (message: Message) => {
       if (message.type === "event") this.events.push(message);
       else this.#waiting.get(message.number)?.(message.reply);
     });
     child.once("close", (code, signal) => {
       killer[Symbol.dispose]();
-      this.isRunning = false;
-      if (!this.#isKilled) this.events.push({ name: "crashed", text: String(signal ?? code) });
+      this.exit = code ?? String(signal);
+      if (this.isWanted) this.events.push({ name: "crashed", text: String(this.exit) });
       for (const resolve of this.#waiting.values()) resolve({ failure: ended });
       this.#exited.resolve();
     });
+  }
+
+  get isRunning(): boolean {
+    return this.exit === undefined;
+  }
+
+  /** True if the process has ended while it was wanted. */
+  get hasDied(): boolean {
+    return this.hasReported(/^crashed/);
+  }
+
+  /** Standard output and standard error. */
+  get output(): string {
+    return this.textsOf("output").join("");
   }
 
   /** Describes the failure of the node or of its process, if there was one. */
@@ -61,31 +85,40 @@ export class MemberProcess {
   }
 
   /** Sends a request. Never rejects. */
-  async ask<Name extends keyof Methods>(
+  async ask<Name extends keyof Methods & string>(
     method: Name,
-    ...[argument]: Argument<Name>
-  ): Promise<Reply<Result<Name>>> {
+    ...args: Parameters<Methods[Name]>
+  ): Promise<Reply<Awaited<ReturnType<Methods[Name]>>>> {
     if (!this.isRunning) return { failure: ended };
     this.#lastNumber += 1;
     const number = this.#lastNumber;
     const { promise, resolve } = Promise.withResolvers<Reply<unknown>>();
     this.#waiting.set(number, resolve);
     // The send fails only if the process is ending, which also ends the wait.
-    this.#child.send({ number, method, argument }, () => {});
+    this.#child.send({ number, method, args }, () => {});
     const reply = await promise;
     this.#waiting.delete(number);
-    // member.ts replies with the result of this method.
-    return reply as Reply<Result<Name>>;
+    // The program replies with the result of this method.
+    return reply as Reply<Awaited<ReturnType<Methods[Name]>>>;
   }
 
   /** Like `ask`, but rejects if the request fails. */
-  async call<Name extends keyof Methods>(
+  async call<Name extends keyof Methods & string>(
     method: Name,
-    ...argument: Argument<Name>
-  ): Promise<Result<Name>> {
-    const reply = await this.ask(method, ...argument);
+    ...args: Parameters<Methods[Name]>
+  ): Promise<Awaited<ReturnType<Methods[Name]>>> {
+    const reply = await this.ask(method, ...args);
     if ("value" in reply) return reply.value;
-    throw new Error(`${method} on ${this.id}: ${reply.failure.message}\n${this.lastEvents}`);
+    const { failure } = reply;
+    const context = this.isRunning ? this.lastEvents : `${this.output}\n${this.lastEvents}`;
+    const error = new Error(`${method} on ${this.id}: ${failure.message}\n${context}`);
+    const code = failure.reason === undefined ? failure.code : `${failure.code}/${failure.reason}`;
+    throw Object.assign(error, { code, outcome: failure.outcome });
+  }
+
+  /** Returns the texts of all events with this name. */
+  textsOf(name: string): readonly string[] {
+    return this.events.filter((event) => event.name === name).map(({ text }) => text);
   }
 
   /** True if an event after the first `after` events matches `NAME TEXT`. */
@@ -111,9 +144,9 @@ export class MemberProcess {
     this.isPaused = false;
   }
 
-  kill(): Promise<void> {
-    this.#isKilled = true;
-    this.#child.kill("SIGKILL");
+  kill(signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
+    this.isWanted = false;
+    this.#child.kill(signal);
     return this.#exited.promise;
   }
 }
