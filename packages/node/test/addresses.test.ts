@@ -27,7 +27,11 @@ test("the option address replaces the address that a node finds", async () => {
 });
 
 test("a node that Raft stops aborts its signal with the cause", async () => {
-  const staging = await fleet.start(9, ALONE);
+  const staging = await fleet.start(9, {
+    peers: undefined,
+    voters: undefined,
+    transport: undefined,
+  });
   await fleet.ready([staging]);
   await staging.close();
   await fleet.bootstrap();

@@ -32,7 +32,7 @@ async function recovered({ id: nodeId, disk: from }: Process) {
   const disk = memoryDisk();
   const beginning = await readClusterData(storesOn(structuredClone(from)));
   const stores = storesOn(disk);
-  await writeNewCluster(beginning, { cluster: "app", id: nodeId }, stores);
+  await writeNewCluster(beginning, { cluster: "app", id: nodeId, commands: [] }, stores);
   await Promise.all([stores.storage.close(), stores.snapshots.close()]);
   return disk;
 }
