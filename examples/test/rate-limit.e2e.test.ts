@@ -1,6 +1,6 @@
 // The rate limit holds over all nodes, and through a crash of the leader. Time is virtual.
 import type { Database } from "@quorate/sqlite";
-import { VirtualCluster } from "@quorate/sqlite/test-support";
+import { VirtualCluster } from "@quorate/sqlite/fixtures";
 import { expect, test } from "vitest";
 import { rateLimit } from "../recipes/rate-limit.ts";
 

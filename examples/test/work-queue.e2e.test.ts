@@ -1,6 +1,6 @@
 // The work queue keeps its promises when workers and leaders crash. Time is virtual.
 import type { Database } from "@quorate/sqlite";
-import { expectEverywhere, runUntil, sleep, VirtualCluster } from "@quorate/sqlite/test-support";
+import { expectEverywhere, runUntil, sleep, VirtualCluster } from "@quorate/sqlite/fixtures";
 import { expect, test } from "vitest";
 import { enqueue, type Handle, migrations, runWorker, signUp } from "../recipes/work-queue.ts";
 

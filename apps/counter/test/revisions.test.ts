@@ -1,6 +1,6 @@
 // A caller can keep the revision of a register through a restore. It must not match another value.
 
-import { InstantState } from "@quorate/node/test-support";
+import { InstantState } from "@quorate/node/fixtures";
 import { encodeCall, unwrap } from "@quorate/state/protocol";
 import { expect, test } from "vitest";
 import type { Written } from "../src/state/registers.ts";

@@ -1,6 +1,6 @@
 // `startNode` passes the options for addresses to Raft, and offers the addresses of all members.
 
-import { addressOf, Fleet } from "@quorate/raft/test-support";
+import { addressOf, Fleet } from "@quorate/raft/fixtures";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type CountingNode, startCounting } from "./support/counting-node.ts";
 

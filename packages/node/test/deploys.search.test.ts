@@ -7,7 +7,7 @@ import {
   type Instance as InstanceOf,
   type InstanceOptions,
   voterIdsOf,
-} from "@quorate/raft/test-support";
+} from "@quorate/raft/fixtures";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type CountingNode, startCounting } from "./support/counting-node.ts";
 import { hit } from "./support/state-cluster.ts";

@@ -1,6 +1,6 @@
 // A follower requests the facts that only its leader has.
 
-import { Site } from "@quorate/raft/test-support";
+import { Site } from "@quorate/raft/fixtures";
 import { expect, onTestFinished, test } from "vitest";
 import { callTypes } from "../src/peer-calls.ts";
 import { startCounting } from "./support/counting-node.ts";

@@ -52,6 +52,7 @@ const requiredFile = "tooling/testkit/package.json";
 /** The benchmarks, and the tools that they import. */
 const benchmarkSources = [
   "tooling/bench/src",
+  "tooling/system-tests/src",
   "tooling/testkit/package.json",
   "tooling/testkit/src",
   "tooling/repo/src/workspace.ts",

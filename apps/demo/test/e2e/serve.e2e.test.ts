@@ -2,12 +2,12 @@
 // replaced.
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:net";
-import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { getProgram } from "@quorate/testkit/programs";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { findFreePorts, findTakenPorts, fixedPorts } from "../../src/ports.ts";
 
@@ -19,8 +19,7 @@ const [, curlLines = "false", shownResponses = ""] =
 let cwd = "";
 let port = 0;
 beforeEach(async () => {
-  cwd = mkdtempSync(join(tmpdir(), "quorate-serve-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  cwd = temporaryDirectory();
   port = await freeFirstPort();
 });
 

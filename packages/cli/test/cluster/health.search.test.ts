@@ -1,11 +1,11 @@
 // `quorate status`, `quorate doctor` and `/readyz` report faults of real nodes.
 
-import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { memoryDisk, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import { brokerDown, ids, unreachable } from "@quorate/server/fixtures";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { OperatedCluster } from "../support/operated-cluster.ts";
 
 test("a healthy cluster tolerates one failure and has no conditions", async () => {
@@ -183,8 +183,7 @@ test("doctor advises no recovery for a node that is cut off from a working clust
 
 test("a bundle has events and metrics of all nodes, and neither passwords nor data", async () => {
   await using cluster = await OperatedCluster.start();
-  const folder = await mkdtemp(join(tmpdir(), "quorate-doctor-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  const folder = temporaryDirectory();
   await cluster.write("secret-key", "secret-value");
   await cluster.cli([
     "doctor",

@@ -1,12 +1,12 @@
 // quorate backup: which files it keeps, and that a failure deletes none.
 
-import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { crc32 } from "node:zlib";
 import { oneNode } from "@quorate/server/fixtures";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { type Nodes, run } from "../support/run.ts";
 
 const old = ["01T01", "02T01", "02T02", "03T01", "03T02", "03T03"].map(
@@ -34,8 +34,7 @@ function nodeWith(bytes: string, clusterId = "c1"): Nodes {
 }
 
 async function backUp(nodes: Nodes, ...flags: readonly string[]) {
-  const directory = mkdtempSync(join(tmpdir(), "quorate-backups-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   for (const name of [...old, ...foreign]) writeFileSync(join(directory, name), "");
   const argv = ["backup", directory, "--endpoints", "127.0.0.1:1,127.0.0.1:8101", ...flags];
   return { ...(await run(argv, nodes)), left: readdirSync(directory).toSorted() };

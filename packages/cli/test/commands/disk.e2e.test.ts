@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { LogStorage } from "@quorate/contracts";
 import { FakeService } from "@quorate/server/fixtures";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
 import { type StorageType, storesIn } from "../../src/offline/storages.ts";
@@ -187,8 +188,7 @@ describe("log verify", () => {
   });
 
   test("rejects a directory of SQLite, instead of reporting no snapshots", async () => {
-    const other = mkdtempSync(join(tmpdir(), "quorate-disk-"));
-    onTestFinished(() => rmSync(other, { recursive: true, force: true }));
+    const other = temporaryDirectory();
     writeFileSync(join(other, "raft-log.sqlite"), "");
     const { exitCode, stderr } = await run(["log", "verify", other], {});
     expect(exitCode).toBe(2);

@@ -2,13 +2,13 @@
 // loaded.
 
 import { X509Certificate } from "node:crypto";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createCredentials } from "@quorate/connection/certificates";
 import { FakeService } from "@quorate/server/fixtures";
 import { Authority } from "@quorate/testkit/certificates";
-import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { beforeEach, expect, test } from "vitest";
 import { run } from "../support/run.ts";
 import forge from "node-forge";
 
@@ -20,8 +20,7 @@ const initFlags = "--cluster demo --nodes n1 --hosts a.test,::1 --clients shop".
 const init = (folder: string) => run(["tls", "init", "--directory", folder, ...initFlags], {});
 
 beforeEach(async () => {
-  directory = mkdtempSync(join(tmpdir(), "quorate-rotate-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  directory = temporaryDirectory();
   await init(join(directory, "tls"));
   cpSync(join(directory, "tls"), join(directory, "old"), { recursive: true });
 });

@@ -1,18 +1,17 @@
 // `quorate tls init` creates, adds and renews certificates.
 
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { X509Certificate } from "node:crypto";
 import { Authority } from "@quorate/testkit/certificates";
-import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { beforeEach, describe, expect, test } from "vitest";
 import { run } from "../support/run.ts";
 
 const dayMs = 24 * 60 * 60 * 1000;
 let directory = "";
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), "quorate-tls-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  directory = temporaryDirectory();
 });
 
 const init = (...args: readonly string[]) =>

@@ -1,9 +1,9 @@
 // The offline commands never report the directory of an unknown storage as empty.
 
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { describe, expect, test } from "vitest";
 import { run } from "../support/run.ts";
 
 describe.each([
@@ -15,8 +15,7 @@ describe.each([
     "log show ROOT/data",
     "recover --data ROOT/data --into ROOT/new",
   ])("is rejected by %s", async (line) => {
-    const root = mkdtempSync(join(tmpdir(), "quorate-unknown-"));
-    onTestFinished(() => rmSync(root, { recursive: true }));
+    const root = temporaryDirectory();
     mkdirSync(join(root, "data"));
     writeFileSync(join(root, "data", file), "entries");
     const argv = line.split(" ").map((word) => word.replace("ROOT", root));

@@ -1,16 +1,15 @@
 // Loading from a file and from flags. Flags override the file, and a syntax error has a position.
 
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { Command } from "commander";
-import { afterAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { configOptions } from "../../src/config/flags.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { adapters } from "../support/adapters.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "quorate-config-"));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryDirectory();
 
 function fileWith(name: string, text: string): string {
   const path = join(directory, name);

@@ -1,16 +1,15 @@
 // The keys for instances without names: peers, voters, secret and advertise.
 
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { run } from "../support/run.ts";
 import { adapters } from "../support/adapters.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "quorate-peers-"));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryDirectory();
 
 const OLD = "a1".repeat(32);
 const NEW = `${"Zx".repeat(21)}Y=`;

@@ -1,17 +1,16 @@
 // A mistake has the same code, cause and remedy, whether it comes from code, a variable, a flag or
 // a file. The cases for single values are enumerated from the rows, so a new row needs no new case.
 
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { readdirSync } from "node:fs";
 import type { QuorateError } from "@quorate/contracts";
 import { checkOptionValues, type OptionRow, type OptionTable } from "@quorate/contracts/internal";
 import { clientLimitOptions, httpLimitOptions } from "@quorate/server/internal";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { nats } from "@quorate/transport-nats";
 import { Command } from "commander";
 import { start } from "quorate";
 import { startOptions } from "quorate/internal";
-import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
 import { configOptions, flagOf, override, variablesOf } from "../../src/config/flags.ts";
 import { type Unchecked, withValue } from "../../src/config/json.ts";
@@ -19,8 +18,7 @@ import { type ConfigKey, configKeys } from "../../src/config/keys.ts";
 import { offeredRows } from "../../src/config/library-options.ts";
 import { adapters } from "../support/adapters.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "quorate-mistakes-"));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryDirectory();
 afterEach(() => void vi.unstubAllEnvs());
 
 const secret = "a1".repeat(32);

@@ -1,10 +1,10 @@
 // One file for all nodes, environment variables, quorate-counter config check, and the JSON schema.
 
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { Ajv } from "ajv";
-import { afterAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { override } from "../../src/config/flags.ts";
 import { valueAt, withValue } from "../../src/config/json.ts";
 import { configKeys } from "../../src/config/keys.ts";
@@ -14,8 +14,7 @@ import { Problems } from "../../src/config/problems.ts";
 import { run } from "../support/run.ts";
 import { adapters } from "../support/adapters.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "quorate-shared-"));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryDirectory();
 
 const members = Object.fromEntries(
   [1, 2, 3].map((n) => [`n${n}`, { peer: `127.0.0.1:710${n}`, http: `127.0.0.1:810${n}` }]),

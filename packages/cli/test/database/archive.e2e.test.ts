@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { serve } from "@quorate/server";
-import { state } from "@quorate/sqlite/test-support";
+import { state } from "@quorate/sqlite/fixtures";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { start } from "quorate";
 import { expect, it } from "vitest";

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { serve } from "@quorate/server";
-import { corruptSecondPage, state, tearCheckpoint } from "@quorate/sqlite/test-support";
+import { corruptSecondPage, state, tearCheckpoint } from "@quorate/sqlite/fixtures";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { start } from "quorate";
 import { describe, expect, it } from "vitest";

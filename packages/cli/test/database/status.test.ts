@@ -1,7 +1,7 @@
 // The line that `status` prints for a database.
 
 import { serve } from "@quorate/server";
-import { blockWrites, VirtualCluster } from "@quorate/sqlite/test-support";
+import { blockWrites, VirtualCluster } from "@quorate/sqlite/fixtures";
 import { expect, it } from "vitest";
 import { quorate } from "./commands.ts";
 

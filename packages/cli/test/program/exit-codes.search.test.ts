@@ -1,10 +1,10 @@
 // The exit code of each command for each kind of failure. 4 means that a write may have happened.
 
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { errorCatalogue, QuorateError } from "@quorate/contracts";
-import { afterAll, describe, expect, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { describe, expect, test } from "vitest";
 import {
   failures,
   type Fetch,
@@ -18,8 +18,7 @@ import {
 import { run } from "../support/run.ts";
 import { inVirtualTime } from "../support/virtual-time.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "quorate-exit-"));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryDirectory();
 
 const writes = [
   "counter add a",

@@ -1,34 +1,20 @@
 // Commands that read SQLite files. They reject files that may lack commits, and change no input.
 
-import {
-  copyFileSync,
-  cpSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
+import { copyFileSync, cpSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { crc32 } from "node:zlib";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { DatabaseFolder, storesIn } from "../../src/offline/storages.ts";
 import { run } from "../support/run.ts";
 
-function newDirectory(): string {
-  const directory = mkdtempSync(join(tmpdir(), "quorate-backups-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  return directory;
-}
-
 const restore = (file: string) =>
-  run(["restore", file, "--data", join(newDirectory(), "data")], {});
+  run(["restore", file, "--data", join(temporaryDirectory(), "data")], {});
 
 test("a copy that has lost its WAL is rejected, also at a second attempt", async () => {
-  const original = join(newDirectory(), "shop.db");
-  const copy = join(newDirectory(), "shop.db");
+  const original = join(temporaryDirectory(), "shop.db");
+  const copy = join(temporaryDirectory(), "shop.db");
   const database = new DatabaseSync(original);
   database.exec("create table t (a); pragma journal_mode = wal; insert into t values (1)");
   for (const suffix of ["", "-shm"]) copyFileSync(original + suffix, copy + suffix);
@@ -40,7 +26,7 @@ test("a copy that has lost its WAL is rejected, also at a second attempt", async
 });
 
 test("the database in the directory of a node is rejected, and is not opened", async () => {
-  const data = newDirectory();
+  const data = temporaryDirectory();
   await new DatabaseFolder(data).mark();
   const folder = new DatabaseFolder(data).path;
   const file = join(folder, "database-0.sqlite");
@@ -64,7 +50,7 @@ test.each([
   ["restore", restore],
   ["snapshot inspect", (file: string) => run(["snapshot", "inspect", file], {})],
 ])("%s writes nothing beside a backup, which may be on a read-only volume", async (_, read) => {
-  const volume = newDirectory();
+  const volume = temporaryDirectory();
   const file = join(volume, "shop #1?.db");
   const database = new DatabaseSync(file);
   database.exec("pragma journal_mode = wal; create table t (a)");
@@ -76,7 +62,7 @@ test.each([
 });
 
 test("recover rejects a running node, and writes neither into nor beside a killed one", async () => {
-  const running = newDirectory();
+  const running = temporaryDirectory();
   await using stores = storesIn("sqlite", running);
   await stores.storage.load();
   await stores.storage.initialise({ clusterName: "demo", nodeId: "n1", incarnation: "0a1b" });
@@ -94,10 +80,10 @@ test("recover rejects a running node, and writes neither into nor beside a kille
   const entries = [{ index: 1, term: 1, kind: "command", data: Uint8Array.of(1) }] as const;
   await stores.storage.write({ entries, hardState: { term: 1, votedFor: "n1" } });
   const recover = (data: string) =>
-    run(["recover", "--data", data, "--into", join(newDirectory(), "a/b"), "--yes"], {});
+    run(["recover", "--data", data, "--into", join(temporaryDirectory(), "a/b"), "--yes"], {});
   expect((await recover(running)).stderr).toContain("QUORATE_DATA_LOCKED");
 
-  const volume = newDirectory();
+  const volume = temporaryDirectory();
   const killed = join(volume, "data");
   cpSync(running, killed, { recursive: true });
   const look = () => [contentOf(killed), statSync(volume, { bigint: true }).mtimeNs];

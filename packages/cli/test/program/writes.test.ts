@@ -1,13 +1,13 @@
 // `write` of an application's commands, and the outcome that a failed command reports. The outcome
 // covers the whole command, and not only the step that has failed.
 
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { noLeader, oneNode } from "@quorate/server/fixtures";
 import { defineState, rejection, table } from "@quorate/state";
-import { afterAll, expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { afterAll, expect, test } from "vitest";
 import { type CommandContext, UsageError } from "../../src/index.ts";
 import { startService } from "../../src/service/start-service.ts";
 import { reaching, type Run, run, runProgram } from "../support/run.ts";
@@ -177,8 +177,7 @@ test.each(["members add n4 --wait", "members replace n2 n4"])(
 );
 
 test("token create ends with 4 if it has added the hash, but cannot save the token", async () => {
-  const directory = mkdtempSync(join(tmpdir(), "quorate-token-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   const config = join(directory, "config.json");
   writeFileSync(config, "{}");
   const files = ["--config", config, "--save", join(directory, "missing", "token")];

@@ -1,20 +1,19 @@
 // Access as operators use it: the configuration, its reload, and the credentials of the command
 // line.
 
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createToken } from "@quorate/server";
 import { sampleService } from "@quorate/server/fixtures";
-import { afterAll, expect, onTestFinished, test, vi } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { runCommand } from "../../src/program/program.ts";
 import { startServer } from "../../src/service/server.ts";
 import { run, sampleProgram } from "../support/run.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "quorate-access-"));
-afterAll(() => rmSync(directory, { recursive: true, force: true }));
+const directory = temporaryDirectory();
 
 const at = (http: string) => ({ members: { n1: { peer: "127.0.0.1:7101", http } } });
 const base = { cluster: "demo", id: "n1", data: join(directory, "data"), ...at("127.0.0.1:8101") };

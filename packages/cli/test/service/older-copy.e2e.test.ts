@@ -1,11 +1,10 @@
 // How a start and a recovery treat a data directory that a peer has recognized as an older copy.
 
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { sampleService } from "@quorate/server/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
 import { recoverInto } from "../../src/offline/new-cluster.ts";
 import { type StorageType, storesIn } from "../../src/offline/storages.ts";
@@ -29,8 +28,7 @@ async function startOn(data: string, storage: object, cluster = "demo"): Promise
 
 /** Stores the rejection as a node does: it closes the storage without waiting for the write. */
 async function rejectedDirectory(type: StorageType): Promise<string> {
-  const parent = mkdtempSync(join(tmpdir(), "quorate-older-copy-"));
-  onTestFinished(() => rmSync(parent, { recursive: true }));
+  const parent = temporaryDirectory();
   const data = join(parent, "n1");
   await startOn(data, { type });
   await using stores = storesIn(type, data);

@@ -1,14 +1,13 @@
 // Which permissions a node removes from existing files.
 
-import { chmodSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { chmodSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 import { makeStoreFilesPrivate } from "../../src/service/private-files.ts";
 
 test("files of the store become private, other files and the directory stay as they are", async () => {
-  const directory = mkdtempSync(join(tmpdir(), "quorate-private-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const directory = temporaryDirectory();
   chmodSync(directory, 0o755);
   for (const name of ["raft-log.file", "raft-log.sqlite-wal", "notes.txt"]) {
     writeFileSync(join(directory, name), "");

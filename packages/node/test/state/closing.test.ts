@@ -1,6 +1,6 @@
 // `close()` and changes through any member, in a cluster with named members and without `voters`.
 
-import { listOf, Site, votersOf } from "@quorate/raft/test-support";
+import { listOf, Site, votersOf } from "@quorate/raft/fixtures";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type CountingNode, startCounting } from "../support/counting-node.ts";
 import { hit } from "../support/state-cluster.ts";

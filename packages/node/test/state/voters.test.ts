@@ -1,6 +1,6 @@
 // `close()` and `ready()` of a node whose vote matters. The rules for votes are tested in Raft.
 
-import { listOf, Site, votersOf } from "@quorate/raft/test-support";
+import { listOf, Site, votersOf } from "@quorate/raft/fixtures";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type CountingNode, startCounting } from "../support/counting-node.ts";
 import { hit } from "../support/state-cluster.ts";

@@ -1,6 +1,6 @@
 // A node of `startNode` as a member of the `Site` or the `Fleet` of Raft's tests.
 
-import type { Member, MemberOptions } from "@quorate/raft/test-support";
+import type { Member, MemberOptions } from "@quorate/raft/fixtures";
 import { startNode } from "../../src/index.ts";
 import { counters, hit, type Node } from "./state-cluster.ts";
 

@@ -9,7 +9,7 @@ import {
   VirtualClock,
 } from "@quorate/memory";
 import type { NodeEvent } from "@quorate/raft";
-import { ListedConditions } from "@quorate/raft/test-support";
+import { ListedConditions } from "@quorate/raft/fixtures";
 import { defineState, rejection, type State, table } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import { seededRandom } from "@quorate/testkit/random";

@@ -41,7 +41,7 @@ let lastHit = 0;
 export async function startMember(options: MemberOptions): Promise<RaftMember> {
   const { clock, wallClock = Date.now } = options;
   const monitor = new NodeMonitor({ clock, wallClock });
-  const raft = await RaftNode.start({
+  const raft: TestNode = await RaftNode.start({
     ...options,
     stateMachine: new WordList(),
     monitor,

@@ -7,7 +7,7 @@ import {
   QuorateError,
   systemClock,
 } from "@quorate/contracts";
-import { InstantState } from "@quorate/node/test-support";
+import { InstantState } from "@quorate/node/fixtures";
 import {
   type CallOptions,
   type MembershipChange,

@@ -4,6 +4,7 @@
 import type { LogStorage, Transport, TransportEvent, TransportReceiver } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage, memoryNetwork, VirtualClock } from "@quorate/memory";
 import { encodeBody } from "@quorate/state/protocol";
+import { seededRandom } from "@quorate/testkit/random";
 import type { NodeStatus, ServiceEvent } from "../../src/http/index.ts";
 import {
   type RunningSample,
@@ -27,7 +28,7 @@ export class VirtualCluster implements AsyncDisposable {
   loses: (message: Parameters<Transport["send"]>[0]) => boolean = () => false;
   readonly #network = memoryNetwork();
   readonly #receivers = new Map<string, TransportReceiver>();
-  #seed = 1;
+  readonly #random = seededRandom(1);
 
   /** Returns a cluster that n1 leads. */
   static async start<Cluster extends VirtualCluster>(
@@ -51,7 +52,7 @@ export class VirtualCluster implements AsyncDisposable {
       transport: this.#transport(id),
       clock: this.clock,
       wallClock: () => epochMs + this.clock.now(),
-      random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
+      random: this.#random,
       onEvent: () => {},
       ...options,
       raft: { electionTimeoutMs: [150, 300], heartbeatMs: 50, ...options.raft },

@@ -2,7 +2,7 @@
 
 import type { DatabaseSync } from "node:sqlite";
 import { startNode } from "@quorate/node";
-import { VirtualThread } from "@quorate/node/test-support";
+import { VirtualThread } from "@quorate/node/fixtures";
 import type { NodeEvent } from "@quorate/raft";
 import type { PageLimits } from "../../src/replication/replicated-pages.ts";
 import type { DatabaseEngine } from "../../src/start/database-engine.ts";

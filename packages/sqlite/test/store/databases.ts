@@ -3,7 +3,7 @@
 import { crc32 } from "node:zlib";
 import type { SnapshotPosition, SnapshotReader, SnapshotStore } from "@quorate/contracts";
 import type { FileSystem } from "@quorate/storage-file/internal";
-import { openFileSnapshotStore, TestDisk } from "@quorate/storage-file/test-support";
+import { openFileSnapshotStore, TestDisk } from "@quorate/storage-file/fixtures";
 import { mulberry } from "@quorate/testkit/random";
 import { checksumOf, emptyDatabase, PAGE_BYTES } from "../../src/pages/page.ts";
 import { encodeHeader, encodeRecord, type StreamHeader } from "../../src/pages/page-stream.ts";

@@ -13,9 +13,9 @@ import {
   VirtualClock,
 } from "@quorate/memory";
 import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
-import { VirtualThread } from "@quorate/node/test-support";
+import { VirtualThread } from "@quorate/node/fixtures";
 import type { NodeEvent, SnapshotTuning } from "@quorate/raft";
-import { ListedConditions } from "@quorate/raft/test-support";
+import { ListedConditions } from "@quorate/raft/fixtures";
 import type { State } from "@quorate/state";
 import { seededRandom } from "@quorate/testkit/random";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";

@@ -1,6 +1,6 @@
 // The slowest write during a rolling deploy of three instances with DNS and a secret. Each new
 // instance has a new address and an empty disk. Every ready instance writes 100 times a second.
-import { Fleet, inOneHour } from "@quorate/system-tests/fleet";
+import { Fleet, inOneHour, writesOf } from "@quorate/system-tests/fleet";
 import type { Benchmark } from "../measure.ts";
 
 export const deployBenchmark: Benchmark = {
@@ -12,12 +12,10 @@ export const deployBenchmark: Benchmark = {
     await fleet.add(3, { bootstrapUntil: inOneHour() });
     return async (_sampleMs, isWarmUp) => {
       if (isWarmUp) return 0;
-      const earlier = new Map(fleet.processes.map((each) => [each, each.reported("wrote").length]));
+      const earlier = new Map(fleet.processes.map((each) => [each, writesOf(each).length]));
       await fleet.replaceInTurn();
-      await Promise.all(fleet.running.map((each) => each.next("wrote")));
-      const writes = fleet.processes.flatMap((each) =>
-        each.reported("wrote").slice(earlier.get(each)),
-      );
+      await Promise.all(fleet.running.map((each) => each.reported(/^wrote/, each.events.length)));
+      const writes = fleet.processes.flatMap((each) => writesOf(each).slice(earlier.get(each)));
       return Math.max(...writes.map(({ tookMs }) => tookMs));
     };
   },

@@ -1,6 +1,6 @@
 // `pnpm mix` runs the code of the other version, and explains why a version cannot be used.
 import { join } from "node:path";
-import { firstFailure } from "@quorate/simulator/test-support";
+import { firstFailure } from "@quorate/simulator/fixtures";
 import { start } from "@quorate/testkit/processes";
 import { expect, test } from "vitest";
 import { dependenciesOf } from "../../src/versions/from-registry.ts";

@@ -4,7 +4,7 @@ import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { Codec, Envelope, Message } from "@quorate/contracts";
 import { byDepth } from "@quorate/repo/depth";
 import type { SimulationFailure } from "@quorate/simulator";
-import { firstFailure } from "@quorate/simulator/test-support";
+import { firstFailure } from "@quorate/simulator/fixtures";
 import { Packr } from "msgpackr";
 import { expect, test } from "vitest";
 import { presentBuild } from "../../src/versions/builds.ts";

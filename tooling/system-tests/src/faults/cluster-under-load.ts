@@ -1,13 +1,9 @@
 // A cluster of real service processes with clients that write continuously. A test injects its
 // fault, and then checks that no acknowledged write was lost or applied twice.
 
-import { Cluster } from "@quorate/demo/cluster";
-import { Ledger } from "@quorate/demo/ledger";
-import { Observer } from "@quorate/demo/observer";
-import { proveReplicas } from "@quorate/demo/replicas";
+import { Cluster, Ledger, Observer, proveReplicas, Workload } from "@quorate/demo/fixtures";
 import { serverCommand } from "@quorate/demo/server-command";
 import { until } from "@quorate/demo/wait";
-import { Workload } from "@quorate/demo/workload";
 
 const workers = 6;
 const writesPerSecond = 300;

@@ -2,8 +2,7 @@
 // real nodes.
 
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   type FaultyArchive,
@@ -23,7 +22,8 @@ import {
 } from "@quorate/server/fixtures";
 import { provideProgram } from "@quorate/testkit/debian-package";
 import { programs } from "@quorate/testkit/programs";
-import { expect, onTestFinished, test, type TestContext } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test, type TestContext } from "vitest";
 
 type Action = (cluster: VirtualCluster, archive: FaultyArchive) => unknown;
 
@@ -78,8 +78,7 @@ function evaluate(
   series: object[],
   expected: (readonly [string, readonly string[]])[],
 ): string {
-  const scratch = mkdtempSync(join(tmpdir(), "quorate-rules-"));
-  onTestFinished(() => rmSync(scratch, { recursive: true }));
+  const scratch = temporaryDirectory();
   const checks = expected.map(([expr, all]) => ({
     expr,
     eval_time: "20m",

@@ -1,8 +1,7 @@
 // Real processes archive to a real S3 server, and then lose all their disks. A restore returns a
 // prefix of the history, with every write up to the index that was reported as archived.
 
-import { Cluster } from "@quorate/demo/cluster";
-import { Observer } from "@quorate/demo/observer";
+import { Cluster, Observer } from "@quorate/demo/fixtures";
 import { serverCommand } from "@quorate/demo/server-command";
 import { S3Server, s3Credentials, skipWithoutS3Server } from "@quorate/testkit/s3-server";
 import { beforeEach, expect, onTestFinished, test } from "vitest";

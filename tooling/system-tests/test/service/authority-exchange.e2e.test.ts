@@ -1,15 +1,15 @@
 // Replaces the certificate authority by hand, in the steps of the guide, while a client writes.
 
-import { appendFileSync, copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { appendFileSync, copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type InitResult, initTls } from "@quorate/cli/tls/internal";
 import { connect } from "@quorate/client";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { MemoryCluster, type SampleState } from "@quorate/server/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 
 const nodes = ["n1", "n2", "n3"];
 
@@ -31,8 +31,7 @@ function deploy({ ca, nodes: nodeFiles }: InitResult, directory: string) {
 }
 
 test("the authority is exchanged under load while nodes restart, and every acknowledged write is kept", async () => {
-  const directory = mkdtempSync(join(tmpdir(), "quorate-exchange-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const directory = temporaryDirectory();
   const init = (name: string) =>
     initTls({
       directory: join(directory, name),

@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { startService } from "@quorate/counter";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { afterAll, describe, expect, test, vi } from "vitest";
 import { bin } from "../../src/service/bin.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -39,8 +40,7 @@ const untilEnd = "echo $$ > started; until [ -e end ]; do sleep 0.02; done";
  * type on its keyboard by writing to descriptor 9.
  */
 async function bash(script: string, { inTerminal = false } = {}): Promise<string> {
-  const cwd = mkdtempSync(join(tmpdir(), "quorate-shell-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const cwd = temporaryDirectory();
   writeFileSync(join(cwd, "test.sh"), helpers + script);
   const line = inTerminal
     ? "mkfifo keys; exec 9<> keys; script -qc 'exec bash test.sh > out' /dev/null <&9 > screen"

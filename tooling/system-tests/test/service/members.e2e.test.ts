@@ -1,18 +1,18 @@
 // Real processes join and leave a cluster under load. Every acknowledged write must remain.
 import { readFileSync, rmSync } from "node:fs";
-import type { Cluster } from "@quorate/demo/cluster";
 import {
   ask,
+  type Cluster,
+  Ledger,
+  type Observer,
   prepareCluster,
+  proveReplicas,
   type TestCluster,
   type TransportName,
   transports,
-} from "@quorate/demo/harness";
-import { Ledger } from "@quorate/demo/ledger";
-import type { Observer } from "@quorate/demo/observer";
-import { proveReplicas } from "@quorate/demo/replicas";
+  Workload,
+} from "@quorate/demo/fixtures";
 import { until } from "@quorate/demo/wait";
-import { Workload } from "@quorate/demo/workload";
 import { expect, test } from "vitest";
 
 const timeout = 120_000;

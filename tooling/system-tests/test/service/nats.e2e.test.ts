@@ -2,13 +2,15 @@
 // acknowledged write may be lost.
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
-import { Cluster } from "@quorate/demo/cluster";
-import { testedCommand } from "@quorate/demo/harness";
-import { Ledger } from "@quorate/demo/ledger";
-import { Observer } from "@quorate/demo/observer";
-import { proveReplicas } from "@quorate/demo/replicas";
+import {
+  Cluster,
+  Ledger,
+  Observer,
+  proveReplicas,
+  testedCommand,
+  Workload,
+} from "@quorate/demo/fixtures";
 import { until } from "@quorate/demo/wait";
-import { Workload } from "@quorate/demo/workload";
 import { assert, expect, onTestFinished, test } from "vitest";
 
 const withinMs = 30_000;

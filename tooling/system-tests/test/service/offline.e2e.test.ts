@@ -3,30 +3,22 @@
 import { createHash } from "node:crypto";
 import {
   existsSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   rmSync,
   truncateSync,
   writeFileSync,
 } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Cluster } from "@quorate/demo/cluster";
-import { ask, prepareCluster, quorate } from "@quorate/demo/harness";
+import { ask, type Cluster, prepareCluster, quorate } from "@quorate/demo/fixtures";
 import { until } from "@quorate/demo/wait";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
 
 const timeout = 120_000;
 /** A token counts microseconds. During a test, only a restore can raise a token by this much. */
 const YEAR_OF_TOKENS = 365 * 86_400e6;
 const increments = "/v1/counters/hits/increments";
-
-function temporary(): string {
-  const directory = mkdtempSync(join(tmpdir(), "quorate-offline-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-  return directory;
-}
 
 /**
  * Returns every file with a hash of its contents. Two kinds of files change without a write: locks
@@ -69,7 +61,7 @@ test.each(["file", "sqlite"] as const)(
     const { lastApplied } = await observer.leader();
     await observer.applied(lastApplied, ["n1"]);
     const { data } = cluster.member("n1");
-    const into = join(temporary(), "n1");
+    const into = join(temporaryDirectory(), "n1");
     const recover = [
       "recover",
       "--data",
@@ -136,7 +128,7 @@ test("a saved snapshot becomes a new cluster with every write acknowledged befor
   const leader = await observer.leader();
   const { url } = cluster.member(leader.id);
   for (let at = 0; at < 20; at += 1) await add(url, `key-${at}`);
-  const directory = temporary();
+  const directory = temporaryDirectory();
   const file = join(directory, "backup.snapshot");
   const endpoints = cluster.urls.join(",");
   const saved = await quorate(["snapshot", "save", file, "--endpoints", endpoints]);

@@ -1,14 +1,9 @@
 // A cluster moves from one transport to another and back, node by node, under load, and loses
 // nothing.
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { initTls } from "@quorate/cli/tls/internal";
-import { others, startCluster } from "@quorate/demo/harness";
-import { Ledger } from "@quorate/demo/ledger";
-import { proveReplicas } from "@quorate/demo/replicas";
+import { Ledger, others, proveReplicas, startCluster, Workload } from "@quorate/demo/fixtures";
 import { until } from "@quorate/demo/wait";
-import { Workload } from "@quorate/demo/workload";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFinished, test } from "vitest";
 
@@ -20,8 +15,7 @@ type TransportOf = (id: string) => object;
 const plain: TransportOf = () => ({ type: "tcp" });
 
 async function makeTls(nodes: readonly string[]): Promise<TransportOf> {
-  const directory = mkdtempSync(join(tmpdir(), "quorate-switch-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const directory = temporaryDirectory();
   const made = await initTls({ directory, cluster: "demo", nodes, validDays: 1, renew: false });
   return (id) => {
     const { cert, key } = made.nodes.find((node) => node.id === id) ?? {};

@@ -50,7 +50,7 @@ export function* manifestArrows({ packages }: Repository): Findings {
 }
 
 /**
- * A relative import stays inside its package, and shipped sources import only their dependencies.
+ * No package imports the files of another by path. Shipped sources import only their dependencies.
  * knip finds the other imports that a manifest does not declare.
  */
 export function* importArrows({ packages }: Repository): Findings {
@@ -72,9 +72,13 @@ function importProblem(
     if (join(dirname(path), specifier).startsWith(`${folder}/`)) return undefined;
     return `${specifier} leaves the package: import the other package by its name`;
   }
+  const name = packageName(specifier);
+  const isPath = /^\/(src|test)\//.test(specifier.slice(name.length));
+  if (isOwn(name) && isPath) {
+    return `${specifier} is no entry point: move the test to ${name}, or the helper to testkit`;
+  }
   const isShipped = !folder.startsWith("tooling/") && path.startsWith(`${folder}/src/`);
   if (!isShipped || isBuiltin(specifier)) return undefined;
-  const name = packageName(specifier);
   const available = [...runtimeDependencies(manifest), ...(arrowsOf(folder, [])?.bundles ?? [])];
   if (available.includes(name)) return undefined;
   return `${name} is not among the dependencies of ${folder}`;

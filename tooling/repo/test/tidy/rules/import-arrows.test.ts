@@ -41,6 +41,9 @@ test.each([
   ["packages/node/src/a.ts", 'import { Raft } from "../../core/src/index.ts";'],
   ["packages/node/src/a.ts", 'import { root } from "../../../tooling/repo/src/workspace.ts";'],
   ["tooling/bench/src/a.ts", 'import { root } from "../../repo/src/workspace.ts";'],
+  ["packages/node/src/a.ts", 'import { Raft } from "@quorate/core/src/raft.ts";'],
+  ["packages/node/test/a.test.ts", 'import { a } from "@quorate/core/test/support/a.ts";'],
+  ["tooling/bench/src/a.ts", 'import { a } from "create-quorate/src/command.ts";'],
 ])("%s may not say %s", (path, text) => {
   expect(check(path, `\n${text}\n`)).toEqual([expect.stringContaining(`${path}:2 `)]);
 });

@@ -1,7 +1,7 @@
 // Compares the reports of all instances with each other, and with the state of the cluster.
 
-import type { Fleet } from "./fleet.ts";
-import type { Step, Write } from "./instance.ts";
+import { type Fleet, writesOf } from "./fleet.ts";
+import type { Step } from "./instance.ts";
 
 /**
  * Returns a description of each failed call, lost write, repeated write and overlap of two lock
@@ -12,9 +12,7 @@ export async function audit({ running, processes }: Fleet): Promise<readonly str
     [/^wrote/, /^worked/].map((pattern) => each.reported(pattern, each.events.length)),
   );
   await Promise.all(nextReports);
-  const writes = processes.flatMap((each) =>
-    each.textsOf("wrote").map((text): Write => JSON.parse(text)),
-  );
+  const writes = processes.flatMap(writesOf);
   const steps = processes.flatMap((each) =>
     each
       .textsOf("worked")

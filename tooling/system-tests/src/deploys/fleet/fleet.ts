@@ -9,7 +9,7 @@ import { until } from "@quorate/demo/wait";
 import { type DnsServer, startDnsServer } from "@quorate/testkit/dns-server";
 import { findFreePorts } from "@quorate/testkit/ports";
 import { MemberProcess, PATIENCE_MS } from "../../members/member-process.ts";
-import type { InstanceProcess, Settings, Status } from "./instance.ts";
+import type { InstanceProcess, Settings, Status, Write } from "./instance.ts";
 
 const NAME = "shop.test";
 const HOUR_MS = 3_600_000;
@@ -26,6 +26,10 @@ export function inOneHour(): string {
 /** The `id` of an instance is its IP address. The node's own id is empty until it has started. */
 export function nodeIdOf(instance: InstanceProcess): string {
   return instance.textsOf("started")[0] ?? "";
+}
+
+export function writesOf(instance: InstanceProcess): readonly Write[] {
+  return instance.textsOf("wrote").map((text): Write => JSON.parse(text));
 }
 
 export class Fleet {

@@ -20,7 +20,7 @@ export type Settings = {
 export type InstanceProcess = MemberProcess<Settings, typeof methods>;
 
 /** The JSON of the event `wrote`. */
-export type Write = { readonly key: string; readonly count: number };
+export type Write = { readonly key: string; readonly count: number; readonly tookMs: number };
 /** The JSON of the event `worked`. All processes share the machine's monotonic clock. */
 export type Step = { readonly token: number; readonly atMs: number };
 
@@ -81,8 +81,10 @@ async function serve(): Promise<void> {
 async function write(): Promise<void> {
   for (let turn = 0; !node.signal.aborted; turn += 1) {
     const key = `${process.pid}-${turn}`;
+    const startedAtMs = now();
     const count = await node.call.counter.increment(key, patience);
-    reportEvent("wrote", JSON.stringify({ key, count } satisfies Write));
+    const tookMs = now() - startedAtMs;
+    reportEvent("wrote", JSON.stringify({ key, count, tookMs } satisfies Write));
     await delay(PACE_MS);
   }
 }

@@ -3,7 +3,7 @@
 
 import { type CommittedCommand, QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
-import { decodeProposal } from "@quorate/node/test-support";
+import { decodeProposal } from "@quorate/node/fixtures";
 import type { OpenedSession } from "@quorate/state/internal";
 import { encodeBody, type Request, TABLES } from "@quorate/state/protocol";
 import type { System } from "../comparison.ts";

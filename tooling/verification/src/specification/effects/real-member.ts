@@ -3,7 +3,7 @@
 // proposal.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { CallLayer, decodeProposal, type LoggedBatch } from "@quorate/node/test-support";
+import { CallLayer, decodeProposal, type LoggedBatch } from "@quorate/node/fixtures";
 import { defineState, rejection, table } from "@quorate/state";
 import { resolveLimits, TableEngine } from "@quorate/state/internal";
 import { decodeCompletion, type Request } from "@quorate/state/protocol";
