@@ -2,7 +2,7 @@
 // The methods check the user's arguments, and leave the work to leases/ and jobs/.
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { nodeOf, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { InternalCaller, LocksCaller } from "./caller.ts";
 import { jobLogOf } from "./jobs/log.ts";
@@ -85,8 +85,8 @@ const { exactObject, is, optional } = schema;
 const lockFields = { ttlMs: optional(inputs.ttlMs), signal: optional(schema.signal) };
 const schemas = {
   caller: is('a node or client whose state has "locks: locks.state"', (caller) => {
-    // The cast is safe for any value, because each step tolerates a missing field.
-    return (caller as Partial<LocksCaller> | undefined)?.call?.locks !== undefined;
+    const { call, watch }: Partial<LocksCaller> = Object(caller);
+    return call?.locks !== undefined && watch !== undefined;
   }),
   locks: exactObject<LocksOptions>({
     owner: optional(inputs.text),
@@ -146,7 +146,12 @@ export class Locks {
   readonly #runner: Runner;
 
   constructor(caller: LocksCaller, options: LocksOptions) {
-    checkArgument(schemas.caller, "the first argument of locks", caller);
+    check(schemas.caller, {
+      name: "the first argument of locks",
+      value: caller,
+      code: "QUORATE_ARGUMENT_INVALID",
+      hint: 'pass the result of start or connect. In a test, use data: ":memory:", not localState',
+    });
     checkArgument(schemas.locks, "options", options);
     const { owner = caller.id ?? "client", clock = systemClock, maxClockDrift = 0.1 } = options;
     // `locks.state` has all commands of the definition. Only its type hides some of them.

@@ -180,3 +180,12 @@ test("the tables of locks have no change feed, in the types and at run time", ()
   expectTypeOf<keyof typeof changes.shop>().toEqualTypeOf<"orders">();
   expect(changes).toEqual({ locks: {}, shop: { orders: expect.any(Function) } });
 });
+
+test("locks rejects a local state, and names a node in memory instead", () => {
+  const local = localState({ locks: locks.state });
+  const rejection = {
+    code: "QUORATE_ARGUMENT_INVALID",
+    hint: expect.stringContaining('":memory:"'),
+  };
+  expect(() => locks(local as never)).toThrow(expect.objectContaining(rejection));
+});

@@ -241,7 +241,10 @@ function pragmaRejected(name: string): QuorateError {
   }
   if (reservedPragmas.has(name)) {
     const message = `PRAGMA ${name} cannot be set, because replication depends on its value`;
-    return rejected(message, "remove the statement; change the schema with ALTER TABLE or migrate");
+    const hint =
+      "remove the statement; change the schema with ALTER TABLE or migrate. " +
+      "For a dump with FTS5, load it into a file with sqlite3, and pass that as the option from";
+    return rejected(message, hint);
   }
   return rejected(
     `PRAGMA ${name} cannot be set, because it would change only one connection of one node`,

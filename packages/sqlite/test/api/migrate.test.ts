@@ -97,6 +97,21 @@ describe("migrate", () => {
     await expectEverywhere(cluster, counts, [{ t: 1999, log: 2000 }]);
   });
 
+  it("rejects the dump of an FTS5 table, and names the option from", async () => {
+    const cluster = await VirtualCluster.start();
+    const dump = `
+      PRAGMA foreign_keys=OFF;
+      BEGIN TRANSACTION;
+      PRAGMA writable_schema=ON;
+      INSERT INTO sqlite_schema VALUES('table','t','t',0,'CREATE VIRTUAL TABLE t USING fts5(a)');
+      COMMIT;`;
+
+    const migrating = cluster.settle(cluster.follower.migrate([dump]));
+
+    const hint = expect.stringContaining("the option from");
+    await expect(migrating).rejects.toMatchObject({ code: "QUORATE_SQL_REJECTED", hint });
+  });
+
   it.each([2, 3])("retries a large step if the leader is lost at chunk %i", async (chunk) => {
     const cluster = await VirtualCluster.start([first]);
     const { leader, follower } = cluster;
