@@ -1,7 +1,7 @@
 // The functions and aggregates of a connection. They stay in the application's thread, with their
 // closures. A read calls them while that thread waits for its rows: see thread/functions.ts.
 
-import { toValue } from "./parameters.ts";
+import { toDriverValue } from "./parameters.ts";
 import type { Callback, Returned } from "./protocol.ts";
 import { fromValue } from "./rows.ts";
 
@@ -48,7 +48,7 @@ export class Functions {
       return { error: `wrong number of arguments to function ${name}()` };
     }
     try {
-      const value = toValue(this.#run(definition, callback));
+      const value = toDriverValue(this.#run(definition, callback));
       if (value !== undefined) return { value };
       throw new TypeError(`User-defined function ${name}() returned an invalid value`);
     } catch (error) {

@@ -1,7 +1,9 @@
 // Turns the arguments of a statement into one value for each parameter. The rules and the errors
 // are those of better-sqlite3, because programs depend on both.
 
+import { isAnyArrayBuffer } from "node:util/types";
 import type { Value } from "@quorate/sqlite/internal";
+import { toValue } from "@quorate/sqlite/values/internal";
 
 /** `names` has the name of each parameter with its prefix, or null for a plain `?`. */
 export function bindValues(names: readonly (string | null)[], args: readonly unknown[]): Value[] {
@@ -43,22 +45,17 @@ export function bindValues(names: readonly (string | null)[], args: readonly unk
   return values;
 }
 
-/** Returns undefined for a value that SQLite cannot store. Every `number` is a REAL. */
-export function toValue(arg: unknown): Value | undefined {
-  if (arg === null || arg === undefined || Number.isNaN(arg)) return null;
-  if (typeof arg === "number") return arg;
-  if (typeof arg === "string") return arg.toWellFormed();
-  if (typeof arg === "bigint") {
-    if (BigInt.asIntN(64, arg) === arg) return arg;
-    throw new RangeError("The bound string, buffer, or bigint is too big");
-  }
-  if (!ArrayBuffer.isView(arg)) return undefined;
-  // A message would carry the whole pool of which a small Buffer is a part.
-  return new Uint8Array(arg.buffer, arg.byteOffset, arg.byteLength).slice();
+/** Returns undefined for a value of a type that better-sqlite3 rejects. */
+export function toDriverValue(arg: unknown): Value | undefined {
+  if (arg === undefined || Number.isNaN(arg)) return null;
+  if (typeof arg === "boolean" || isAnyArrayBuffer(arg)) return undefined;
+  const value = toValue(arg);
+  if (value !== undefined || typeof arg !== "bigint") return value;
+  throw new RangeError("The bound string, buffer, or bigint is too big");
 }
 
 function checkedValue(arg: unknown): Value {
-  const value = toValue(arg);
+  const value = toDriverValue(arg);
   if (value !== undefined) return value;
   throw new TypeError("SQLite3 can only bind numbers, strings, bigints, buffers, and null");
 }

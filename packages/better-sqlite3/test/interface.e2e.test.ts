@@ -94,6 +94,10 @@ const alike: Record<string, Use> = {
           .prepare("select typeof(?), typeof(?), ?")
           .raw()
           .get(1, 1n, new Uint16Array([1])),
+      () => db.prepare("select ?").get(Float32Array.of(9, 1, 9).subarray(1, 2)),
+      () => db.prepare("select ?").get(new DataView(Uint8Array.of(9, 1, 9).buffer, 1, 1)),
+      () => db.prepare("select ?").get(new ArrayBuffer(1)),
+      () => db.prepare("select ?").get(true),
       () => db.prepare("select ?").get(),
       () => db.prepare("select ?").get(1, 2),
       () => db.prepare("select :a").get(),

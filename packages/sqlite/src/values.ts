@@ -1,16 +1,16 @@
 // Converts between the values of JavaScript programs and the exact values of SQLite.
 
-import { isUint8Array } from "node:util/types";
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { checkValueCount, checkValueNames } from "./parameter-check.ts";
 import type { Result, Statement, Value } from "./sql/statement.ts";
+import { toValue } from "./sql/to-value.ts";
 
 /**
  * The value of a parameter. A whole number is bound as an INTEGER, and a boolean as 1 or 0. A
  * `bigint` must fit 64 bits.
  */
-export type SqlInput = null | boolean | number | bigint | string | Uint8Array;
+export type SqlInput = null | boolean | number | bigint | string | ArrayBufferView | ArrayBuffer;
 
 /** The value of a column. An INTEGER is a `number`, unless it is too large for one. */
 export type SqlValue = null | number | bigint | string | Uint8Array;
@@ -62,6 +62,8 @@ export function fromValue<Exact extends Value>(value: Exact): Exact | number {
 }
 
 function checked(arg: unknown, key: number | string): Value {
+  // `node:sqlite` would bind 1 as 1.0, which a TEXT column stores as "1.0".
+  if (Number.isSafeInteger(arg)) return BigInt(Number(arg));
   const value = toValue(arg);
   if (value !== undefined) return value;
   const name = `values[${JSON.stringify(key)}]`;
@@ -76,17 +78,6 @@ function listAsValue(name: string): QuorateError {
     message: `${name} must be one value, not an array`,
     hint: "put sql.join(array) into the template for a list, or store JSON.stringify(array)",
   });
-}
-
-/** Returns undefined for a value that SQLite cannot store. */
-function toValue(arg: unknown): Value | undefined {
-  if (typeof arg === "string") return arg.toWellFormed();
-  // `node:sqlite` would bind 1 as 1.0, which a TEXT column stores as "1.0".
-  if (Number.isSafeInteger(arg) || typeof arg === "boolean") return BigInt(Number(arg));
-  if (typeof arg === "number") return Number.isNaN(arg) ? undefined : arg;
-  if (typeof arg === "bigint") return BigInt.asIntN(64, arg) === arg ? arg : undefined;
-  if (isUint8Array(arg)) return new Uint8Array(arg);
-  return arg === null ? null : undefined;
 }
 
 /** An assignment to `__proto__` would not create a property. */

@@ -1,9 +1,10 @@
 // Checks the statements of the libsql client, and converts their values to those of SQLite.
 
-import { isArrayBuffer, isDate, isUint8Array } from "node:util/types";
+import { isDate } from "node:util/types";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { bind } from "../sessions/parameters.ts";
 import type { Statement, Value } from "../sql/statement.ts";
+import { toValue } from "../sql/to-value.ts";
 import { rethrow, unusableValue } from "./errors.ts";
 import type { InArgs, InStatement } from "./types.ts";
 
@@ -18,7 +19,7 @@ const inArgs = schema.is("an array or a plain object", (value) => {
 });
 const inValue = schema.is(
   "null, a boolean, a finite number, a 64-bit bigint, a string, bytes or a valid Date",
-  (value) => toValue(value) !== undefined,
+  (value) => toLibsqlValue(value) !== undefined,
 );
 const list = schema.is("an array", Array.isArray);
 
@@ -49,7 +50,7 @@ function bound(...sqlAndArgs: Parameters<typeof bind>): Statement {
 }
 
 function checked(arg: unknown, key: number | string): Value {
-  const value = toValue(arg);
+  const value = toLibsqlValue(arg);
   try {
     if (value === undefined) checkArgument(inValue, `args[${JSON.stringify(key)}]`, arg);
   } catch (error) {
@@ -58,17 +59,10 @@ function checked(arg: unknown, key: number | string): Value {
   return value ?? null;
 }
 
-/** Returns undefined for a value that SQLite cannot store. */
-function toValue(arg: unknown): Value | undefined {
-  if (typeof arg === "string") return arg.toWellFormed();
-  // Unlike `db.sql`, libsql binds a whole number as a REAL. Programs rely on that in `n / ?`.
-  if (typeof arg === "number") return Number.isFinite(arg) ? arg : undefined;
-  if (typeof arg === "bigint") return BigInt.asIntN(64, arg) === arg ? arg : undefined;
-  if (typeof arg === "boolean") return BigInt(arg);
-  if (isDate(arg)) return toValue(arg.getTime());
-  if (isUint8Array(arg)) return new Uint8Array(arg);
-  if (isArrayBuffer(arg)) return new Uint8Array(arg.slice(0));
-  return arg === null ? null : undefined;
+/** Unlike `db.sql`, libsql binds a whole number as a REAL. Programs rely on that in `n / ?`. */
+function toLibsqlValue(arg: unknown): Value | undefined {
+  if (arg === Infinity || arg === -Infinity) return undefined;
+  return toValue(isDate(arg) ? arg.getTime() : arg);
 }
 
 function isTuple(listed: Listed): listed is readonly [string, InArgs?] {

@@ -10,7 +10,7 @@ export type TransactionMode = "write" | "read" | "deferred";
 export type Value = null | string | number | bigint | ArrayBuffer;
 
 /** A number is bound as a REAL, and a `Date` as its milliseconds. */
-export type InValue = Value | boolean | Uint8Array | Date;
+export type InValue = Value | boolean | ArrayBufferView | Date;
 
 export type InArgs = readonly InValue[] | Readonly<Record<string, InValue>>;
 

@@ -35,6 +35,9 @@ describe("values", () => {
     ["\ud800", "text", "\ufffd"],
     [new Uint8Array(0), "blob"],
     [Buffer.from([9, 0, 255]).subarray(1), "blob", Uint8Array.of(0, 255)],
+    [Float32Array.of(9, 1, 9).subarray(1, 2), "blob", Uint8Array.of(0, 0, 128, 63)],
+    [new DataView(Uint8Array.of(9, 1, 9).buffer, 1, 1), "blob", Uint8Array.of(1)],
+    [Uint8Array.of(1, 2).buffer, "blob", Uint8Array.of(1, 2)],
   ];
 
   it.each(roles)("keep their type in a write, a transaction and a read of the %s", async (role) => {
@@ -53,7 +56,7 @@ describe("values", () => {
   it("are rejected if SQLite cannot store them", async () => {
     const { leader } = await VirtualCluster.start();
 
-    for (const value of [undefined, NaN, 2n ** 63n, new Date(0), {}, [], new Int8Array(1)]) {
+    for (const value of [undefined, NaN, 2n ** 63n, new Date(0), {}, []]) {
       const rejection = { ...invalid, message: expect.stringContaining("values[1] must be") };
       await expect(leader.sql`select ${1}, ${value as never}`).rejects.toMatchObject(rejection);
     }

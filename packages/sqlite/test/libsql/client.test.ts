@@ -38,6 +38,16 @@ describe("the libsql client", () => {
     ]);
   });
 
+  it("binds only the bytes that a view shows", async () => {
+    const { cluster, client } = await start();
+    const { buffer } = Float32Array.of(9, 1, 9);
+    const views = [new Float32Array(buffer, 4, 1), new DataView(buffer, 6, 2)];
+
+    const { rows } = await cluster.settle(client.execute("select hex(?) a, hex(?) b", views));
+
+    expect(rows).toEqual([{ a: "0000803F", b: "803F" }]);
+  });
+
   it.each([undefined, Number.NaN, Infinity, 2n ** 63n, new Date(Number.NaN), {}])(
     "rejects the value %s",
     async (value) => {
