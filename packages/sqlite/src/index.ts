@@ -17,6 +17,7 @@
 //   inspection/    the SQL of the cluster page, which runs in such a process
 //   wal/           the files that the engine shares with SQLite
 //   store/         checkpoints and transfers of the database file, in the worker thread
+//   offline/       verifies and exports a database without a node, for the command line
 //   pages/         the formats that the engine and the store share
 
 export type { MigrateOptions } from "./calls/steps.ts";

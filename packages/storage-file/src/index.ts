@@ -6,3 +6,13 @@ export type { FileSnapshotStoreOptions } from "./snapshots/file-snapshot-store.t
 export { files } from "./files.ts";
 export type { Files } from "./files.ts";
 export type { FileLogEvent, FileLogStorageOptions } from "./options.ts";
+export { inspectFileLog, inspectFileSnapshots } from "./inspect.ts";
+export type {
+  Corruption,
+  LogInspection,
+  LogReport,
+  ReportedEntry,
+  SegmentReport,
+  SnapshotReport,
+  SnapshotsReport,
+} from "./inspect.ts";

@@ -2,6 +2,7 @@
 // for `quorate log verify` and `quorate log show`. It runs the checks of `load`, but changes
 // nothing.
 
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import {
   type ChecksummedSnapshot,
@@ -12,7 +13,12 @@ import {
   isQuorateError,
   type StoreIdentity,
 } from "@quorate/contracts";
-import { asStorageFailure, dataLocked } from "@quorate/contracts/adapter-kit";
+import {
+  asStorageFailure,
+  checkArgument,
+  dataLocked,
+  schema,
+} from "@quorate/contracts/adapter-kit";
 import type { EntryIndex } from "./log/entry-index.ts";
 import { type FileSystem, nodeFileSystem, numbersIn, type Place } from "./disk/file-system.ts";
 import { batchKinds } from "./log/format.ts";
@@ -121,6 +127,10 @@ export type SnapshotsReport = {
 /** Both ends are inclusive. */
 type IndexRange = { readonly firstIndex: number; readonly lastIndex: number };
 
+const existingPath = schema.is(
+  "an existing path",
+  (path) => typeof path === "string" && existsSync(path),
+);
 const readAtOnceBytes = 1024 * 1024;
 
 const meanings: Readonly<Record<string, string>> = {
@@ -140,11 +150,9 @@ const meanings: Readonly<Record<string, string>> = {
  * @throws QuorateError `QUORATE_DATA_LOCKED` if a running node uses the directory, and
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
  */
-export function inspectFileLog(
-  directory: string,
-  fileSystem: FileSystem = nodeFileSystem,
-): Promise<LogInspection> {
-  return whileUnlocked({ fileSystem, directory: resolve(directory) }, "lock", inspectLog);
+export async function inspectFileLog(directory: string): Promise<LogInspection> {
+  checkArgument(existingPath, "directory", directory);
+  return inspectLogIn(resolve(directory), nodeFileSystem);
 }
 
 /**
@@ -153,12 +161,20 @@ export function inspectFileLog(
  * @throws QuorateError `QUORATE_DATA_LOCKED` if a running node uses the directory, and
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
  */
-export function inspectFileSnapshots(
+export async function inspectFileSnapshots(directory: string): Promise<SnapshotsReport> {
+  checkArgument(existingPath, "directory", directory);
+  return inspectSnapshotsIn(resolve(directory), nodeFileSystem);
+}
+
+export function inspectLogIn(directory: string, fileSystem: FileSystem): Promise<LogInspection> {
+  return whileUnlocked({ fileSystem, directory }, "lock", inspectLog);
+}
+
+export function inspectSnapshotsIn(
   directory: string,
-  fileSystem: FileSystem = nodeFileSystem,
+  fileSystem: FileSystem,
 ): Promise<SnapshotsReport> {
-  const place = { fileSystem, directory: resolve(directory) };
-  return whileUnlocked(place, "snapshot-lock", inspectSnapshots);
+  return whileUnlocked({ fileSystem, directory }, "snapshot-lock", inspectSnapshots);
 }
 
 async function inspectSnapshots(place: Place, names: readonly string[]): Promise<SnapshotsReport> {

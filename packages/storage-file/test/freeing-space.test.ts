@@ -3,7 +3,7 @@
 
 import type { LogStorage } from "@quorate/contracts";
 import { expect, test, vi } from "vitest";
-import { inspectFileLog } from "../src/inspect.ts";
+import { inspectLogIn } from "../src/inspect.ts";
 import { codeOfRejection, command, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 
@@ -70,7 +70,7 @@ test("a log that has deleted segments ahead of its compaction is opened on a ful
 });
 
 test("an inspection of such a log reports the base that a start finds", async () => {
-  const { report } = await inspectFileLog("/disk", (await compactedEarly()).fileSystem);
+  const { report } = await inspectLogIn("/disk", (await compactedEarly()).fileSystem);
   expect(report).toMatchObject({
     base: { index: 3, term: 1 },
     last: { index: 3, term: 1 },

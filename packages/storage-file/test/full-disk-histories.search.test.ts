@@ -18,7 +18,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
 import { openFileSnapshotStore } from "../src/snapshots/file-snapshot-store.ts";
 import type { FileSystem } from "../src/disk/file-system.ts";
-import { inspectFileLog } from "../src/inspect.ts";
+import { inspectLogIn } from "../src/inspect.ts";
 import type { FileLogEvent } from "../src/options.ts";
 import {
   apply,
@@ -123,7 +123,7 @@ class History {
   async open(): Promise<void> {
     while (this.#steps > 0 && this.#random() < 0.4) await this.#openWithFault();
     this.#mayReject = this.#isClosed = this.#wasToldOfShortage = false;
-    const { report } = await inspectFileLog("/disk", this.#disk.clone().fileSystem);
+    const { report } = await inspectLogIn("/disk", this.#disk.clone().fileSystem);
     const { hardState, log, metadata } = await completed(this.#stores.log.load());
     const inspected = [report.hardState, report.base, report.last.index, report.corruption];
     const isAgreed = isDeepStrictEqual(inspected, [hardState, log.base, log.lastIndex, undefined]);
@@ -225,13 +225,13 @@ class History {
   async #checkFreedSpace(): Promise<void> {
     await vi.advanceTimersByTimeAsync(5000);
     const copy = this.#disk.clone();
-    const { corruption, segments } = (await inspectFileLog("/disk", copy.fileSystem)).report;
+    const { corruption, segments } = (await inspectLogIn("/disk", copy.fileSystem)).report;
     if (corruption !== undefined) {
       this.problems.push(`corruption was reported: ${corruption.found}`);
     }
     // Without the slots, the inspection also yields the entries that were compacted early.
     copy.replace("hard-state.bin", undefined);
-    const inspection = await inspectFileLog("/disk", copy.fileSystem);
+    const inspection = await inspectLogIn("/disk", copy.fileSystem);
     for await (const { file, offset: _, ...entry } of inspection.entries({
       firstIndex: 1,
       lastIndex: Infinity,

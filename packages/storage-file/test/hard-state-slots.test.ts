@@ -5,7 +5,7 @@ import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { SEGMENT_HEADER_BYTES } from "../src/log/format.ts";
 import { hardStateFileName as slots } from "../src/log/hard-state-slots.ts";
-import { inspectFileLog } from "../src/inspect.ts";
+import { inspectLogIn } from "../src/inspect.ts";
 import { codeOfRejection, command, endOfBatches, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 
@@ -92,7 +92,7 @@ describe("a vote that was acknowledged", () => {
   test("is in the report of a directory that lost it", async () => {
     const { disk, start } = await diskWithVote();
     disk.bytesOf(segment).fill(0, start);
-    const { report } = await inspectFileLog("/disk", disk.fileSystem);
+    const { report } = await inspectLogIn("/disk", disk.fileSystem);
     expect(report.corruption).toMatchObject({ code: "QUORATE_LOG_CORRUPT", offset: start });
   });
 });

@@ -3,7 +3,13 @@
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, describe, expect, test } from "vitest";
 import { fileLogStorage } from "../src/log/file-log-storage.ts";
-import { inspectFileLog, inspectFileSnapshots, type ReportedEntry } from "../src/inspect.ts";
+import {
+  inspectFileLog,
+  inspectFileSnapshots,
+  inspectLogIn,
+  inspectSnapshotsIn,
+  type ReportedEntry,
+} from "../src/inspect.ts";
 import { codeOfRejection, command, commands, findOn, storageOn } from "./logs.ts";
 import { snapshotsOn, take } from "./snapshots.ts";
 import { TestDisk } from "./test-disk.ts";
@@ -40,7 +46,7 @@ async function entriesIn(
   looked: TestDisk,
   range: { readonly firstIndex: number; readonly lastIndex: number },
 ): Promise<readonly ReportedEntry[]> {
-  const inspection = await inspectFileLog("/disk", looked.fileSystem);
+  const inspection = await inspectLogIn("/disk", looked.fileSystem);
   const found: ReportedEntry[] = [];
   for await (const entry of inspection.entries(range)) found.push(entry);
   return found;
@@ -52,7 +58,7 @@ function contentOfDisk(looked: TestDisk): readonly (readonly [string, Uint8Array
 
 describe("an intact log", () => {
   test("is reported with its owner, term, range and segments", async () => {
-    const { report } = await inspectFileLog("/disk", disk.fileSystem);
+    const { report } = await inspectLogIn("/disk", disk.fileSystem);
     expect(report).toMatchObject({
       directory: "/disk",
       identity,
@@ -95,8 +101,8 @@ describe("an intact log", () => {
       looked.onOperation = (operation) => {
         if (operation !== "open") throw new Error(`a look did: ${operation}`);
       };
-      await inspectFileLog("/disk", looked.fileSystem);
-      await inspectFileSnapshots("/disk", looked.fileSystem);
+      await inspectLogIn("/disk", looked.fileSystem);
+      await inspectSnapshotsIn("/disk", looked.fileSystem);
       looked.onOperation = () => {};
       expect(contentOfDisk(looked)).toEqual(before);
     }
@@ -113,7 +119,7 @@ describe("a torn write", () => {
     await log.close();
     const bytes = crashed.bytesOf(name(1));
     bytes.fill(0xee, 5000, 5100);
-    const { report } = await inspectFileLog("/disk", crashed.fileSystem);
+    const { report } = await inspectLogIn("/disk", crashed.fileSystem);
     expect(report).toMatchObject({
       corruption: undefined,
       torn: { file: `/disk/${name(1)}`, offset: expect.any(Number) },
@@ -124,12 +130,12 @@ describe("a torn write", () => {
 
 describe("corruption", () => {
   test("is reported with file, offset and remedy, and the entries before it can still be read", async () => {
-    const segments = (await inspectFileLog("/disk", disk.fileSystem)).report.segments.filter(
+    const segments = (await inspectLogIn("/disk", disk.fileSystem)).report.segments.filter(
       ({ entries }) => entries !== undefined,
     );
     const second = segments[1]?.file.slice("/disk/".length) ?? "";
     disk.bytesOf(second).fill(0, 30_000, 30_001);
-    const { report } = await inspectFileLog("/disk", disk.fileSystem);
+    const { report } = await inspectLogIn("/disk", disk.fileSystem);
     expect(report.corruption).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
       file: `/disk/${second}`,
@@ -147,7 +153,7 @@ describe("corruption", () => {
 
   test("of a snapshot is reported with the block that fails, beside what its header says", async () => {
     disk.bytesOf("snapshot-0000000000000010.bin").fill(1, 70_000, 70_010);
-    const { snapshots } = await inspectFileSnapshots("/disk", disk.fileSystem);
+    const { snapshots } = await inspectSnapshotsIn("/disk", disk.fileSystem);
     expect(snapshots).toMatchObject([
       {
         index: 10,
@@ -159,7 +165,7 @@ describe("corruption", () => {
 
   test("of the identity is reported even if the log is intact", async () => {
     disk.bytesOf("raft-log.file").fill(0x20, 40, 60);
-    const { report } = await inspectFileLog("/disk", disk.fileSystem);
+    const { report } = await inspectLogIn("/disk", disk.fileSystem);
     expect(report.corruption).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
       file: "/disk/raft-log.file",
@@ -169,7 +175,7 @@ describe("corruption", () => {
 
   test("by a segment that is missing is reported", async () => {
     disk.replace(disk.fileNames.filter((file) => file.endsWith(".log"))[1] ?? "", undefined);
-    const { report } = await inspectFileLog("/disk", disk.fileSystem);
+    const { report } = await inspectLogIn("/disk", disk.fileSystem);
     expect(report.corruption?.found).toContain("missing");
   });
 });
@@ -177,10 +183,10 @@ describe("corruption", () => {
 describe("a directory that is in use", () => {
   test("is rejected, with the process that uses it", async () => {
     disk.holder = "process 42";
-    expect(await codeOfRejection(inspectFileLog("/disk", disk.fileSystem))).toBe(
+    expect(await codeOfRejection(inspectLogIn("/disk", disk.fileSystem))).toBe(
       "QUORATE_DATA_LOCKED",
     );
-    expect(await codeOfRejection(inspectFileSnapshots("/disk", disk.fileSystem))).toBe(
+    expect(await codeOfRejection(inspectSnapshotsIn("/disk", disk.fileSystem))).toBe(
       "QUORATE_DATA_LOCKED",
     );
   });
@@ -189,7 +195,7 @@ describe("a directory that is in use", () => {
     disk.onOperation = () => {
       disk.holder = "process 42";
     };
-    expect(await codeOfRejection(inspectFileLog("/disk", disk.fileSystem))).toBe(
+    expect(await codeOfRejection(inspectLogIn("/disk", disk.fileSystem))).toBe(
       "QUORATE_DATA_LOCKED",
     );
   });

@@ -4,7 +4,7 @@
 
 import { readdirSync, statSync } from "node:fs";
 import type { Command } from "commander";
-import type { DatabaseReport } from "../offline/inspect-database.ts";
+import type { DatabaseReport } from "@quorate/sqlite/offline/internal";
 import {
   describeCorrupted,
   describeDatabase,
@@ -139,9 +139,8 @@ async function inspectDatabaseIn(
   snapshot: SnapshotReport | undefined,
 ): Promise<DatabaseReport | undefined> {
   if (snapshot === undefined || snapshot.corruption !== undefined) return undefined;
-  const { inspectDatabase, readSnapshotStart } = await import("../offline/inspect-database.ts");
-  const start = await readSnapshotStart(snapshot.file);
-  return inspectDatabase(directory, { index: snapshot.index, start });
+  const { databaseInDirectory } = await import("../offline/database.ts");
+  return databaseInDirectory(directory, snapshot);
 }
 
 function requireDirectory(directory: string): void {

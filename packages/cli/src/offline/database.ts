@@ -1,15 +1,21 @@
-// The part of `recover` for a cluster of `openDatabase`. The snapshot of a
-// node only names the files of its database, so a new directory needs a copy of them too.
+// Finds the database of `openDatabase` in the data of a cluster. The snapshot of a node only names
+// the files of its database, so `recover` needs a copy of them too.
 
-import { existsSync } from "node:fs";
+import { createReadStream, existsSync } from "node:fs";
 import { basename, join } from "node:path";
-import { QuorateError } from "@quorate/contracts";
+import { fullCodeOf, QuorateError } from "@quorate/contracts";
+import { replayDatabase } from "@quorate/node/internal";
 import type { ClusterData, SnapshotSource } from "@quorate/raft";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
+import type { DatabaseReport } from "@quorate/sqlite/offline/internal";
 import { copyDurably, syncDirectory } from "../files/output-file.ts";
-import { DatabaseFolder } from "./storages.ts";
-import { type DatabaseReport, EXPORT_REMEDY, inspectDatabase } from "./inspect-database.ts";
+import { DatabaseFolder, type SnapshotReport } from "./storages.ts";
+import { importSqlite } from "./sqlite-package.ts";
 import { copySqliteFile } from "./sqlite-file.ts";
+
+const DATABASE_PREFIX = Buffer.from("QSQL");
+/** More than the header of a database in a snapshot. */
+const START_BYTES = 1024;
 
 /**
  * Copies the files that the snapshot of `clusterData` needs, if it has a database. `from` is the
@@ -44,11 +50,35 @@ export async function databaseInBackup(file: string): Promise<DatabaseReport | u
   return databaseOf(await openSnapshotFile(file), file);
 }
 
-async function databaseOf({ snapshot, chunks }: SnapshotSource, data: string) {
-  for await (const start of chunks()) {
-    return inspectDatabase(data, { index: snapshot.index, start });
+/** Verifies the database of an intact snapshot file in the directory `data`, if it has one. */
+export async function databaseInDirectory(data: string, { file, index }: SnapshotReport) {
+  const read = async (start: number, length: number) =>
+    Buffer.concat(await createReadStream(file, { start, end: start + length - 1 }).toArray());
+  const headerBytes = (await read(12, 4)).readUInt32LE();
+  return inspect(data, { index, start: await read(headerBytes, START_BYTES) });
+}
+
+/** Rejects if the data ends inside the import of its database. */
+export async function hasDatabase(data: ClusterData): Promise<boolean> {
+  try {
+    await replayDatabase({ snapshot: data.source?.chunks(), entries: data.entries });
+    return false;
+  } catch (error) {
+    if (fullCodeOf(error) !== "QUORATE_STORAGE_MISMATCH/database") throw error;
   }
+  const { replay } = await importSqlite();
+  return replay(data);
+}
+
+async function databaseOf({ snapshot, chunks }: SnapshotSource, data: string) {
+  for await (const start of chunks()) return inspect(data, { index: snapshot.index, start });
   return undefined;
+}
+
+async function inspect(data: string, snapshot: { index: number; start: Uint8Array }) {
+  if (!DATABASE_PREFIX.equals(snapshot.start.subarray(0, DATABASE_PREFIX.length))) return undefined;
+  const { inspectDatabase } = await importSqlite();
+  return inspectDatabase(data, snapshot);
 }
 
 function checkIntact({ corruption }: DatabaseReport): void {
@@ -56,6 +86,6 @@ function checkIntact({ corruption }: DatabaseReport): void {
   throw new QuorateError({
     code: corruption.code,
     message: `${corruption.file} is corrupted: expected ${corruption.expected}, found ${corruption.found}`,
-    hint: `Use the directory of another node, or restore a backup. ${EXPORT_REMEDY}`,
+    hint: corruption.remedy,
   });
 }

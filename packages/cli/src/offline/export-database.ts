@@ -5,9 +5,8 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
 import { createScratch, renameDurably } from "../files/output-file.ts";
-import { PageFile } from "./replay/page-file.ts";
-import { replay } from "./replay/replay.ts";
 import type { Source } from "./source.ts";
+import { importSqlite } from "./sqlite-package.ts";
 
 /**
  * Creates `file`, which has passed `rejectExisting`, and resolves with its size in bytes. A failure
@@ -26,6 +25,7 @@ export async function exportDatabase(file: string, source: Source): Promise<numb
 }
 
 async function writePages(path: string, source: Source): Promise<number> {
+  const { PageFile, replay } = await importSqlite();
   using pages = await PageFile.create(path, source.signal);
   const hasDatabase = await replay(source, pages);
   if (hasDatabase) return pages.finish();

@@ -24,8 +24,7 @@ import {
   storesIn,
 } from "./storages.ts";
 import { createScratch, renameDurably } from "../files/output-file.ts";
-import { copyDatabase } from "./database.ts";
-import { replay } from "./replay/replay.ts";
+import { copyDatabase, hasDatabase } from "./database.ts";
 import { rejectRunning } from "./running-node.ts";
 import { abortable, type Source } from "./source.ts";
 import { copySqliteFile, verifySqliteFile } from "./sqlite-file.ts";
@@ -110,8 +109,8 @@ export function restoreInto(
     const target = join(scratch, "new");
     await using stores = storesIn(initialVoter.type, target);
     const written = await readClusterData(stores);
-    const hasDatabase = await replay(abortable(written, source.signal));
-    if (hasDatabase) await new DatabaseFolder(target).mark();
+    const needsMark = await hasDatabase(abortable(written, source.signal));
+    if (needsMark) await new DatabaseFolder(target).mark();
     return { ...built, from: originOfSource(source) };
   });
 }

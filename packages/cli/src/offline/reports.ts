@@ -5,7 +5,7 @@ import { basename } from "node:path";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
 import { bytesText } from "../program/table.ts";
 import type { Corruption, LogReport, ReportedEntry, SegmentReport } from "./storages.ts";
-import type { DatabaseReport } from "./inspect-database.ts";
+import type { DatabaseReport } from "@quorate/sqlite/offline/internal";
 
 /** Describes files that are intact, but do not belong together. */
 export type Inconsistency = Pick<Corruption, "code" | "file" | "means" | "remedy">;

@@ -10,16 +10,15 @@ import { UsageError } from "../program/cli.ts";
 
 // For commands that inspect a data directory.
 export {
-  checkNoWalIsMissing,
   type Corruption,
-  DatabaseFolder,
   inspectFileLog,
   inspectFileSnapshots,
   type LogReport,
   type ReportedEntry,
   type SegmentReport,
   type SnapshotReport,
-} from "@quorate/storage-file/internal";
+} from "@quorate/storage-file";
+export { checkNoWalIsMissing, DatabaseFolder } from "@quorate/storage-file/internal";
 
 export type StorageType = (typeof storageTypes)[number];
 

@@ -153,7 +153,7 @@ describe("a corrupted page", () => {
     for (const argv of [["log", "verify", data], recover]) {
       const { exitCode, stdout, stderr } = await quorate(argv);
       expect(stdout + stderr).toContain("a wrong checksum in 1 of them, first in page 2");
-      expect(stdout + stderr).toContain("To export the intact data");
+      expect(stdout + stderr).toContain("export the intact data");
       expect(exitCode).toBe(1);
     }
     rmSync(join(data, "sqlite"), { recursive: true });

@@ -23,8 +23,7 @@ import {
 import type { LongWork } from "@quorate/node/internal";
 import type { Corruption } from "../repair/corruption.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
-import { summaryOfSnapshot } from "../replication/replicated-pages.ts";
-import { emptySummary, type Summary } from "../replication/summary.ts";
+import { emptySummary, type Summary, summaryOfSnapshot } from "../replication/summary.ts";
 import { sqlErrorOf } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import { isDiskFull } from "../wal/open-file.ts";

@@ -4,8 +4,6 @@
 //
 //   part     format · position · is last · count · pages · [summary, in the last part]
 //   page     page number · checksum of the new version · difference from the previous version
-//
-// offline/replay/format.ts of @quorate/cli reads these bytes too.
 
 import { QuorateError } from "@quorate/contracts";
 import { Decoder, type Encoder } from "@quorate/state/internal";

@@ -7,15 +7,15 @@
 //   spool.ts            the parts of a large transaction that is not complete yet
 //   checkpoints.ts      from frames to the database file
 
-import { Decoder, Encoder } from "@quorate/state/internal";
+import { Encoder } from "@quorate/state/internal";
 import type { DatabaseFiles } from "../wal/database-files.ts";
 import { Checkpoints } from "./checkpoints.ts";
-import { checkFormat, decodePart, type Part, writeFormat } from "./effects.ts";
+import { decodePart, type Part, writeFormat } from "./effects.ts";
 import { concatenated } from "./chunks.ts";
 import { Patch } from "./patch.ts";
 import { type BatchLimits, PendingWrites } from "./pending-writes.ts";
 import { Spool } from "./spool.ts";
-import { emptySummary, readSummary, type Summary, writeSummary } from "./summary.ts";
+import { type Summary, writeSummary } from "./summary.ts";
 import { Versions } from "./versions.ts";
 
 export type PageLimits = BatchLimits & {
@@ -129,11 +129,4 @@ export class ReplicatedPages {
     this.#spool.release();
     this.#spool = new Spool(this.#parts.files.name.directory);
   }
-}
-
-/** Reads the first chunk of `ReplicatedPages.snapshot`. */
-export function summaryOfSnapshot(chunk: Uint8Array): Summary {
-  const reader = new Decoder(chunk);
-  checkFormat(reader);
-  return readSummary(reader, emptySummary());
 }

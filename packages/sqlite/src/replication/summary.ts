@@ -1,9 +1,10 @@
 // The replicated facts about a database that are not in its pages. They stay out of the user's
 // file, because schema tools offer to drop a table that they do not know.
 
-import type { Decoder, Encoder } from "@quorate/state/internal";
+import { Decoder, type Encoder } from "@quorate/state/internal";
 import { checksumOf, emptyDatabase } from "../pages/page.ts";
 import { PageHash } from "../pages/page-hash.ts";
+import { checkFormat } from "./effects.ts";
 
 export type Catalog = {
   /** False until a node has created or imported the database. No SQL runs before that. */
@@ -42,4 +43,11 @@ export function readSummary(reader: Decoder, previous: Summary): Summary {
     // `writeSummary` has written this value.
     catalog: (reader.value() as Catalog | undefined) ?? previous.catalog,
   };
+}
+
+/** Reads the first chunk of `ReplicatedPages.snapshot`. */
+export function summaryOfSnapshot(chunk: Uint8Array): Summary {
+  const reader = new Decoder(chunk);
+  checkFormat(reader);
+  return readSummary(reader, emptySummary());
 }

@@ -10,7 +10,7 @@ import { describe, expect, it } from "vitest";
 import { type Database, openDatabase } from "../../src/index.ts";
 import { databasePath } from "../../src/pages/file-names.ts";
 import { emptyDatabase } from "../../src/pages/page.ts";
-import { summaryOfSnapshot } from "../../src/replication/replicated-pages.ts";
+import { summaryOfSnapshot } from "../../src/replication/summary.ts";
 import { FRAME_BYTES } from "../../src/wal/database-files.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { insertBlobs, queryFile, sqliteFile } from "../support/plain-sqlite.ts";

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { byDepth } from "@quorate/repo/depth";
-import { inspectFileLog, inspectFileSnapshots } from "@quorate/storage-file/internal";
+import { inspectFileLog, inspectFileSnapshots } from "@quorate/storage-file";
 import { start } from "@quorate/testkit/processes";
 import { describe, expect, test } from "vitest";
 import { LoopDisk, whyNoLoopDisks } from "../../src/faults/loop-disk.ts";

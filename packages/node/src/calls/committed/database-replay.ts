@@ -23,12 +23,17 @@ const ignoringEngine: CopyingEngine = {
   },
 };
 
-/** Makes the calls that the engine of a follower would receive. */
+/**
+ * Makes the calls that the engine of a follower would receive. Without an engine, it rejects with
+ * `QUORATE_STORAGE_MISMATCH/database` if it finds a database.
+ */
 export async function replayDatabase(
   { snapshot, entries }: Replayed,
-  { apply, restore }: Pick<Engine, "apply" | "restore">,
+  engine?: Pick<Engine, "apply" | "restore">,
 ): Promise<void> {
-  const state = new CommittedState([ignoringEngine, { ...ignoringEngine, apply, restore }]);
+  const engines = [ignoringEngine];
+  if (engine !== undefined) engines.push({ ...ignoringEngine, ...engine });
+  const state = new CommittedState(engines);
   if (snapshot !== undefined) await loadSnapshot(state, snapshot);
   for await (const some of entries()) {
     for (const { index, term, kind, data } of some) {

@@ -75,6 +75,14 @@ test("a configuration has no effect, even with the bytes of a batch", async () =
   expect(engine.apply).not.toHaveBeenCalled();
 });
 
+test("a replay without an engine rejects the effects for a database", async () => {
+  const entries = batch(1, { after: 0 }).map(
+    (data, at): Entry => ({ index: at + 1, term: 0, kind: "command", data }),
+  );
+  const replaying = replayDatabase({ snapshot: undefined, entries: () => streamOf([entries]) });
+  await expect(replaying).rejects.toMatchObject({ details: { reason: "database" } });
+});
+
 test("a replay and a follower apply the same batches of random logs", async () => {
   const random = seededRandom(1);
   let applied = 0;

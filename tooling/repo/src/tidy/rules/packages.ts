@@ -102,7 +102,11 @@ export function* projectReferences({ packages, files }: Repository): Findings {
     for (const name of needed.filter((one) => !referenced.includes(one))) {
       yield { path, message: `"references" must name ${name}: it is a dependency` };
     }
-    for (const name of referenced.filter((one) => !needed.includes(one))) {
+    // A peer needs a reference only if the sources use its types.
+    const allowed = packages
+      .filter((one) => runtimeDependencies(manifest).includes(one.manifest.name))
+      .map((one) => one.folder);
+    for (const name of referenced.filter((one) => !allowed.includes(one))) {
       yield { path, message: `"references" names ${name}, which is not a dependency` };
     }
   }

@@ -4,17 +4,10 @@
 import { closeSync, fsyncSync, ftruncateSync, openSync, readSync, writeSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { snapshotCorrupt } from "@quorate/contracts/adapter-kit";
-import {
-  applyDifference,
-  checksumOf,
-  decodePart,
-  emptyDatabase,
-  PAGE_BYTES,
-  type Part,
-} from "./format.ts";
-
-/** "Database File Format", section 1.3.3. */
-const JOURNAL_MODE_OFFSET = 18;
+import { checksumOf, emptyDatabase, PAGE_BYTES, setJournalMode } from "../pages/page.ts";
+import { applyDifference } from "../pages/page-diff.ts";
+import type { PageRecord } from "../pages/page-stream.ts";
+import { decodePart, type Part } from "../replication/effects.ts";
 
 export class PageFile implements Disposable {
   /** A descriptor, because the file handles of Yarn's Plug'n'Play cannot sync. */
@@ -37,36 +30,34 @@ export class PageFile implements Disposable {
   }
 
   /** Adds the next page of a snapshot. */
-  addRecord(record: Buffer): void {
-    const pageNumber = record.readUInt32LE(0);
-    this.#write(record.subarray(8), { pageNumber, checksum: record.readInt32LE(4) });
-    this.#pageCount = pageNumber;
+  addRecord(record: PageRecord): void {
+    this.#write(record);
+    this.#pageCount = record.pageNumber;
   }
 
-  /**
-   * Applies a transaction when its last part arrives, which may never happen. The earlier parts
-   * wait in files, because a transaction may be larger than the memory.
-   */
-  async addPart(part: Part, encoded: Uint8Array): Promise<void> {
-    const pathOf = (position: number): string => `${this.#path}.part-${position}`;
-    if (part.summary === undefined) {
-      await writeFile(pathOf(part.position), encoded);
-      return;
-    }
+  /** The parts before the last wait in files, because a transaction may exceed the memory. */
+  keepPart({ position }: Part, encoded: Uint8Array): Promise<void> {
+    return writeFile(`${this.#path}.part-${position}`, encoded);
+  }
+
+  /** Applies a transaction when its last part arrives, which may never happen. */
+  async commit(part: Part, pageCount: number): Promise<void> {
     for (let position = 0; position < part.position; position += 1) {
       this.#signal?.throwIfAborted();
-      this.#patch(decodePart(await readFile(pathOf(position))));
+      this.#patch(decodePart(await readFile(`${this.#path}.part-${position}`)));
     }
     this.#patch(part);
-    const { pageCount } = part.summary;
     if (pageCount !== this.#pageCount) ftruncateSync(this.#file, pageCount * PAGE_BYTES);
     this.#pageCount = pageCount;
   }
 
   /** Makes the file durable, and returns its size in bytes. */
   finish(): number {
+    const page = this.#page;
+    readSync(this.#file, page, 0, PAGE_BYTES, 0);
     // A database in WAL mode cannot be opened in a read-only directory.
-    writeSync(this.#file, Uint8Array.of(1, 1), 0, 2, JOURNAL_MODE_OFFSET);
+    setJournalMode(page, "rollback");
+    writeSync(this.#file, page, 0, PAGE_BYTES, 0);
     fsyncSync(this.#file);
     return this.#pageCount * PAGE_BYTES;
   }
@@ -76,16 +67,16 @@ export class PageFile implements Disposable {
   }
 
   #patch({ pages }: Part): void {
-    for (const changed of pages) {
+    for (const { pageNumber, checksum, difference } of pages) {
       // The previous version of a page beyond the end of the file consists of zeros.
       const page = this.#page.fill(0);
-      readSync(this.#file, page, 0, PAGE_BYTES, (changed.pageNumber - 1) * PAGE_BYTES);
-      applyDifference(page, changed);
-      this.#write(page, changed);
+      readSync(this.#file, page, 0, PAGE_BYTES, (pageNumber - 1) * PAGE_BYTES);
+      applyDifference(page, difference);
+      this.#write({ pageNumber, checksum, page });
     }
   }
 
-  #write(page: Uint8Array, { pageNumber, checksum }: { pageNumber: number; checksum: number }) {
+  #write({ pageNumber, checksum, page }: PageRecord): void {
     if (checksumOf(page) !== checksum) {
       const expected = `page ${pageNumber} with the leader's checksum`;
       throw snapshotCorrupt({ file: "The restored database", expected, found: "other bytes" });

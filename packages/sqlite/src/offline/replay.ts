@@ -4,7 +4,9 @@
 import { QuorateError } from "@quorate/contracts";
 import { replayDatabase } from "@quorate/node/internal";
 import type { ClusterData } from "@quorate/raft";
-import { decodePart, decodeSummary, HEADER_BYTES, pageCountOf, RECORD_BYTES } from "./format.ts";
+import { decodeHeader, decodeRecord, HEADER_BYTES, RECORD_BYTES } from "../pages/page-stream.ts";
+import { decodePart } from "../replication/effects.ts";
+import { emptySummary, readSummary, summaryOfSnapshot } from "../replication/summary.ts";
 import type { PageFile } from "./page-file.ts";
 
 /**
@@ -14,24 +16,26 @@ import type { PageFile } from "./page-file.ts";
  * cluster would continue from there with an empty database, although its restore had succeeded.
  */
 export async function replay({ source, entries }: ClusterData, file?: PageFile): Promise<boolean> {
-  const database = { hasBegun: false, isCreated: false };
+  const database = { hasBegun: false, summary: emptySummary() };
   async function apply(effects: Uint8Array): Promise<void> {
     const part = decodePart(effects);
     database.hasBegun = true;
-    database.isCreated ||= part.summary?.isCreated === true;
-    await file?.addPart(part, effects);
+    if (!part.isLast) return file?.keepPart(part, effects);
+    database.summary = readSummary(part.rest, database.summary);
+    await file?.commit(part, database.summary.pageCount);
   }
   async function restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     for await (const chunk of chunks) {
       if (database.hasBegun) await apply(chunk);
-      else database.isCreated = decodeSummary(chunk).isCreated === true;
+      else database.summary = summaryOfSnapshot(chunk);
       database.hasBegun = true;
     }
   }
   const snapshot = source && afterPages(source.chunks(), file);
   await replayDatabase({ snapshot, entries }, { apply, restore });
-  if (database.hasBegun && !database.isCreated) throw insideImport();
-  return database.isCreated;
+  const { isCreated } = database.summary.catalog;
+  if (database.hasBegun && !isCreated) throw insideImport();
+  return isCreated;
 }
 
 /** Passes the pages at the start of a snapshot to `file`, and yields the bytes after them. */
@@ -42,11 +46,11 @@ async function* afterPages(chunks: AsyncIterable<Uint8Array>, file: PageFile | u
     unread = Buffer.concat([unread, chunk]);
     if (missingPages === undefined) {
       if (unread.length < HEADER_BYTES) continue;
-      missingPages = pageCountOf(unread) ?? 0;
+      missingPages = decodeHeader(unread)?.recordCount ?? 0;
       if (missingPages > 0) unread = unread.subarray(HEADER_BYTES);
     }
     for (; missingPages > 0 && unread.length >= RECORD_BYTES; missingPages -= 1) {
-      file?.addRecord(unread.subarray(0, RECORD_BYTES));
+      file?.addRecord(decodeRecord(unread));
       unread = unread.subarray(RECORD_BYTES);
     }
     if (missingPages > 0) continue;

@@ -1,16 +1,16 @@
-// Verifies the files that `@quorate/sqlite` keeps beside the snapshots, without changing them. The
-// docs/understand/sqlite-format.md describes them.
-//
-// The command line cannot import that package, which needs a later version of Node.
+// Verifies the files of a stopped node's database, without changing them.
 
 import { createReadStream, existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import { codeOf } from "@quorate/contracts";
-import { formatUnsupported } from "@quorate/contracts/adapter-kit";
-import { type Corruption, DatabaseFolder } from "./storages.ts";
-import { checksumOf, PAGE_BYTES, pageCountOf, RECORD_BYTES } from "./replay/format.ts";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import type { Corruption } from "@quorate/storage-file";
+import { DatabaseFolder, nodeFileSystem } from "@quorate/storage-file/internal";
+import { CHECKSUM_BYTES, checksumOf, PAGE_BYTES } from "../pages/page.ts";
+import { decodeHeader, decodeRecord, RECORD_BYTES } from "../pages/page-stream.ts";
+import { exportStep } from "../pages/remedies.ts";
+import { journalPath, type Paths, pathsOf } from "../store/directory.ts";
+import { decodeManifest } from "../store/manifest.ts";
 
 /** The database as of a snapshot. */
 export type DatabaseReport = {
@@ -24,41 +24,29 @@ export type DatabaseReport = {
   readonly corruption: Corruption | undefined;
 };
 
-type Paths = { readonly pages: string; readonly checksums: string };
-
-/** The last resort if no node has an intact database. */
-export const EXPORT_REMEDY =
-  "To export the intact data, pass a copy of sqlite/database-*.sqlite to a new cluster " +
-  'as the option from. See "Export the intact data" in the guide on SQLite disks.';
-
-const MANIFEST_BYTES = 28;
-
-/** `start` has the snapshot's first bytes. Resolves with undefined if it has no database. */
+/** `start` has the first bytes of a snapshot with a database. */
 export async function inspectDatabase(
   data: string,
   snapshot: { readonly index: number; readonly start: Uint8Array },
-): Promise<DatabaseReport | undefined> {
-  const start = Buffer.from(snapshot.start.subarray(0, MANIFEST_BYTES));
-  const magic = start.toString("latin1", 0, 8);
-  if (start.length < MANIFEST_BYTES || !magic.startsWith("QSQL")) return undefined;
-  const includedPages = pageCountOf(start);
-  if (includedPages !== undefined) {
-    return { sizeBytes: includedPages * PAGE_BYTES, files: [], corruption: undefined };
+): Promise<DatabaseReport> {
+  const header = decodeHeader(snapshot.start);
+  if (header !== undefined) {
+    return { sizeBytes: header.pageCount * PAGE_BYTES, files: [], corruption: undefined };
   }
-  if (magic !== "QSQLMAN1") {
-    const version = Number.parseInt(magic.slice(7), 36);
-    throw formatUnsupported({ file: `The database in ${data}`, version, supported: 1 });
+  const manifest = decodeManifest(snapshot.start);
+  if (manifest === undefined) {
+    const message = `the database in ${data} has a format that this version cannot read`;
+    throw new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "files", message });
   }
-  const folder = new DatabaseFolder(data).path;
-  const name = join(folder, `database-${start.readDoubleLE(8)}`);
-  const paths = { pages: `${name}.sqlite`, checksums: `${name}.checksums` };
-  const pageCount = start.readUInt32LE(16);
-  const path = join(folder, `journal-${snapshot.index}`);
+  const { generation, pageCount } = manifest;
+  const place = { fileSystem: nodeFileSystem, directory: new DatabaseFolder(data).path };
+  const paths = pathsOf(place, generation);
+  const path = journalPath(place, snapshot.index);
   // A journal exists only if the node has stopped during a checkpoint.
-  const recordCount = existsSync(path) ? start.readUInt32LE(20) : 0;
+  const recordCount = existsSync(path) ? manifest.journal.recordCount : 0;
   const journal = await readJournal(path, recordCount);
   const corruption =
-    recordCount > 0 && journal.checksum !== start.readUInt32LE(24)
+    recordCount > 0 && journal.checksum !== manifest.journal.checksum
       ? corruptionOf({
           file: path,
           offset: 0,
@@ -70,19 +58,11 @@ export async function inspectDatabase(
   return { sizeBytes: pageCount * PAGE_BYTES, files, corruption };
 }
 
-/** Returns the beginning of the content of an intact snapshot file. */
-export async function readSnapshotStart(file: string): Promise<Uint8Array> {
-  const read = async (start: number, length: number) =>
-    Buffer.concat(await createReadStream(file, { start, end: start + length - 1 }).toArray());
-  const headerBytes = (await read(12, 4)).readUInt32LE();
-  return read(headerBytes, MANIFEST_BYTES);
-}
-
 async function readJournal(path: string, recordCount: number) {
   const pageNumbers = new Set<number>();
   let checksum = 0;
   for await (const record of piecesOf(path, { sizeBytes: RECORD_BYTES, count: recordCount })) {
-    pageNumbers.add(record.readUInt32LE(0));
+    pageNumbers.add(decodeRecord(record).pageNumber);
     checksum = crc32(record, checksum);
   }
   return { pageNumbers, checksum };
@@ -97,7 +77,7 @@ async function verifyPages(
     if (codeOf(error) !== "ENOENT") throw error;
     return Buffer.alloc(0);
   });
-  if (checksums.length < 4 * pageCount) {
+  if (checksums.length < CHECKSUM_BYTES * pageCount) {
     const expected = `${pageCount} checksums`;
     return corruptionOf({
       file: paths.checksums,
@@ -109,7 +89,7 @@ async function verifyPages(
   let count = 0;
   const corrupted: number[] = [];
   for await (const page of piecesOf(paths.pages, { sizeBytes: PAGE_BYTES, count: pageCount })) {
-    const isIntact = checksumOf(page) === checksums.readInt32LE(4 * count);
+    const isIntact = checksumOf(page) === checksums.readUInt32LE(CHECKSUM_BYTES * count);
     count += 1;
     if (!isIntact && !skipped.has(count)) corrupted.push(count);
   }
@@ -148,6 +128,6 @@ function corruptionOf(
     means: "The database cannot be rebuilt from this directory alone.",
     remedy:
       "If a majority of the nodes is intact, move this directory aside and start the node " +
-      `again. Otherwise use the directory of another node, or a backup. ${EXPORT_REMEDY}`,
+      `again. Otherwise use the directory of another node, ${exportStep()}.`,
   };
 }
