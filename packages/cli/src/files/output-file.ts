@@ -1,18 +1,11 @@
 // Writes the files that a user names on the command line. Such a path may be a device, a pipe or a
 // symbolic link, and none of these may be replaced by a regular file.
 
-import {
-  closeSync,
-  createReadStream,
-  fstatSync,
-  fsyncSync,
-  openSync,
-  type Stats,
-  statSync,
-} from "node:fs";
+import { createReadStream, fstatSync, fsyncSync, type Stats, statSync } from "node:fs";
 import { chmod, chown, mkdtemp, open, readlink, rename, rm } from "node:fs/promises";
 import { dirname, isAbsolute } from "node:path";
 import { codeOf } from "@quorate/contracts";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { withPath } from "./system-errors.ts";
 
 type Content = Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array>;
@@ -64,19 +57,7 @@ export async function createScratch(
 /** Renames a file or directory, and resolves when the new name survives a loss of power. */
 export async function renameDurably(from: string, to: string): Promise<void> {
   await rename(from, to);
-  syncDirectory(dirname(to));
-}
-
-/** Makes the names in a directory survive a loss of power. */
-export function syncDirectory(path: string): void {
-  // Windows cannot flush directories.
-  if (process.platform === "win32") return;
-  const directory = openSync(path, "r");
-  try {
-    fsyncSync(directory);
-  } finally {
-    closeSync(directory);
-  }
+  await nodeFileSystem.syncDirectory(dirname(to));
 }
 
 /**

@@ -8,7 +8,8 @@ import { replayDatabase } from "@quorate/node/internal";
 import type { ClusterData, SnapshotSource } from "@quorate/raft";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import type { DatabaseReport } from "@quorate/sqlite/offline/internal";
-import { copyDurably, syncDirectory } from "../files/output-file.ts";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
+import { copyDurably } from "../files/output-file.ts";
 import { DatabaseFolder, type SnapshotReport } from "./storages.ts";
 import { importSqlite } from "./sqlite-package.ts";
 import { copySqliteFile } from "./sqlite-file.ts";
@@ -41,8 +42,8 @@ export async function copyDatabase(
   for (const file of report.files) {
     await copyDurably({ from: file, to: join(folder, basename(file)) });
   }
-  syncDirectory(folder);
-  syncDirectory(to);
+  await nodeFileSystem.syncDirectory(folder);
+  await nodeFileSystem.syncDirectory(to);
 }
 
 /** Returns the database in a file of `snapshot save`, if that file has one. */
