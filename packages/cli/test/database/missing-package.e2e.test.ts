@@ -1,7 +1,7 @@
 // The offline commands without their optional peer `@quorate/sqlite`.
 
 import { existsSync } from "node:fs";
-import { state } from "@quorate/sqlite/test/support/notes.ts";
+import { state } from "@quorate/sqlite/fixtures";
 import { start } from "quorate";
 import { expect, it, vi } from "vitest";
 import { quorate } from "./commands.ts";
