@@ -10,7 +10,6 @@ import {
   type ClusterHealth,
   diagnosisOf,
   foreignClusterOf,
-  leaderIdOf,
   conditionsOf,
   stateOf,
 } from "./health.ts";
@@ -161,7 +160,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
     findings.push({
       kind: "symptom",
       node,
-      detail: `cannot confirm that ${leaderIdOf(status)} still leads`,
+      detail: `cannot confirm that ${status.leaderId} still leads`,
     });
   }
   const diagnosis = diagnosisOf(status);

@@ -56,11 +56,11 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   const hasRival = reports.some((report) => report.confirmsLeader && !own.includes(report));
   const statuses = own.flatMap(({ status }) => status ?? []);
   const confirming = own.flatMap(({ status, confirmsLeader }) =>
-    confirmsLeader && status && leaderIdOf(status) !== undefined ? status : [],
+    confirmsLeader && status?.leaderId !== undefined ? status : [],
   );
   // The highest term counts, because the leader of an earlier term may not have stepped down yet.
   const latestFirst = confirming.toSorted((a, b) => b.term - a.term);
-  const leaderId = latestFirst[0] && leaderIdOf(latestFirst[0]);
+  const leaderId = latestFirst[0]?.leaderId;
   const view =
     latestFirst.find(({ role }) => role === "leader") ??
     // After a restart, the commit index of a node with data can be 0, like that of an empty node.
@@ -109,11 +109,6 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
     Math.min(connected.length + vouched.length - quorum, leader?.tolerates ?? Infinity),
   );
   return { ...details, tolerates, exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
-}
-
-/** Returns the leader that a node knows. Nodes of older releases report only `leader`. */
-export function leaderIdOf({ id, role, leaderId, leader }: NodeStatus): string | undefined {
-  return role === "leader" ? id : (leaderId ?? leader?.id);
 }
 
 function unlocatedOf(view: NodeStatus | undefined, reports: readonly NodeReport[]): string[] {

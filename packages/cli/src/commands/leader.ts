@@ -2,7 +2,6 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { type Cli, UsageError } from "../program/cli.ts";
-import { leaderIdOf } from "../cluster/health.ts";
 import { collectReports, type NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
 import { askCluster } from "../cluster/requests.ts";
@@ -58,7 +57,7 @@ export function addLeaderCommands(cli: Cli): void {
 /** Returns the leader of the highest term. Within a term, the leader's own report is preferred. */
 function latestClaimOf(reports: readonly NodeReport[]) {
   const claims = reports.flatMap(({ endpoint, status }) => {
-    const id = status && leaderIdOf(status);
+    const id = status?.leaderId;
     if (status === undefined || id === undefined) return [];
     const confirmed = status.role === "leader";
     const leader = status.leader ?? { id, http: confirmed ? endpoint : null };
