@@ -1,15 +1,20 @@
 // The offline commands without their optional peer `@quorate/sqlite`.
 
 import { existsSync } from "node:fs";
+import { registerHooks } from "node:module";
 import { state } from "@quorate/sqlite/fixtures";
 import { start } from "quorate";
-import { expect, it, vi } from "vitest";
+import { afterAll, expect, it } from "vitest";
 import { quorate } from "./commands.ts";
 import { CREATE, newPath, open } from "./restores.ts";
 
-vi.mock("@quorate/sqlite/offline/internal", () => {
-  throw new Error("Cannot find package");
+const hooks = registerHooks({
+  resolve(specifier, context, next) {
+    const isPeer = specifier === "@quorate/sqlite/offline/internal";
+    return next(isPeer ? "@quorate/missing" : specifier, context);
+  },
 });
+afterAll(() => hooks.deregister());
 
 const commands = ["verify", "recover", "restore"] as const;
 const newPaths = () => ({ data: newPath(), archive: newPath(), target: newPath() });
