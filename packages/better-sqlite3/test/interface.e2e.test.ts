@@ -95,7 +95,6 @@ const alike: Record<string, Use> = {
           .raw()
           .get(1, 1n, new Uint16Array([1])),
       () => db.prepare("select ?").get(Float32Array.of(9, 1, 9).subarray(1, 2)),
-      () => db.prepare("select ?").get(new DataView(Uint8Array.of(9, 1, 9).buffer, 1, 1)),
       () => db.prepare("select ?").get(new ArrayBuffer(1)),
       () => db.prepare("select ?").get(true),
       () => db.prepare("select ?").get(),
@@ -238,6 +237,11 @@ const alike: Record<string, Use> = {
     );
   },
 };
+
+test("a DataView is bound as its bytes, although better-sqlite3 rejects it", () => {
+  const view = new DataView(Uint8Array.of(9, 1, 9).buffer, 1, 1);
+  expect(fresh().prepare("select hex(?)").pluck().get(view)).toBe("01");
+});
 
 test.for(Object.entries(alike))("%s, as in better-sqlite3", ([, use]) => {
   expect(use(fresh(ours), ours)).toStrictEqual(use(fresh(real), real));

@@ -72,7 +72,10 @@ export async function hasDatabase(data: ClusterData): Promise<boolean> {
 }
 
 async function databaseOf({ snapshot, chunks }: SnapshotSource, data: string) {
-  for await (const start of chunks()) return inspect(data, { index: snapshot.index, start });
+  for await (const start of chunks()) {
+    // Without `await`, a rejection would be unhandled while the loop closes the snapshot.
+    return await inspect(data, { index: snapshot.index, start });
+  }
   return undefined;
 }
 

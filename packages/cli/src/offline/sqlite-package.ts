@@ -5,7 +5,8 @@ import { messageOf, QuorateError } from "@quorate/contracts";
 
 export async function importSqlite() {
   try {
-    return await import("@quorate/sqlite/offline/internal");
+    const { inspectDatabase, PageFile, replay } = await import("@quorate/sqlite/offline/internal");
+    return { inspectDatabase, PageFile, replay };
   } catch (cause) {
     throw new QuorateError({
       code: "QUORATE_RUNTIME_UNSUPPORTED",

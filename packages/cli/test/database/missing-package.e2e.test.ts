@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { registerHooks } from "node:module";
 import { state } from "@quorate/sqlite/fixtures";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { start } from "quorate";
 import { afterAll, expect, it } from "vitest";
 import { quorate } from "./commands.ts";
@@ -17,7 +18,7 @@ const hooks = registerHooks({
 afterAll(() => hooks.deregister());
 
 const commands = ["verify", "recover", "restore"] as const;
-const newPaths = () => ({ data: newPath(), archive: newPath(), target: newPath() });
+const newPaths = () => ({ data: newPath(), archive: temporaryDirectory(), target: newPath() });
 const argumentsOf = ({ data, archive, target }: ReturnType<typeof newPaths>) => ({
   verify: ["log", "verify", data],
   recover: ["recover", "--data", data, "--into", target, "--yes"],
