@@ -31,7 +31,7 @@ export type Instance<Node = RaftMember> = Node & {
 
 export const NAME = "app.internal:7100";
 /** Allows bootstrapping during the whole test. */
-export const TODAY = "2027-01-15T12:00Z";
+const TODAY = "2027-01-15T12:00Z";
 export const YESTERDAY = "2027-01-14T12:00Z";
 
 export function addressOf(number: number): string {
