@@ -6,7 +6,6 @@ import { expect, test } from "vitest";
 import type { CliIo } from "../../src/program/cli.ts";
 import { isCall, run } from "../support/run.ts";
 
-const openStreamKind = 8;
 const otherId = "00000000000000aa";
 
 function otherCluster(id = "n1"): FakeService {

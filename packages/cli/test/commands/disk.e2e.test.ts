@@ -43,7 +43,7 @@ function storesOn(data: string): ReturnType<typeof storesIn> {
   const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
   const { config } = checkConfig({ cluster: "demo", id: "n1", data, members }, "test");
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));
-  return storesIn(config.storage.type as StorageType, String(config.data));
+  return storesIn(config.storage.type as StorageType, config.data);
 }
 
 async function append(storage: LogStorage, index: number): Promise<void> {
