@@ -35,7 +35,13 @@ const TRACEPARENT = /^00-([\da-f]{32})-([\da-f]{16})-([\da-f]{2})$/;
 
 // The application passes its copy. A copy of our own would load 50 modules into every program, and
 // would ignore an SDK that was registered through an older copy.
-let api: typeof otel | undefined;
+//
+// The key is global, because a bundle such as the counter service has its own copy of this file.
+const API_KEY = Symbol.for("quorate.openTelemetry");
+
+function currentApi(): typeof otel | undefined {
+  return Reflect.get(globalThis, API_KEY);
+}
 
 /**
  * Makes all nodes and clients of this thread record spans. Pass the whole module
@@ -43,12 +49,12 @@ let api: typeof otel | undefined;
  */
 export function traceWith(openTelemetry: OpenTelemetry | undefined): void {
   checkArgument(schema.optional(apiSchema), "openTelemetry", openTelemetry);
-  api = openTelemetry as typeof otel | undefined; // checked above
+  Reflect.set(globalThis, API_KEY, openTelemetry);
 }
 
 /** True after `traceWith`. Check it before you describe a span. */
 export function isTracing(): boolean {
-  return api !== undefined;
+  return currentApi() !== undefined;
 }
 
 /** A span that starts when it is created. Without `traceWith`, it records nothing. */
@@ -63,6 +69,7 @@ export class Span {
     const ofNode = node && { "db.namespace": node.cluster, "quorate.node.id": node.id };
     const attributes = { ...ofNode, ...own };
     this.#isOfDatabase = "db.system.name" in attributes;
+    const api = currentApi();
     if (api === undefined) return;
     const ofParent =
       typeof parent === "string" ? remoteContext(api, parent) : parent && parent.#context;
@@ -82,6 +89,7 @@ export class Span {
     const code = codeOf(error);
     this.set({ "error.type": code ?? (error instanceof Error ? error.name : "_OTHER") });
     if (this.#isOfDatabase) this.set({ "db.response.status_code": code });
+    const api = currentApi();
     if (api !== undefined) this.#span?.setStatus({ code: api.SpanStatusCode.ERROR });
   }
 
@@ -91,6 +99,7 @@ export class Span {
 
   /** Calls `run`, whose spans become children of this span. */
   activate<Value>(run: () => Value): Value {
+    const api = currentApi();
     if (api === undefined || this.#context === undefined) return run();
     return api.context.with(this.#context, run);
   }
@@ -110,6 +119,7 @@ export class Span {
 
 /** Calls `handle` in the trace that the headers of an HTTP request name. */
 export function continueTrace<Value>(headers: HttpHeaders, handle: () => Value): Value {
+  const api = currentApi();
   if (api === undefined) return handle();
   const { context, propagation, trace } = api;
   const active = context.active();
