@@ -62,7 +62,7 @@ test("variables give a name or a list of peers, and several secrets", () => {
   expect(load("a:1,b:1").config.peers?.names).toEqual(["a:1", "b:1"]);
   expect(load("[::1]:1,[::2]:1").config.peers?.names).toEqual(["[::1]:1", "[::2]:1"]);
   expect(load("a:1").config.transport).toMatchObject({ secret: [OLD, NEW] });
-  expect(load("a:1").warnings).toEqual([expect.stringContaining("two holders")]);
+  expect(load("a:1").warnings).toEqual([]);
 });
 
 test("a file has one secret on each line", () => {
