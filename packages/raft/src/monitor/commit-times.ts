@@ -31,9 +31,9 @@ export class CommitTimes {
   }
 
   onCommit(commitIndex: number, nowMs: number): void {
+    const previousIndex = this.settledIndex(nowMs);
     this.latest = { index: commitIndex, atMs: nowMs };
     this.waitsSinceMs = commitIndex < this.writtenIndex ? nowMs : undefined;
-    const { index, atMs } = this.earlier;
-    if (nowMs - atMs >= SETTLE_MS) this.earlier = { ...this.latest, previousIndex: index };
+    if (nowMs - this.earlier.atMs >= SETTLE_MS) this.earlier = { ...this.latest, previousIndex };
   }
 }
