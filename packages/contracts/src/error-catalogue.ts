@@ -4,6 +4,11 @@
 // A failure has a code of its own only if a caller would handle it differently. Otherwise it is a
 // reason of an existing code.
 
+/** Without its condition, the advice would let a single node begin again with an empty state. */
+const CORRUPTION_REMEDY =
+  "If a majority of the nodes is intact, move the directory aside, and start the node again: " +
+  "they readmit it and send it the log. Otherwise use quorate restore or quorate recover.";
+
 /**
  * Whether a failed operation may have taken effect. With `none`, it has not taken effect and never
  * will. With `unknown`, it may have taken effect, or may do so later.
@@ -274,14 +279,12 @@ const descriptions = {
   QUORATE_LOG_CORRUPT: permanent(
     "The log is corrupted",
     "Durable data was lost, so this node must not vote or acknowledge with the remaining data. " +
-      "If a majority of the nodes is intact, move the directory aside, and start the node again: " +
-      "they readmit it and send it the log. Otherwise use quorate restore or quorate recover.",
+      CORRUPTION_REMEDY,
   ),
   QUORATE_SNAPSHOT_CORRUPT: permanent(
     "The snapshot is corrupted",
     "Do not restore from this snapshot. If it was being received, the leader sends it again. " +
-      "If the node needs it to start, move its data directory aside: " +
-      "the other nodes send it their data.",
+      `A node cannot start from it. ${CORRUPTION_REMEDY}`,
   ),
   QUORATE_SNAPSHOT_STALE: rejection(
     "A later snapshot exists",
@@ -467,7 +470,8 @@ const descriptions = {
   ),
   QUORATE_STORE_OUTDATED: permanent(
     "The data directory is an older copy",
-    "Move the directory aside, and start the node: the other nodes send it their data.",
+    "Move the directory aside, and start the node: the other nodes send it their data. " +
+      "That needs an intact majority. Without one, use quorate restore or quorate recover.",
   ),
   QUORATE_WRITES_LOST: permanent(
     "The leader lacks committed entries",

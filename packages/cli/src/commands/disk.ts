@@ -152,7 +152,8 @@ function requireDirectory(directory: string): void {
 function findInconsistencies(log: Log, latest?: SnapshotReport): readonly Inconsistency[] {
   const { directory, identity, clusterId, base, last } = log;
   const remedy =
-    "Do not start from it: move it aside, and let the other nodes bring this one up to date.";
+    "Do not start from it. If a majority of the nodes is intact, move it aside. " +
+    "Otherwise restore a backup.";
   if (last.index === 0 && latest === undefined) return [];
   if (identity === undefined || clusterId === undefined) {
     const missing = identity === undefined ? "identity" : "metadata of its own";

@@ -159,7 +159,8 @@ function* nodeConditions(monitor: NodeMonitor, status: NodeStatus): Generator<Co
   const hasCause = status.conditions.some(({ code }) => code === "QUORATE_NO_LEADER");
   if (status.state !== "running") {
     const cause = status.state === "failed" ? "its log has the cause" : "it was closed";
-    yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; ${cause}`, hint: "restart it" };
+    const hint = status.state === "failed" ? "repair the cause, and restart it" : "restart it";
+    yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; ${cause}`, hint };
   } else if (status.leaderId === undefined && !hasCause) {
     yield { code: "QUORATE_NO_LEADER", detail: `no leader for ${monitor.leaderlessMs} ms` };
   }

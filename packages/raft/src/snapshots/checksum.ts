@@ -87,7 +87,6 @@ export class ChecksumReader {
     return new QuorateError({
       code: "QUORATE_SNAPSHOT_CORRUPT",
       message: `the snapshot at index ${index}, of ${sizeBytes} bytes, is corrupted: ${problem}`,
-      hint: "check the disk, and move this node's directory aside: it then copies the state",
     });
   }
 }

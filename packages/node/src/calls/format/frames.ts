@@ -24,7 +24,6 @@ export function snapshotCorrupt(problem: string, cause?: unknown): QuorateError 
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
     message: `the snapshot of the state cannot be read: ${problem}`,
-    hint: "move the data directory aside, and let the other nodes bring this one up to date",
     cause,
   });
 }

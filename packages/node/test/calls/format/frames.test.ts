@@ -53,7 +53,7 @@ test.each([
   await expect(chunksOf(readerOf(bytes), 3)).rejects.toMatchObject({
     code: "QUORATE_SNAPSHOT_CORRUPT",
     message: `the snapshot of the state cannot be read: ${problem}`,
-    hint: "move the data directory aside, and let the other nodes bring this one up to date",
+    hint: expect.stringMatching(/If a majority .* aside.* Otherwise .* restore/),
   });
 });
 
