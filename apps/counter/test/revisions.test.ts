@@ -5,7 +5,7 @@ import { encodeCall, unwrap } from "@quorate/state/protocol";
 import { expect, test } from "vitest";
 import type { Written } from "../src/state/registers.ts";
 import { serviceState } from "../src/state/service-state.ts";
-import { FakeService } from "./support/fake-node.ts";
+import { FakeService } from "./support/fake-service.ts";
 
 const NOW = Date.parse("2027-01-15T12:00Z");
 

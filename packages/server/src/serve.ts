@@ -16,7 +16,7 @@ import { AccessControl } from "./access/access-control.ts";
 import type { User } from "./access/authorization.ts";
 import type { Access, Role } from "./access/rules.ts";
 import { type ClientListener, listenClients } from "./client-port/listener.ts";
-import { type HttpService, startHttpService } from "./http/http-service.ts";
+import { type HttpService, startHttpService } from "./http/start-http-service.ts";
 import { type HttpListener, listenHttp } from "./http/listener/listener.ts";
 import type { HostRules } from "./http/middleware/other-sites.ts";
 import { checkServeOptions, portsOf, type ServeOptions } from "./options.ts";

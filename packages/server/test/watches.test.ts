@@ -2,6 +2,7 @@
 import type { ClientWatchOptions, WatchStatus } from "@quorate/client";
 import type { Call } from "@quorate/state";
 import { encodeCall } from "@quorate/state/protocol";
+import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { EventStreams } from "../src/http/streams/event-streams.ts";
 import { RequestHandler } from "../src/node/request-handler.ts";
@@ -11,11 +12,6 @@ let cluster: Cluster;
 afterEach(() => cluster.close());
 
 const wires: readonly Wire[] = ["tcp", "http"];
-const rejectionOf = (promise: Promise<unknown>): Promise<unknown> =>
-  promise.then(
-    () => undefined,
-    (error) => error,
-  );
 
 describe.each(wires)("over %s", (wire) => {
   test("a watch shows the present result and every later one, also when its node ends", async () => {

@@ -3,7 +3,7 @@
 import type { CliIo } from "@quorate/cli/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
 import { expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
 import { oneNode, run } from "../support/run.ts";
 

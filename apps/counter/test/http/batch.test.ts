@@ -1,7 +1,7 @@
 // `POST /v1/batch`: many writes in one request.
 
 import { expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 const hit = { type: "increment", name: "hits" };
 

@@ -1,7 +1,7 @@
 // Bodies from which the routes can make no input for a command.
 
 import { beforeEach, expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 let service: FakeService;
 const increments = "/v1/counters/hits/increments";

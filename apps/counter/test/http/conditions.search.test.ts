@@ -2,7 +2,7 @@
 
 import { fakeClusterId } from "@quorate/server/fixtures";
 import { beforeEach, expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 let service: FakeService;
 const register = "/v1/registers/config";

@@ -1,7 +1,7 @@
 // Counters over HTTP: every response of the interface's table.
 
 import { beforeEach, expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 let service: FakeService;
 const increments = "/v1/counters/hits/increments";

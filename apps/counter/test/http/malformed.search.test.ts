@@ -3,7 +3,7 @@
 
 import { replyOf } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 const seed = Number(process.env["QUORATE_TEST_SEED"] ?? 20_261_122);
 const count = 1000;

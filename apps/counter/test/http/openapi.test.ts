@@ -49,6 +49,6 @@ test.each<Exchange>([
   ["post", "/v1/registers/{key}/compare-and-set", 412, { value: 1 }],
   ["get", "/v1/registers/{key}", 200],
   ["get", "/v1/registers", 200],
-])("%s %s responds with %i to %j, as the document describes", (...exchange) =>
+])("%s %s responds with %i, as the document describes", (...exchange) =>
   expectAsDescribed(...exchange),
 );

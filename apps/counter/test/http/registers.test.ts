@@ -1,7 +1,7 @@
 // Registers over HTTP: every response of the interface's table.
 
 import { beforeEach, expect, test, vi } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 let service: FakeService;
 const path = "/v1/registers/config";

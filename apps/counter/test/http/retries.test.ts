@@ -1,7 +1,7 @@
 // The responses of counters and registers to a request with a known idempotency key.
 
 import { beforeEach, expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 let service: FakeService;
 const increments = "/v1/counters/hits/increments";

@@ -2,7 +2,7 @@
 
 import { fakeClusterId, watch } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 test("a watch shows the present state, and every kind of change with its index", async () => {
   const service = new FakeService();

@@ -2,7 +2,7 @@
 
 import { type CliIo, type Nodes, reaching, type Run, runProgram } from "@quorate/cli/fixtures";
 import { program } from "../../src/main.ts";
-import { FakeService } from "./fake-node.ts";
+import { FakeService } from "./fake-service.ts";
 
 /** Runs a command of `quorate`. `QUORATE_ENDPOINTS` lists the nodes. */
 export function run(

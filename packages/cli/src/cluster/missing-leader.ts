@@ -127,7 +127,7 @@ function preventsVote({ code }: Condition, { broker }: NodeStatus): boolean {
   return isAboutBroker || code === "QUORATE_CLOSED" || code === "QUORATE_STORAGE_FULL";
 }
 
-/** Returns a node's own explanation with its remedy. It has one after 5 s without a leader. */
+/** Returns a node's own explanation with its remedy. It has none in the first seconds. */
 function explanationOf(status: NodeStatus | undefined): string | undefined {
   const condition = status?.conditions.find(({ code }) => code === "QUORATE_NO_LEADER");
   return condition?.hint === undefined ? undefined : `${withRemedy(condition)}.`;

@@ -22,7 +22,7 @@ import {
 import type { Audit, Caller } from "../access/access-control.ts";
 import type { Stage } from "../access/audited-text.ts";
 import { checkCluster } from "./expected-cluster.ts";
-import { statusReport } from "./status.ts";
+import { statusReport } from "./status-report.ts";
 import { countedQuery } from "./waiting-inputs.ts";
 import { type WatchCallbacks, OpenWatches, type Watch } from "./watches.ts";
 

@@ -1,7 +1,7 @@
 // The header Raft-Cluster-Id, and entity tags that contain the id of their cluster.
 
 import { expect, test } from "vitest";
-import { fakeClusterId, FakeService } from "../support/fake-node.ts";
+import { fakeClusterId, FakeService } from "../support/fake-service.ts";
 
 const otherId = "00000000000000aa";
 const requests = [

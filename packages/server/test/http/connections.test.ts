@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { HttpLimits } from "../../src/http/listener/limits.ts";
 import { type HttpListener, listenHttp } from "../../src/http/listener/listener.ts";
 import { respondToClientError } from "../../src/http/responses/early-problems.ts";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 let service: FakeService;
 let listener: HttpListener;

@@ -2,7 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import { fakeClusterId, FakeService } from "../support/fake-node.ts";
+import { fakeClusterId, FakeService } from "../support/fake-service.ts";
 import { watch } from "../support/watch.ts";
 
 test("a client that reads slowly misses changes, but not the latest one", async () => {

@@ -1,7 +1,7 @@
 // Pages of other sites, as browsers send their requests, also after DNS rebinding.
 
 import { expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 async function send(options: {
   readonly url: string;

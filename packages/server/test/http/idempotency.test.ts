@@ -1,7 +1,7 @@
 // Idempotency keys over HTTP: the same request may be sent again and again.
 
 import { beforeEach, expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 let service: FakeService;
 const increments = "/v1/counters/hits/increments";

@@ -8,7 +8,7 @@ import {
   transferAborted,
   transferRejected,
 } from "../support/errors.ts";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 const path = "/v1/cluster/leader-transfer";
 let service: FakeService;

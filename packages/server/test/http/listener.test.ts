@@ -4,7 +4,7 @@ import { connect, type Socket } from "node:net";
 import { expect, test } from "vitest";
 import type { HttpLimits } from "../../src/http/listener/limits.ts";
 import { type HttpListener, listenHttp } from "../../src/http/listener/listener.ts";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 type TestListener = AsyncDisposable & {
   readonly listener: HttpListener;

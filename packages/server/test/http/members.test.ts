@@ -3,7 +3,7 @@
 import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import { beforeEach, expect, test } from "vitest";
 import { notLeader, timedOut } from "../support/errors.ts";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 let service: FakeService;
 const members = "/v1/cluster/members";

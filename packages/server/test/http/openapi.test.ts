@@ -27,6 +27,6 @@ test.each<Exchange>([
   ["get", "/v1/status/leader", 200],
   ["get", "/v1/status/minute", 200],
   ["get", "/livez", 200],
-])("%s %s responds with %i to %j, as the document describes", (...exchange) =>
+])("%s %s responds with %i, as the document describes", (...exchange) =>
   expectAsDescribed(...exchange),
 );

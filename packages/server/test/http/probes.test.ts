@@ -3,7 +3,7 @@
 import { QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/raft";
 import { beforeEach, expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 let service: FakeService;
 

@@ -3,7 +3,7 @@
 import { QuorateError } from "@quorate/contracts";
 import { beforeEach, expect, test } from "vitest";
 import { noLeader, notLeader, timedOut } from "../support/errors.ts";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 let service: FakeService;
 

@@ -1,7 +1,7 @@
 // Requests that are wrong in themselves: routes, methods, names, content types, bodies.
 
 import { beforeEach, expect, test } from "vitest";
-import { FakeService, replyOf } from "../support/fake-node.ts";
+import { FakeService, replyOf } from "../support/fake-service.ts";
 
 let service: FakeService;
 const increments = "/v1/counters/hits/increments";

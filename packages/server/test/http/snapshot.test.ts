@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { notLeader } from "../support/errors.ts";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 const path = "/v1/cluster/snapshot";
 const configuration = { voters: ["n1"], learners: [] };

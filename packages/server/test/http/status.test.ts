@@ -1,7 +1,7 @@
 // What a node says of itself, as leader and as follower.
 
 import { beforeEach, expect, test } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 let service: FakeService;
 

@@ -1,7 +1,7 @@
 // Responses that arrive in parts, as reverse proxies see them.
 
 import { afterEach, expect, test, vi } from "vitest";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 afterEach(() => void vi.useRealTimers());
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { ownTurn } from "../../src/http/requests/body.ts";
-import { FakeService } from "../support/fake-node.ts";
+import { FakeService } from "../support/fake-service.ts";
 
 test("other work runs between two computations that were asked for at once", async () => {
   const order: string[] = [];

@@ -2,7 +2,7 @@
 
 export { earlyProblem } from "../../src/http/responses/early-problems.ts";
 export { noLeader, notLeader, timedOut, transferAborted, transferRejected } from "./errors.ts";
-export { fakeClusterId, type FakeOptions, FakeService, oneNode, replyOf } from "./fake-node.ts";
+export { fakeClusterId, type FakeOptions, FakeService, oneNode, replyOf } from "./fake-service.ts";
 export { MemoryCluster } from "./memory-cluster.ts";
 export { loadCertificate, scrape } from "./metrics.ts";
 export { documentOf, type Exchange } from "./openapi.ts";

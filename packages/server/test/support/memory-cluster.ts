@@ -5,7 +5,7 @@ import type { LogStorage, Transport } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import type { NodeEvent, RaftTuning, ServerEvent } from "@quorate/raft";
 import { eventually } from "@quorate/testkit/eventually";
-import { type Reply, replyOf, type RequestOptions } from "./fake-node.ts";
+import { type Reply, replyOf, type RequestOptions } from "./fake-service.ts";
 import { type AnyService, startSample, type StartService } from "./sample-service.ts";
 
 /** A cluster of the service whose nodes can be stopped and started again. */

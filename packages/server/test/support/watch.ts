@@ -1,6 +1,6 @@
 // Opens a watch over HTTP, and reads its events.
 
-import type { FakeService } from "./fake-node.ts";
+import type { FakeService } from "./fake-service.ts";
 
 /** Reads the events of a stream, without comments. */
 class Events {

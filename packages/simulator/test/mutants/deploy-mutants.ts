@@ -84,7 +84,7 @@ const mistakes: readonly Mutant[] = [
   },
   {
     name: "waits 30 s before it replaces a silent voter",
-    edits: [inPolicy("VOTER_SILENCE_MS = 2000", "VOTER_SILENCE_MS = 30_000")],
+    edits: [inPolicy("MIN_VOTER_SILENCE_MS = 2000", "MIN_VOTER_SILENCE_MS = 30_000")],
     deploys: { steps: ["crashes"], voters: 3 },
   },
   {

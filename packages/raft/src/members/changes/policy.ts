@@ -39,7 +39,7 @@ export type ClusterView = {
  * second crash before the replacement would end the majority, and a needless replacement is
  * harmless.
  */
-const VOTER_SILENCE_MS = 2000;
+const MIN_VOTER_SILENCE_MS = 2000;
 /** A learner that is silent for this long is removed. */
 const LEARNER_SILENCE_MS = 30_000;
 
@@ -112,8 +112,7 @@ export function isNeeded(member: MemberView, view: ClusterView): boolean {
 /**
  * True if all voters respond and none is leaving. Only then may a deploy stop its next node.
  *
- * This is stricter than `stays`, because a voter that has been silent for less than 2 s may have
- * crashed too.
+ * This is stricter than `stays`, because a voter that has only just fallen silent may have crashed.
  */
 export function areVotersHealthy(view: ClusterView): boolean {
   const voters = membersOf(view).filter(({ isVoter }) => isVoter);
@@ -148,7 +147,7 @@ function voterCount(view: ClusterView): number {
 
 /** True if a member is neither leaving nor silent. */
 function stays({ leaving, silentMs }: MemberView, { contactTimeoutMs }: ClusterView): boolean {
-  return leaving === undefined && silentMs < Math.max(VOTER_SILENCE_MS, contactTimeoutMs);
+  return leaving === undefined && silentMs < Math.max(MIN_VOTER_SILENCE_MS, contactTimeoutMs);
 }
 
 function membersOf({ leader, followers }: ClusterView): readonly MemberView[] {

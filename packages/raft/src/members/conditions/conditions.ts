@@ -1,5 +1,5 @@
 // Finds the conditions of a node's membership, and reports each of them once. Their messages
-// are in messages.ts and not-ready.ts.
+// are in messages.ts and no-leader.ts.
 
 import type { NodeId } from "@quorate/core";
 import { votersOf } from "@quorate/core/internal";
@@ -13,7 +13,7 @@ import type { Identity } from "../identity/identity.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import type { Duplicates } from "./duplicates.ts";
-import { noLeader } from "./not-ready.ts";
+import { noLeader } from "./no-leader.ts";
 import { foreignNodesOf, majorityOfOtherCluster } from "./other-clusters.ts";
 import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./messages.ts";
 

@@ -23,7 +23,7 @@ import type { Contact, Contacts } from "../announcements/contacts.ts";
 import { type Introduction, isSameList, type Stage } from "../announcements/announcement.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
-import { notBootstrapped } from "../conditions/not-ready.ts";
+import { notBootstrapped } from "../conditions/no-leader.ts";
 import { WaitDebouncer } from "../conditions/wait-debouncer.ts";
 import { withCommittedIndex } from "./lost-writes.ts";
 import type { Notebook } from "./metadata.ts";

@@ -1,4 +1,4 @@
-// The schemas of the built-in responses, for the OpenAPI document. Later versions may add fields.
+// Schemas that responses share, for the OpenAPI document. Later versions may add fields.
 
 import * as v from "valibot";
 import { checkSchemas, optional } from "../requests/schemas.ts";

@@ -12,7 +12,7 @@ import { rejectHeaders, validateJson } from "../requests/validators.ts";
 import { jsonResponse } from "../responses/success.ts";
 import { detailOf, leaderOf, type ProblemOptions, problemResponse } from "../responses/problem.ts";
 import * as schemas from "../responses/schemas.ts";
-import { memberIdOf } from "../../node/status.ts";
+import { memberIdOf } from "../../node/status-report.ts";
 import type { Service } from "../service.ts";
 
 const MAX_ID_BYTES = 256;

@@ -12,7 +12,7 @@ import { queryOptionsOf } from "../requests/parameters.ts";
 import { flag, optional } from "../requests/schemas.ts";
 import { invalidMember, validateJson, validateQuery } from "../requests/validators.ts";
 import { requestError } from "../responses/problem.ts";
-import { memberIdOf } from "../../node/status.ts";
+import { memberIdOf } from "../../node/status-report.ts";
 import type { Service } from "../service.ts";
 import { commitChanges } from "./member-changes.ts";
 import { memberListResponse } from "./member-list.ts";

@@ -18,7 +18,7 @@ import * as v from "valibot";
 import { operation } from "../operation.ts";
 import { leader, progress, whole } from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
-import { statusReport } from "../../node/status.ts";
+import { statusReport } from "../../node/status-report.ts";
 import { jsonResponse } from "../responses/success.ts";
 import { leaderOf } from "../responses/problem.ts";
 

@@ -1,0 +1,77 @@
+// How a node explains that it has no leader, and which remedy it gives.
+
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { startMember } from "../support/member.ts";
+import { closeAll, listOf, Site, warningsOf } from "../support/site.ts";
+
+let site: Site;
+beforeEach(() => {
+  site = new Site(startMember);
+});
+afterEach(() => site.close());
+
+test("a member names the missing voters after 5 s, until it has a leader", async () => {
+  const [a, b, c] = await site.bootstrap(0);
+  await closeAll([b, c]);
+  await site.run(4900);
+  expect(warningsOf(a)).toEqual([]);
+  await site.run(2000);
+  expect(warningsOf(a)).toHaveLength(1);
+  await site.run(3000);
+  expect(a.events.filter(({ type }) => type === "condition")).toMatchObject([
+    { code: "QUORATE_NO_LEADER", detail: expect.stringContaining("No response: b, c") },
+  ]);
+  await site.restart(b);
+  await site.settle(a.ready());
+  expect(warningsOf(a)).toEqual([]);
+});
+
+/** Makes the transport of a report these peers as unreachable. The code reveals no cause. */
+function reportFailures(ids: string, { rejecting }: { readonly rejecting: string }): void {
+  for (const peer of ids) {
+    const failure = { peer, code: "X", detail: "the cause", isRejection: rejecting.includes(peer) };
+    site.report("a", { type: "peerUnreachable", ...failure });
+  }
+}
+
+test.each([
+  ["bc", /^correct the secret[^;]*names$/],
+  ["b", /^correct the secret[^;]*; start the voters that are down, with their data$/],
+  ["", /^start a majority.*recover/],
+])("a member that is rejected by '%s' of b and c gives each remedy", async (rejecting, hint) => {
+  const [a, b, c] = await site.bootstrap(0);
+  await closeAll([b, c]);
+  reportFailures("bc", { rejecting });
+  await site.run(10_000);
+  expect(a.raft.currentStatus().conditions).toMatchObject([
+    { detail: expect.stringContaining("b (the cause)"), hint: expect.stringMatching(hint) },
+  ]);
+});
+
+test("one rejecting voter does not hide that a majority is down", async () => {
+  const options = { members: listOf("abcde") };
+  const others = [await site.start("d", options), await site.start("e", options)];
+  const [a, b, c] = await site.bootstrap(0, options);
+  await closeAll([b, c, ...others]);
+  reportFailures("bcde", { rejecting: "b" });
+  await site.run(10_000);
+  expect(a.raft.currentStatus().conditions).toMatchObject([
+    { hint: expect.stringMatching(/^correct the secret.*; start a majority.*recover/) },
+  ]);
+});
+
+test.each([
+  ["bc", /^correct the secret[^;]*names$/],
+  ["b", /^correct the secret[^;]*; start all initial voters/],
+])(
+  "an initial voter that is rejected by '%s' of b and c gives each remedy",
+  async (rejecting, hint) => {
+    const a = await site.start("a");
+    await site.run(100);
+    reportFailures("bc", { rejecting });
+    await site.run(10_000);
+    expect(a.raft.currentStatus().conditions).toMatchObject([
+      { hint: expect.stringMatching(hint) },
+    ]);
+  },
+);
