@@ -2,19 +2,20 @@
 import { expect } from "vitest";
 import { browserTest, openPage } from "./browser.ts";
 
-const english = ["Back up and restore a cluster", "Rotate a secret", "Deploy on Kubernetes"];
+const rotation = "Rotate a secret, a token or certificates";
+const english = ["Back up and restore a cluster", rotation, "Deploy on Kubernetes"];
 const readers = [
   {
     home: "/",
     guides: "Guides",
-    links: ["restore a backup", ...english.slice(1)],
+    links: ["restore a backup", "rotate a secret", "Deploy on Kubernetes"],
     titles: english,
   },
   {
     home: "/zh-cn/",
     guides: "指南",
     links: ["恢复备份", "轮换密钥", "在 Kubernetes 上部署"],
-    titles: ["备份与恢复集群", "Rotate a secret", "在 Kubernetes 上部署"],
+    titles: ["备份与恢复集群", rotation, "在 Kubernetes 上部署"],
   },
 ];
 
