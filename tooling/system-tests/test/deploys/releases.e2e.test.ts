@@ -28,8 +28,9 @@ async function expectEverywhere(cluster: Cluster, payments: Shop["payments"]): P
 
 test("edited, renamed and removed commands keep their old effects after a restart", async () => {
   const cluster = await Cluster.start("first");
-  for (const name of ["charge", "tip", "gift"])
+  for (const name of ["charge", "tip", "gift"]) {
     await cluster.member("a").call("command", name, name);
+  }
   await cluster.member("b").call("takeSnapshot");
 
   await cluster.restartAll("third");
