@@ -312,6 +312,9 @@ importers:
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server
+      '@quorate/sqlite':
+        specifier: workspace:^
+        version: link:../../packages/sqlite
       '@quorate/state':
         specifier: workspace:^
         version: link:../../packages/state
