@@ -12,7 +12,7 @@ import type {
   Transport,
   TransportReceiver,
 } from "@quorate/contracts";
-import { laneOf } from "@quorate/contracts/adapter-kit";
+import { checkCodecLimit, laneOf } from "@quorate/contracts/adapter-kit";
 
 /**
  * The limit of the bytes that the operating system has not accepted yet. Messages beyond it are
@@ -53,6 +53,7 @@ class PacketTransport implements UdpTransport {
   port: number | undefined;
 
   constructor(codec: Codec, portOf: (nodeId: string) => number | undefined) {
+    checkCodecLimit(codec, this.maxMessageBytes);
     this.#codec = codec;
     this.#portOf = portOf;
   }
