@@ -2,6 +2,7 @@
 // and none changes anything.
 
 import { replyOf } from "@quorate/server/fixtures";
+import { mulberry } from "@quorate/testkit/random";
 import { expect, test } from "vitest";
 import { FakeService } from "../support/fake-service.ts";
 
@@ -267,13 +268,7 @@ function pick<T>(random: Draw, list: readonly T[]): T {
   return item;
 }
 
-/** mulberry32: small, and good enough to choose mistakes. */
-function generator(start: number): Draw {
-  let state = start;
-  return (below) => {
-    state = (state + 0x6d2b79f5) | 0;
-    let t = Math.imul(state ^ (state >>> 15), 1 | state);
-    t = (t + Math.imul(t ^ (t >>> 7), 61 | t)) ^ t;
-    return ((t ^ (t >>> 14)) >>> 0) % below;
-  };
+function generator(seed: number): Draw {
+  const next = mulberry(seed);
+  return (below) => Math.floor(next() * below);
 }

@@ -1,5 +1,7 @@
 // Seeded random numbers, so that the same seed gives the same history.
 
+import { mulberry } from "@quorate/testkit/random";
+
 export type Random = {
   /** A whole number, 0 inclusive to `end` exclusive. */
   readonly below: (end: number) => number;
@@ -8,13 +10,7 @@ export type Random = {
 };
 
 export function seeded(seed: number): Random {
-  let state = seed >>> 0;
-  const next = (): number => {
-    state = (state + 0x6d2b79f5) >>> 0;
-    let bits = Math.imul(state ^ (state >>> 15), state | 1);
-    bits ^= bits + Math.imul(bits ^ (bits >>> 7), bits | 61);
-    return ((bits ^ (bits >>> 14)) >>> 0) / 2 ** 32;
-  };
+  const next = mulberry(seed);
   const below = (end: number): number => Math.floor(next() * end);
   return {
     below,

@@ -1,19 +1,14 @@
 // The random decisions of one run. The same seed gives the same decisions.
 
+import { mulberry } from "@quorate/testkit/random";
+
 export class Chance {
-  #state: number;
+  /** A replacement for `Math.random`. */
+  readonly next: () => number;
 
   constructor(seed: number) {
-    this.#state = Math.imul(seed, 0x9e3779b1);
+    this.next = mulberry(Math.imul(seed, 0x9e3779b1));
   }
-
-  /** A replacement for `Math.random`: the generator Mulberry32. */
-  readonly next = (): number => {
-    this.#state = (this.#state + 0x6d2b79f5) | 0;
-    const first = Math.imul(this.#state ^ (this.#state >>> 15), this.#state | 1);
-    const second = first ^ (first + Math.imul(first ^ (first >>> 7), first | 61));
-    return ((second ^ (second >>> 14)) >>> 0) / 2 ** 32;
-  };
 
   happens(probability: number): boolean {
     return this.next() < probability;
