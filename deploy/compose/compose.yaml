@@ -39,6 +39,7 @@ x-client: &client
 services:
   n1:
     <<: *node
+    hostname: n1
     ports: ["127.0.0.1:8101:8101"]
     environment:
       QUORATE_DATA: /var/lib/quorate/n1
@@ -46,6 +47,7 @@ services:
       QUORATE_ADVERTISE_CLIENT: n1:8201
   n2:
     <<: *node
+    hostname: n2
     ports: ["127.0.0.1:8102:8101"]
     environment:
       QUORATE_DATA: /var/lib/quorate/n2
@@ -53,6 +55,7 @@ services:
       QUORATE_ADVERTISE_CLIENT: n2:8201
   n3:
     <<: *node
+    hostname: n3
     ports: ["127.0.0.1:8103:8101"]
     environment:
       QUORATE_DATA: /var/lib/quorate/n3
