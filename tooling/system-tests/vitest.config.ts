@@ -5,4 +5,5 @@ import { natsServerSetup } from "@quorate/testkit/setups";
 export default packageTests({
   globalSetup: [natsServerSetup],
   e2e: { setupFiles: ["test/clean-up-after-file.ts"] },
+  deploy: { globalSetup: ["src/deploy-files/global-setup.ts"] },
 });

@@ -6,6 +6,7 @@ export const tiers = [
   { name: "e2e", suffix: ".e2e.test.ts", task: "test:e2e" },
   { name: "search", suffix: ".search.test.ts", task: "test:search" },
   { name: "deep", suffix: ".deep.test.ts", task: "test:deep" },
+  { name: "deploy", suffix: ".deploy.test.ts", task: "test:deploy" },
 ] as const;
 
 export type Tier = (typeof tiers)[number];

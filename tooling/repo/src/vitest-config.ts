@@ -7,8 +7,11 @@ import { shareCompileCache } from "./compile-cache.ts";
 import { ReporterWithErrors } from "./reporter.ts";
 import { reportPath, type Tier, tierOfTask, tiers } from "./tiers.ts";
 
-/** Settings for the `test` section of all tiers. Those under `e2e` apply only to that tier. */
-type Overrides = TestUserConfig & { readonly e2e?: TestUserConfig };
+/** Settings for the `test` section of all tiers. Those under a tier's name apply only to it. */
+type Overrides = TestUserConfig & {
+  readonly e2e?: TestUserConfig;
+  readonly deploy?: TestUserConfig;
+};
 
 /** The tier that this run is for, if turbo has started it. */
 const turboTier =
@@ -59,12 +62,20 @@ const settingsOfTier: Readonly<Record<Tier["name"], TestUserConfig>> = {
   e2e: { isolate: true, fileParallelism: false },
   search: onlyComputing,
   deep: onlyComputing,
+  // A test builds images, and each look at a condition may start a container.
+  deploy: {
+    fileParallelism: false,
+    testTimeout: 2 * hangMs,
+    expect: { poll: { timeout: 3 * conditionMs, interval: 1000 } },
+  },
 };
 
 /** Returns the configuration of a package. */
-export function packageTests({ e2e, coverage = {}, ...overrides }: Overrides = {}): ViteUserConfig {
+export function packageTests(given: Overrides = {}): ViteUserConfig {
+  const { e2e, deploy, coverage = {}, ...overrides } = given;
+  const ofTier: Readonly<Record<string, TestUserConfig | undefined>> = { e2e, deploy };
   const projects = tiers.map((tier) => {
-    const settings = { ...overrides, ...(tier.name === "e2e" && e2e) };
+    const settings = { ...overrides, ...ofTier[tier.name] };
     return { ...projectOf(tier, settings), extends: false };
   });
   return { test: { projects, coverage, ...(turboTier && reportingOf(turboTier)) } };

@@ -1,39 +1,18 @@
-// Checks the files in deploy/. The tests run the set-up commands of the guides on a copy, and then
-// validate each file with the tool for its format.
+// The checks of deploy/ that need no containers. The tests run the set-up commands of the guides on
+// a copy, and then validate the configurations and the units of systemd.
 
-import { spawn } from "node:child_process";
 import { X509Certificate } from "node:crypto";
-import { once } from "node:events";
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
-import { type AddressInfo, createServer } from "node:net";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runProgram } from "@quorate/cli/fixtures";
 import { program } from "@quorate/counter/main";
-import {
-  cacheFolder,
-  execute,
-  findInstalled,
-  provideProgram,
-} from "@quorate/testkit/debian-package";
-import { validate } from "dockerfile-utils";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { execute, provideProgram } from "@quorate/testkit/debian-package";
+import { afterAll, beforeAll, expect, test } from "vitest";
 
 const home = process.cwd();
 const copy = mkdtempSync(join(tmpdir(), "quorate-deploy-"));
 const read = (file: string): string => readFileSync(join(copy, file), "utf8");
-const tools = cacheFolder("deploy-tools");
-const tool = async (name: string, line: string) =>
-  (await execute(join(tools, "bin", name), line.split(" "))).stdout;
-const installers = process.env["CI"] === "true" ? [await findInstalled("micromamba")] : [];
 
 /**
  * Runs a command line in a folder of the copy, and rejects if it fails. `quorate` runs in this
@@ -56,14 +35,6 @@ async function shell(folder: string, line: string): Promise<string> {
 
 beforeAll(async () => {
   cpSync(new URL("../../../../deploy", import.meta.url), copy, { recursive: true });
-  // The template of `npm create quorate` has such files too. They are checked here, so that the
-  // large tools are installed only once.
-  const template = new URL("../../../../packages/create-quorate/templates/app", import.meta.url);
-  cpSync(template, join(copy, "app"), { recursive: true });
-  await shell(
-    "app",
-    /```sh\n(echo "QUORATE_SECRET[^`]+)```/.exec(read("app/README.md"))?.[1] ?? "false",
-  );
   const guides = ["compose", "systemd", "kubernetes"].map((name) =>
     readFileSync(new URL(`../../../../docs/deploy/${name}.md`, import.meta.url), "utf8"),
   );
@@ -93,10 +64,6 @@ test("the certificate for Kubernetes has the name of every pod", () => {
   expect(certificate.checkHost("quorate-7.members.quorate.svc")).toBeDefined();
 });
 
-test.each(["Dockerfile", "app/Dockerfile"])("the linter accepts %s", (file) => {
-  expect(validate(read(file))).toEqual([]);
-});
-
 test("the image names a version for each package that it installs", () => {
   const packages = read("Dockerfile").match(/@quorate\/\S+/g);
   expect(packages?.filter((name) => !name.includes("VERSION}"))).toEqual([]);
@@ -123,107 +90,3 @@ test.runIf(process.platform === "linux")(
     ).toContain("OK");
   },
 );
-
-// These tests run only in CI: their tools are 100 MB to download, and Debian's versions are too
-// old.
-describe.each(installers.filter((path) => path !== undefined))(
-  "with the tools that %s installs",
-  (micromamba) => {
-    beforeAll(async () => {
-      const packages = [
-        "docker-compose",
-        "etcd",
-        "kubernetes-client=1.34",
-        "kubernetes-server=1.34",
-      ];
-      if (existsSync(join(tools, "bin/kube-apiserver"))) return;
-      await execute(micromamba, [
-        "create",
-        "--yes",
-        "--quiet",
-        "--prefix",
-        tools,
-        "-c",
-        "conda-forge",
-        ...packages,
-      ]);
-    });
-
-    test("Compose accepts its file, and every file that it mounts exists", async () => {
-      const model = await tool(
-        "docker-compose",
-        `-f ${copy}/compose/compose.yaml --profile tools config`,
-      );
-      const mounted = [...model.matchAll(/(?:source|file): (\/.*)/g)].map(([, file = ""]) => file);
-      expect(mounted).toContain(join(copy, "compose/backup.token"));
-      expect(mounted.filter((file) => !existsSync(file))).toEqual([]);
-    });
-
-    test("Compose accepts the application's file, with the variables of its README", async () => {
-      const model = await tool("docker-compose", `-f ${copy}/app/compose.yaml config`);
-      expect(model.match(/^ {6}QUORATE_BOOTSTRAP_UNTIL: "?\d{4}-/gm)).toHaveLength(3);
-    });
-
-    test("an API server of Kubernetes accepts the manifests without a warning", async () => {
-      const kubectl = await startKubernetes();
-      const output = await kubectl(
-        `apply --validate=strict --warnings-as-errors -k ${copy}/kubernetes`,
-      );
-      expect(output).toContain("statefulset.apps/quorate created");
-      // This server runs no controller that creates the account, and every pod needs it.
-      await kubectl("-n quorate create serviceaccount default");
-      const ofRestore = await kubectl(
-        `-n quorate apply --validate=strict --warnings-as-errors -f ${copy}/kubernetes/restore.yaml`,
-      );
-      expect(ofRestore).toContain("pod/restore created");
-      const ofApplication = await kubectl(
-        `apply --validate=strict --warnings-as-errors -f ${copy}/app/kubernetes.yaml`,
-      );
-      expect(ofApplication).toContain("statefulset.apps/seats created");
-    });
-  },
-);
-
-/**
- * Starts an API server of Kubernetes without worker nodes. Returns a function that runs kubectl.
- */
-async function startKubernetes(): Promise<(line: string) => Promise<string>> {
-  const probe = createServer().listen(0, "127.0.0.1");
-  await once(probe, "listening");
-  const { port } = probe.address() as AddressInfo;
-  await once(probe.close(), "close");
-  const token = crypto.randomUUID();
-  writeFileSync(join(copy, "tokens.csv"), `${token},test,1,system:masters\n`);
-  const clients = "unix://localhost:1";
-  const peers = "unix://localhost:2";
-  const key = "systemd/tls/n1-key.pem";
-  const programs = {
-    etcd: `--listen-client-urls ${clients} --advertise-client-urls ${clients}
-      --listen-peer-urls ${peers}`,
-    "kube-apiserver": `--etcd-servers unix://${copy}/localhost:1
-      --bind-address 127.0.0.1 --secure-port ${port} --cert-dir api
-      --advertise-address 127.0.0.1 --endpoint-reconciler-type none --token-auth-file tokens.csv
-      --service-account-issuer test --service-account-key-file ${key}
-      --service-account-signing-key-file ${key}`,
-  };
-  for (const [name, flags] of Object.entries(programs)) {
-    const child = spawn(join(tools, "bin", name), flags.split(/\s+/), {
-      cwd: copy,
-      stdio: "ignore",
-    });
-    const ended = once(child, "close");
-    onTestFinished(async () => {
-      child.kill("SIGKILL");
-      await ended;
-    });
-  }
-  const server =
-    `--kubeconfig /dev/null --cache-dir ${copy}/cache ` +
-    `-s https://127.0.0.1:${port} --token ${token}`;
-  const kubectl = (line: string) =>
-    tool("kubectl", `${server} --certificate-authority ${copy}/api/apiserver.crt ${line}`);
-  await expect
-    .poll(() => kubectl("get --raw /readyz"), { interval: 2000, timeout: 300_000 })
-    .toBe("ok");
-  return kubectl;
-}

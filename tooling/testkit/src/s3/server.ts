@@ -1,4 +1,4 @@
-// A real S3 server on loopback: rclone, behind a gateway that passes requests on unchanged.
+// A real S3 server: rclone, behind a gateway that passes requests on unchanged.
 //
 // Unlike S3, rclone lists an object while it is still being uploaded. So the gateway passes on only
 // complete requests, and one at a time. It also injects outages.
@@ -60,16 +60,17 @@ export class S3Server implements AsyncDisposable {
   }
 
   /** Resolves with a server that has the empty bucket `shop`. */
-  static async start(): Promise<S3Server> {
+  static async start(host = "127.0.0.1"): Promise<S3Server> {
     const server = new S3Server(await provideRclone());
     await server.#rclone.printed("Starting s3 server");
-    await once(server.#gateway.listen(0, "127.0.0.1"), "listening");
+    await once(server.#gateway.listen(0, host), "listening");
     return server;
   }
 
   get endpoint(): string {
     // A TCP server that listens has an address of this type.
-    return `http://127.0.0.1:${(this.#gateway.address() as AddressInfo).port}`;
+    const { address, port } = this.#gateway.address() as AddressInfo;
+    return `http://${address}:${port}`;
   }
 
   /** Returns the URL of an archive on this server. */

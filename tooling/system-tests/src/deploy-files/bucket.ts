@@ -1,0 +1,29 @@
+// A real S3 server on this machine, at an address that containers and pods can reach.
+import { s3Credentials, S3Server } from "@quorate/testkit/s3-server";
+import { onTestFinished } from "vitest";
+import type { Shell } from "./shell.ts";
+
+/** `envFile` has the lines that turn on the archive. */
+type Bucket = { readonly url: string; readonly envFile: string };
+
+export async function startBucket(shell: Shell): Promise<Bucket> {
+  const host = process.env["QUORATE_TEST_HOST_ADDRESS"] || (await gatewayOfBridge(shell));
+  const server = await S3Server.start(host);
+  onTestFinished(() => server[Symbol.asyncDispose]());
+  const url = "s3://shop/production";
+  const variables = {
+    QUORATE_ARCHIVE: url,
+    AWS_REGION: "eu-west-1",
+    AWS_ENDPOINT_URL: server.endpoint,
+    ...s3Credentials,
+  };
+  const lines = Object.entries(variables).map(([name, value]) => `${name}=${value}\n`);
+  return { url, envFile: lines.join("") };
+}
+
+async function gatewayOfBridge(shell: Shell): Promise<string> {
+  const [bridge] = JSON.parse(await shell.run("docker network inspect bridge"));
+  const [{ Gateway, Subnet }] = bridge.IPAM.Config;
+  // Until its first restart, an engine may report only the subnet.
+  return Gateway || Subnet.replace(/0\/\d+$/, "1");
+}

@@ -1,0 +1,34 @@
+// A project of Compose that shares neither names nor ports with others on its engine.
+import { randomUUID } from "node:crypto";
+import { createInterface } from "node:readline";
+import { onTestFinished } from "vitest";
+import type { Shell } from "./shell.ts";
+
+/** Returns a shell for the project in the folder of `parent`, which ends with the test. */
+export function isolateCompose(parent: Shell): Shell {
+  const shell = parent.in(".", { COMPOSE_PROJECT_NAME: `quorate-test-${randomUUID().slice(-8)}` });
+  shell.replace("compose.yaml", /"127\.0\.0\.1:\d+:/g, '"127.0.0.1::');
+  onTestFinished(async ({ task }) => {
+    if (task.result?.state === "fail") console.log(await shell.run("docker compose logs -n 40"));
+    await shell.run("docker compose --profile '*' down --volumes --rmi local --timeout 0");
+  });
+  return shell;
+}
+
+/** Returns the command that runs Node in the network of the project. */
+export function nodeBeside(image: string): string {
+  return `docker run --rm -i --network "$COMPOSE_PROJECT_NAME"_default --entrypoint node ${image}`;
+}
+
+/** Returns a list that grows by lines such as "n1 stop" and "n1 healthy". */
+export function recordRestarts(shell: Shell): readonly string[] {
+  const events = shell.start(`exec docker events --since ${Date.now() / 1000} \
+    --filter label=com.docker.compose.project="$COMPOSE_PROJECT_NAME" \
+    --filter event=stop --filter event=health_status \
+    --format '{{index .Actor.Attributes "com.docker.compose.service"}} {{.Action}}'`);
+  onTestFinished(() => void events.kill());
+  const restarts: string[] = [];
+  const lines = createInterface({ input: events.stdout });
+  lines.on("line", (line) => restarts.push(line.replace("health_status: ", "")));
+  return restarts;
+}

@@ -1,0 +1,24 @@
+// Takes commands from a guide, so that the tests run what a reader copies.
+import { readSnippets } from "../guides/snippets.ts";
+
+/**
+ * Returns the only block of code in `document` that contains `text`. `replacements` has the values
+ * that a reader would fill in.
+ */
+export function step(
+  document: string,
+  text: string,
+  replacements: Readonly<Record<string, string>> = {},
+): string {
+  const blocks = readSnippets(document).filter(({ kind }) => kind !== "inline");
+  const [block, ...others] = blocks.filter(({ code }) => code.includes(text));
+  if (block === undefined || others.length > 0) {
+    throw new Error(`${document} must have exactly one block with "${text}"`);
+  }
+  let script = block.code;
+  for (const [before, after] of Object.entries(replacements)) {
+    if (!script.includes(before)) throw new Error(`${document}:${block.line} lacks "${before}"`);
+    script = script.replaceAll(before, () => after);
+  }
+  return script;
+}

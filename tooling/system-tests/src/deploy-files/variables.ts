@@ -1,0 +1,18 @@
+// The variables that name the engine and the cluster of `test:deploy`. They have no defaults: the
+// tests delete volumes, and the user's current context may be production.
+
+const meanings = {
+  QUORATE_TEST_DOCKER_HOST: "a Docker engine on this machine, such as unix:///var/run/docker.sock",
+  QUORATE_TEST_KUBECONFIG: "the kubeconfig file of a cluster that the tests may change",
+  QUORATE_TEST_LOAD_IMAGE:
+    'a command that copies an image into that cluster, such as "kind load docker-image"',
+} as const;
+
+export function required(name: keyof typeof meanings): string {
+  const value = process.env[name] ?? "";
+  if (value !== "") return value;
+  throw new Error(
+    `${name} is not set, and test:deploy never uses your current context. ` +
+      `Set it to ${meanings[name]}.`,
+  );
+}

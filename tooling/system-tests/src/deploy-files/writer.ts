@@ -1,0 +1,131 @@
+// Keeps writing to a deployed cluster, and finds the acknowledged writes that it has lost.
+import type { ChildProcessWithoutNullStreams } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { createInterface } from "node:readline";
+import { setTimeout as delay } from "node:timers/promises";
+import { onTestFinished, vi } from "vitest";
+import type { Kind } from "./projects.ts";
+import type { Shell } from "./shell.ts";
+
+type Target = {
+  readonly kind: Kind;
+  /** A command that runs Node in the network of the cluster, and passes its input on. */
+  readonly node: string;
+  /** The requests go to these addresses in turn. */
+  readonly urls: readonly string[];
+  readonly token?: string;
+  /** The certificate of the authority, as PEM. */
+  readonly ca?: string;
+};
+
+/** The status is 0 if no response has arrived. */
+type Reply = { readonly status: number; readonly text: string };
+
+const WRITE_INTERVAL_MS = 100;
+const patience = { timeout: 180_000, interval: 200 };
+
+export class Writer {
+  readonly acknowledged: string[] = [];
+  readonly failures: string[] = [];
+  readonly #target: Target;
+  readonly #relay: ChildProcessWithoutNullStreams;
+  /** The relay responds in the order of the requests. */
+  readonly #waiting: ((reply: Reply) => void)[] = [];
+  #requests = 0;
+  #isPaused = true;
+  #writing = Promise.resolve();
+
+  /** Begins to write, until the test ends. */
+  constructor(shell: Shell, target: Target) {
+    this.#target = target;
+    const RELAY = readFileSync(new URL("relay.ts", import.meta.url), "utf8");
+    const command = `exec ${target.node} --input-type=module-typescript --eval "$RELAY"`;
+    this.#relay = shell.in(".", { RELAY }).start(command);
+    this.#relay.stderr.on("data", (text) => console.error(`relay: ${text}`));
+    const lines = createInterface({ input: this.#relay.stdout });
+    lines.on("line", (line) => this.#waiting.shift()?.(JSON.parse(line)));
+    const closed = new Promise((resolve) => this.#relay.on("close", resolve));
+    onTestFinished(async () => {
+      this.#isPaused = true;
+      this.#relay.stdin.end();
+      await closed;
+    });
+    this.resume();
+  }
+
+  resume(): void {
+    if (!this.#isPaused) return;
+    this.#isPaused = false;
+    this.#writing = this.#writeUntilPaused();
+  }
+
+  /** Resolves when no write is in flight. */
+  async pause(): Promise<void> {
+    this.#isPaused = true;
+    await this.#writing;
+  }
+
+  /** Resumes, and resolves when the cluster has acknowledged `count` further writes. */
+  async progress(count = 10): Promise<void> {
+    const wanted = this.acknowledged.length + count;
+    this.resume();
+    await vi.waitFor(() => {
+      if (this.acknowledged.length >= wanted) return;
+      throw new Error(`the cluster takes no writes:\n${this.failures.slice(-3).join("\n")}`);
+    }, patience);
+  }
+
+  /** Pauses, and resolves with the acknowledged keys whose values the cluster lacks. */
+  async lost(): Promise<string[]> {
+    await this.pause();
+    const lost: string[] = [];
+    for (const key of this.acknowledged) {
+      const isStored = await vi.waitFor(() => this.#isStored(key), patience);
+      if (!isStored) lost.push(key);
+    }
+    return lost;
+  }
+
+  /** Sends a request to the next address, with `body` as JSON. */
+  request(
+    path: string,
+    { method, body }: { method?: string; body?: unknown } = {},
+  ): Promise<Reply> {
+    const { urls, token, ca } = this.#target;
+    const url = `${urls[this.#requests % urls.length]}${path}`;
+    this.#requests += 1;
+    const authorization = token && `Bearer ${token.trim()}`;
+    const headers = { "content-type": "application/json", authorization };
+    const request = { url, ca, method, headers, body: JSON.stringify(body) };
+    this.#relay.stdin.write(`${JSON.stringify(request)}\n`);
+    return new Promise((resolve) => this.#waiting.push(resolve));
+  }
+
+  async #writeUntilPaused(): Promise<void> {
+    while (!this.#isPaused) {
+      const key = String(this.#requests);
+      const { status, text } = await this.#write(key);
+      if (status === 201) this.acknowledged.push(key);
+      else this.failures.push(`${status} ${text}`);
+      await delay(WRITE_INTERVAL_MS);
+    }
+  }
+
+  #write(key: string): Promise<Reply> {
+    const value = valueOf(key);
+    return this.#target.kind === "service"
+      ? this.request(`/v1/registers/${key}`, { method: "PUT", body: { value } })
+      : this.request("/bookings", { method: "POST", body: { seat: key, guest: value } });
+  }
+
+  async #isStored(key: string): Promise<boolean> {
+    const folder = this.#target.kind === "service" ? "/v1/registers" : "/bookings";
+    const { status, text } = await this.request(`${folder}/${key}`);
+    if (status !== 200 && status !== 404) throw new Error(`cannot read ${key}: ${status} ${text}`);
+    return text.includes(JSON.stringify(valueOf(key)));
+  }
+}
+
+function valueOf(key: string): string {
+  return `guest ${key}`;
+}
