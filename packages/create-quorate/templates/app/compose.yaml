@@ -23,8 +23,9 @@ x-node: &node
   restart: unless-stopped
 
 services:
-  a: { <<: *node, hostname: a, ports: ["127.0.0.1:8081:8080"], volumes: ["a:/data"] }
-  b: { <<: *node, hostname: b, ports: ["127.0.0.1:8082:8080"], volumes: ["b:/data"] }
-  c: { <<: *node, hostname: c, ports: ["127.0.0.1:8083:8080"], volumes: ["c:/data"] }
+  a: { <<: *node, hostname: a, ports: ["127.0.0.1:8081:8080"], volumes: ["data-a:/data"] }
+  b: { <<: *node, hostname: b, ports: ["127.0.0.1:8082:8080"], volumes: ["data-b:/data"] }
+  c: { <<: *node, hostname: c, ports: ["127.0.0.1:8083:8080"], volumes: ["data-c:/data"] }
 
-volumes: { a: {}, b: {}, c: {} }
+# Compose would take a name of one letter for a drive of Windows.
+volumes: { data-a: {}, data-b: {}, data-c: {} }
