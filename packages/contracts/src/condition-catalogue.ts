@@ -90,12 +90,6 @@ export const incidentCatalogue: Readonly<Record<string, ErrorDescription>> = {
     title: "The archive has begun a new period after a gap",
     hint: "Later moments can be restored. To bridge longer outages, raise snapshots.pinnedBytes.",
   },
-  QUORATE_ARCHIVE_SHARED: {
-    title: "A new cluster uses the archive of another cluster",
-    hint:
-      "After a restore, nothing. If the nodes have lost their data, stop them and restore it. " +
-      "Otherwise give each cluster its own archive.",
-  },
   QUORATE_CLOSE_HOOK_FAILED: {
     title: "A hook of beforeClose failed",
     hint: "Handle the error in the hook. The node closes anyway.",

@@ -317,6 +317,15 @@ const descriptions = {
         "The archive has another history of this cluster",
         "If these nodes have lost writes, restore the archive. Otherwise give them a new prefix.",
       ),
+      foreign: permanent(
+        "The archive belongs to another cluster",
+        "Give these nodes a new prefix. If they should have the archive's data, restore it.",
+      ),
+      forked: permanent(
+        "Two clusters in the archive have writes that the other lacks",
+        "Stop the wrong cluster, and move the folder with its id out of the archive. " +
+          "Until then, uploads continue, but a restore needs --cluster-id.",
+      ),
     },
   },
   QUORATE_NOT_RESTORABLE: {
@@ -327,8 +336,8 @@ const descriptions = {
         "Use the archive of the nodes, with its whole prefix.",
       ),
       severalClusters: rejection(
-        "The archive has several clusters",
-        "Choose one by its id. Each restore creates a cluster with a new id.",
+        "The clusters in the archive are not one line",
+        "Choose one by its id, or move the folder with the wrong id out of the archive.",
       ),
       outside: rejection(
         "The point is in no period of the archive",

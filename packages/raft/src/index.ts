@@ -39,6 +39,7 @@ export type {
 export type { Archive } from "@quorate/contracts";
 export type { ArchivePeriod, ArchivePoint } from "./archive/restore/choices.ts";
 export type { ArchiveOptions } from "./archive/restore/contents.ts";
+export type { Descent } from "./members/identity/descent.ts";
 export type { ArchivedData } from "./archive/restore/data.ts";
 export { type ArchivedCluster, listArchive, verifyArchive } from "./archive/restore/inspect.ts";
 export { readArchive, type ReadArchiveOptions } from "./archive/restore/read-archive.ts";

@@ -2,6 +2,7 @@
 import { byDepth } from "@quorate/repo/depth";
 import { expect, test } from "vitest";
 import { simulateArchive } from "./archive/simulate-archive.ts";
+import { simulateLine } from "./archive/simulate-line.ts";
 import { sumOf } from "./support/sums.ts";
 
 const seeds = byDepth({ normal: 30, deep: 300 });
@@ -17,4 +18,13 @@ test("a restore to a random index equals the state at that index, whatever the u
   // The faults may prevent every upload of a run, which then checks nothing.
   expect(countOf("unchecked")).toBeLessThanOrEqual(seeds / 10);
   expect(countOf("restores")).toBeGreaterThan(7 * seeds);
+});
+
+test("lost clusters and their successors keep every archived write, and a fork is found", async () => {
+  const runs: Readonly<Record<string, number>>[] = [];
+
+  for (let seed = 1; seed <= seeds; seed += 1) runs.push(await simulateLine(seed));
+
+  const rare = ["moments", "returns", "lostEarly", "expired", "forks"];
+  expect(rare.filter((name) => sumOf(runs, (run) => run[name] ?? 0) === 0)).toEqual([]);
 });

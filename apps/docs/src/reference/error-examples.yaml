@@ -12,9 +12,6 @@ QUORATE_ARCHIVE_FAILED: >-
 QUORATE_ARCHIVE_GAP: >-
   the archive s3://shop/production has a gap: no moment after index 4100 and before index 9200 can
   be restored
-QUORATE_ARCHIVE_SHARED: >-
-  the cluster b4fd682738602e9d is new in the archive s3://shop/production, which already has the
-  cluster 8f2596607a079b6e
 QUORATE_ARGUMENT_INVALID: write requires a function that returns exactly one call, without options
 QUORATE_BROKER_FAILED: >-
   nats://10.0.0.9:4222 carries messages of at most 65536 bytes (max_payload), this node sends up to

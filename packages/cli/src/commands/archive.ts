@@ -15,6 +15,9 @@ const PROBLEM_HINT =
   "Put intact copies of the objects back. Otherwise move corrupted objects away: a running leader\n" +
   "replaces those that its latest state needs, within minutes of its next write.\n";
 
+const FORK_HINT =
+  "A restore needs --cluster-id until you move the folder with the wrong id away.\n";
+
 export function addArchiveCommands(cli: Cli): void {
   const parent = cli.program.command("archive").description("list and verify an archive");
   const define = (name: string) =>
@@ -59,7 +62,7 @@ async function verify(cli: Cli, url: string, { clusterId }: Flags): Promise<void
   const verified = await verifyArchive(archive, { clusterId, onProgress: progressPrinter(cli) });
   const clusters: ArchivedCluster[] = [];
   for (const cluster of verified) clusters.push(await rehearse(cli, archive, cluster));
-  const isIntact = clusters.every(({ problems }) => problems.length === 0);
+  const isIntact = clusters.every(({ problems, forks }) => problems.length + forks.length === 0);
   const texts = clusters.map((cluster) => describeCluster(cluster) + describeVerdict(cluster));
   cli.report({ archive: archive.name, isIntact, clusters }, texts.join("\n"));
   if (!isIntact) cli.exitCode = exitCodes.failure;
@@ -84,6 +87,7 @@ async function rehearse(cli: Cli, archive: Archive, cluster: ArchivedCluster) {
 
 function describeCluster(archived: ArchivedCluster): string {
   const { cluster = "unknown", clusterId, periods, objects, sizeBytes, problems } = archived;
+  const { descent, forks } = archived;
   const size = `${countText(objects, "object")}, ${bytesText(sizeBytes)}`;
   const rows = periods.map(({ from, to }) => [
     timeText(from.timeMs),
@@ -92,9 +96,11 @@ function describeCluster(archived: ArchivedCluster): string {
   ]);
   return [
     `Cluster ${cluster} with the id ${clusterId}: ${size}\n`,
+    descent ? `Restored from index ${descent.index} of cluster ${descent.sourceId}.\n` : "",
     tableText(["FROM", "TO", "INDEXES"], rows),
     periods.length > 1 ? "The gaps between these periods cannot be restored.\n" : "",
     ...problems.map((problem) => `Problem: ${problem}\n`),
+    ...forks.map((fork) => `Fork: ${fork}.\n${FORK_HINT}`),
   ].join("");
 }
 

@@ -53,7 +53,7 @@ function defineRestore(cli: Cli, command: Command): void {
     .description("create the first node of a new cluster from an archive or a backup")
     .addOption(at.argParser(parseTime).conflicts("index"))
     .option("--index <index>", "last entry to restore (default: the archive's end)", wholeNumber(1))
-    .option("--cluster-id <id>", "the old cluster, if the archive has several")
+    .option("--cluster-id <id>", "the old cluster, if the archive has a fork")
     .addOption(dataOption(cli, "directory to create; it must be missing or empty"))
     .addOption(to.conflicts(flagsOfNode))
     .addOption(storageType.choices(storageTypes).default("file"));

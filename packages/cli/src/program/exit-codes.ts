@@ -78,7 +78,7 @@ const hints: Readonly<Record<string, string>> = {
   "QUORATE_NOT_RESTORABLE/empty":
     "Use the archive of the nodes, with its whole prefix. For --cluster-id, use a listed id.",
   "QUORATE_NOT_RESTORABLE/severalClusters":
-    "Choose one with --cluster-id ID. Each restore creates a cluster with a new id.",
+    "Choose one with --cluster-id ID, or move the folder with the wrong id out of the archive.",
   "QUORATE_NOT_RESTORABLE/outside":
     "Choose a point of a listed period with --at or --index, or omit both to restore the end.",
   "QUORATE_NOT_RESTORABLE/ambiguousTime": "Replace --at by --index with a listed index.",

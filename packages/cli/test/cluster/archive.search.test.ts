@@ -80,7 +80,7 @@ test("doctor says what to do if empty nodes have found the archive of their clus
   await cluster.clock.run(5000);
 
   const { stdout } = await cluster.cli(["doctor"]);
-  expect(stdout).toMatch(/QUORATE_ARCHIVE_SHARED\)\n +To do: .*stop them and restore it/);
+  expect(stdout).toMatch(/^Cause: .*archive[^]*To do: .*restore/);
 });
 
 test("doctor names a node without the option, even before it leads", async () => {

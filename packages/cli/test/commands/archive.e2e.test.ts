@@ -63,10 +63,24 @@ test("a restore to a time names its point, and omits the later writes", async ()
   expect(await write("new", "c")).toMatchObject({ texts: ["a", "c"] });
 });
 
-test("a restored cluster adds its own id to the archive, and a restore must then choose", async () => {
+test("the same command restores the latest state after each loss", async () => {
+  const { clusterId } = await write("old", "a");
+  await restore("new");
+  await write("new", "b");
+  await restore("third");
+  expect(await write("third", "c")).toMatchObject({ texts: ["a", "b", "c"] });
+  const { exitCode, stdout } = await quorate("archive", "verify", at("archive"));
+  expect(stdout).toMatch(new RegExp(`Restored from index \\d+ of cluster ${clusterId}`));
+  expect(exitCode).toBe(0);
+});
+
+test("after a parent has continued, verify fails, and a restore must choose", async () => {
   const old = await write("old", "a");
   await restore("new");
+  await write("old", "x");
   const { clusterId } = await write("new", "b");
+  const verified = await quorate("archive", "verify", at("archive"));
+  expect(verified).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("Fork: ") });
   const rejected = await restore("third");
   expect(await listed()).toMatchObject([{ clusterId: old.clusterId }, { clusterId }]);
   expect(rejected.exitCode).toBe(2);

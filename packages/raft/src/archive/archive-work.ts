@@ -3,7 +3,7 @@
 //
 //   upload/    the leader's uploads, beginning with uploader.ts
 //   restore/   the tools that read an archive, beginning with read-archive.ts
-//   format/    keys, bytes and periods, which both sides share
+//   format/    keys, bytes, periods and the line of clusters, which both sides share
 
 import type { Archive, Random } from "@quorate/contracts";
 import type { Message, Ready } from "@quorate/core";

@@ -10,6 +10,7 @@ import type {
 } from "@quorate/contracts";
 import type { Entry, Message as RaftMessage, Raft } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
+import type { Descent } from "../members/identity/descent.ts";
 import type { Metadata } from "../members/identity/metadata.ts";
 
 /** Everything that happens to a node, except the calls of its methods. */
@@ -39,6 +40,8 @@ export type Loop = {
   readonly transport: Transport;
   /** Returns the durable id of the cluster whose data this node stores. */
   readonly clusterId: () => string;
+  /** Undefined unless that cluster was restored. */
+  readonly descent: () => Descent | undefined;
   /** Sends a message with the stamp by which its receiver recognises this process. */
   readonly send: (message: RaftMessage) => void;
   /** Handles an input, unless the node has stopped. */

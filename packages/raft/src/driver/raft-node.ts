@@ -659,6 +659,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       storage,
       transport,
       clusterId: () => this.#members.storedClusterId,
+      descent: () => this.#members.descent,
       send: (message) => this.#members.send(message),
       input: (input) => this.#input(input),
       onStorageFailed: (error) => this.#input({ type: "storageFailed", error }),

@@ -89,7 +89,8 @@ async function recordNewRun(loaded: Loaded, options: AnyNodeOptions): Promise<Me
   const history = withNewRun(previous?.history, random);
   const promiseMs = await outlastEarlierPromise(options, identity, previous?.promiseMs);
   const { incarnation } = identity;
-  const metadata = { peers: [], ...previous, clusterId, incarnation, history, promiseMs };
+  const descent = clusterId === previous?.clusterId ? previous.descent : undefined;
+  const metadata = { peers: [], ...previous, clusterId, descent, incarnation, history, promiseMs };
   // The new run is durable before peers learn of it, so that they can distinguish it from a start
   // on an older copy of the store.
   await storage.writeMetadata(JSON.stringify(metadata));

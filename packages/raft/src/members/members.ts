@@ -45,6 +45,7 @@ import type { Leaving } from "./announcements/announcement.ts";
 import { AnnouncementExchange } from "./announcements/exchange.ts";
 import { RETRY_MS } from "./announcements/timer.ts";
 import { type Received, WaitingMessages } from "./announcements/waiting-messages.ts";
+import type { Descent } from "./identity/descent.ts";
 import { Identity, type IdentityOptions } from "./identity/identity.ts";
 import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./identity/lost-writes.ts";
 import { Notebook, type Metadata } from "./identity/metadata.ts";
@@ -163,6 +164,10 @@ export class Members {
    */
   get storedClusterId(): string {
     return this.#notebook.durable.clusterId;
+  }
+
+  get descent(): Descent | undefined {
+    return this.#notebook.durable.descent;
   }
 
   /** The current conditions of this node's membership. */

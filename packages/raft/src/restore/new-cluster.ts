@@ -24,6 +24,7 @@ import {
   type EntryId,
   type NodeId,
 } from "@quorate/core";
+import { type Descent, descentSchema } from "../members/identity/descent.ts";
 import type { Metadata } from "../members/identity/metadata.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
@@ -55,6 +56,8 @@ export type ClusterData = {
   readonly configuration: Configuration;
   readonly entries: () => AsyncIterable<readonly Entry[]>;
   readonly source: SnapshotSource | undefined;
+  /** What the new cluster tells its archive. Default: the old cluster has ended at `last`. */
+  readonly descent?: Descent;
 };
 
 /** The only member of a new cluster. */
@@ -79,6 +82,10 @@ export type NewCluster = InitialVoter & {
 
 const BATCH_BYTES = 1024 * 1024;
 
+const dataSchema = schema.object({
+  entries: schema.callback,
+  descent: schema.optional(descentSchema),
+});
 const storesSchema = schema.object<Stores>({
   storage: storageSchema,
   snapshots: snapshotStoreSchema,
@@ -158,7 +165,7 @@ export async function writeNewCluster(
   cluster: NewCluster,
   stores: Stores,
 ): Promise<EntryId & { readonly clusterId: string }> {
-  checkArgument(schema.object({ entries: schema.callback }), "data", data);
+  checkArgument(dataSchema, "data", data);
   checkArgument(newClusterSchema(), "cluster", cluster);
   checkArgument(storesSchema, "stores", stores);
   const { storage } = stores;
@@ -168,7 +175,8 @@ export async function writeNewCluster(
   const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
   const history = withNewRun(undefined, random);
   const clusterId = randomId(random);
-  const metadata: Metadata = { clusterId, incarnation, history, peers: [] };
+  const descent = data.descent ?? descentFrom(data);
+  const metadata: Metadata = { clusterId, descent, incarnation, history, peers: [] };
   await loadFresh(stores);
   if (data.source !== undefined) {
     await writeSnapshot(stores.snapshots, data.source, clusterId);
@@ -193,6 +201,17 @@ export async function writeNewCluster(
   await storage.writeMetadata(JSON.stringify(metadata));
   await storage.initialise({ clusterName, nodeId, incarnation });
   return { clusterId, index, term };
+}
+
+function descentFrom({ clusterId, last: { index } }: ClusterData): Descent | undefined {
+  if (index === 0) return undefined;
+  return {
+    parentId: clusterId,
+    parentEndIndex: index,
+    sourceId: clusterId,
+    index,
+    restoredAtMs: 0,
+  };
 }
 
 /** Loads the stores, and throws unless they are empty. New data would be mixed with their data. */

@@ -157,9 +157,7 @@ test("without a corrupted snapshot, a restore uses the objects before it", async
 test("of several clusters, one must be chosen", async () => {
   const cluster = await archived("ab");
   const { clusterId } = cluster.node("n1");
-  await cluster.stop("n1");
-  cluster.disks.set("n1", memoryDisk());
-  await cluster.start("n1");
+  await cluster.startUnrelated();
   await cluster.write("x");
 
   await expect(cluster.restore()).rejects.toMatchObject(rejection("severalClusters", 3, 2));
@@ -223,4 +221,35 @@ test("a segment that one listing of a live archive has missed is not a loss", as
   const { last } = await readArchive({ ...cluster.archive, list });
 
   expect(last.index).toBe(5);
+});
+
+test("a restore lists only the segments near its point", async () => {
+  const cluster = await archived("a".repeat(70), 140_000);
+  const time = cluster.now;
+  await cluster.write("b".repeat(75));
+
+  for (const at of [undefined, 70, time]) {
+    const listed = new Set<string>();
+    const list: typeof cluster.archive.list = async function* (folder, options) {
+      for await (const object of cluster.archive.list(folder, options)) {
+        listed.add(object.key);
+        yield object;
+      }
+    };
+    await readArchive({ ...cluster.archive, list }, { at });
+    // Snapshots are 21 segments apart. A time needs three such stretches, and the last one.
+    expect(listed.size).toBeLessThan(at === time ? 100 : 40);
+  }
+});
+
+test("a clock that was ahead for many snapshots still makes a time ambiguous", async () => {
+  const cluster = await archived("a", 70_000);
+  cluster.clock.moveWallTime(YEAR_MS);
+  await cluster.write("b".repeat(40));
+  cluster.clock.moveWallTime(-YEAR_MS);
+  const at = cluster.now;
+  await cluster.clock.run(1000);
+  await cluster.write("cd");
+
+  await expect(cluster.restore({ at })).rejects.toMatchObject(rejection("ambiguousTime", 2, 42));
 });

@@ -1,5 +1,4 @@
 // The retention deletes only objects that no moment within its time needs.
-import { memoryDisk } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { verifyArchive } from "../../src/index.ts";
 import { ArchivedCluster, YEAR_MS } from "../support/archived-cluster.ts";
@@ -82,8 +81,7 @@ test("the objects of another cluster and of other programs stay", async () => {
   await cluster.write("abcdefgh");
   await cluster.stop("n1");
   const keys = [...cluster.objects.keys()];
-  cluster.disks.set("n1", memoryDisk());
-  await cluster.startAll();
+  await cluster.startUnrelated();
   const foreign = `${cluster.node("n1").clusterId}/log/0000000000000001.txt`;
   cluster.objects.set(foreign, Uint8Array.of(1));
 

@@ -73,59 +73,6 @@ test.each([
   expect(reports).toHaveLength(expected.reports);
 });
 
-/** Returns a new cluster that has not started, and whose archive has another cluster. */
-async function clusterInUsedArchive(): Promise<ArchivedCluster> {
-  const lost = await new ArchivedCluster(1).startAll();
-  await lost.write("ab");
-  const cluster = new ArchivedCluster(1);
-  for (const [key, bytes] of lost.objects) {
-    cluster.objects.set(key.replace(/^\w+/, "ffffffffffffffff"), bytes);
-  }
-  return cluster;
-}
-
-test("a new cluster reports once that its archive has another cluster", async () => {
-  const cluster = await clusterInUsedArchive();
-
-  await cluster.startAll();
-  await cluster.write("x");
-  await cluster.stop("n1");
-  await cluster.start("n1");
-  await cluster.write("y");
-
-  expect(cluster.reports).toEqual(["n1 QUORATE_ARCHIVE_SHARED"]);
-});
-
-test("the search for another cluster is retried after the first upload", async () => {
-  const cluster = await clusterInUsedArchive();
-  cluster.before = (action, key) => {
-    if (action === "list" && key === "") throw new Error("503");
-  };
-  await cluster.startAll();
-  await cluster.write("x");
-
-  cluster.isAway = false;
-  await cluster.clock.run(5000);
-
-  expect(cluster.reports).toEqual(["n1 QUORATE_ARCHIVE_SHARED"]);
-});
-
-test("a node that closes at once still completes the search for another cluster", async () => {
-  const cluster = await clusterInUsedArchive();
-  cluster.before = async (action, key) => {
-    if (action !== "list" || key !== "") return;
-    await new Promise<void>((resolve) =>
-      cluster.clock.schedule(cluster.clock.now() + 1500, resolve),
-    );
-  };
-  await cluster.startAll();
-  await cluster.write("x", 0);
-
-  await cluster.stop("n1");
-
-  expect(cluster.reports).toEqual(["n1 QUORATE_ARCHIVE_SHARED"]);
-});
-
 test("a failover while the archive is away leaves no gap, and keeps the times", async () => {
   const cluster = await new ArchivedCluster(3, { snapshots: shortLog }).startAll();
   await cluster.write("ab");

@@ -25,8 +25,8 @@ test("a rejected server and a warning of the transport are printed with their re
 
 test("an incident is printed with the remedy of its code", () => {
   using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  printEvent({ type: "incident", code: "QUORATE_ARCHIVE_SHARED", detail: "two clusters" });
-  expect(warn).toHaveBeenCalledWith(expect.stringMatching(/two clusters. To do: .*restore it/));
+  printEvent({ type: "incident", code: "QUORATE_ARCHIVE_GAP", detail: "a gap" });
+  expect(warn).toHaveBeenCalledWith(expect.stringMatching(/a gap. To do: .*pinnedBytes/));
 });
 
 test("a connection for the previous owner of an address is not printed", () => {

@@ -1,7 +1,7 @@
 // A test cluster with an archive, whose objects and failures a test controls.
 
 import { type Archive, fullCodeOf } from "@quorate/contracts";
-import { memoryArchive, memorySnapshotStore } from "@quorate/memory";
+import { memoryArchive, memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { onTestFinished } from "vitest";
 import {
   listArchive,
@@ -104,6 +104,29 @@ export class ArchivedCluster extends TestCluster {
     await restored.elect();
     const { result } = await restored.clock.settle(node.query("all"));
     return result.join("");
+  }
+
+  /** Replaces all disks, and restores the archive on n1, which does not start yet. */
+  async loseAndRestore(options: ReadArchiveOptions = {}): Promise<void> {
+    await this.clock.settle(this.close());
+    for (const id of this.ids) this.disks.set(id, memoryDisk());
+    const data = await readArchive(this.archive, { clock: this.clock, ...options });
+    const stores = {
+      storage: this.storage("n1"),
+      snapshots: memorySnapshotStore(this.disks.get("n1")),
+    };
+    await writeNewCluster(data, { cluster: data.cluster, id: "n1", commands: [] }, stores);
+  }
+
+  /** Starts an unrelated cluster, which does not see the objects that exist at its start. */
+  async startUnrelated(): Promise<void> {
+    await this.clock.settle(this.close());
+    const hidden = new Map(this.objects);
+    this.objects.clear();
+    for (const id of this.ids) this.disks.set(id, memoryDisk());
+    await this.startAll();
+    await this.clock.run(1000);
+    for (const [key, content] of hidden) this.objects.set(key, content);
   }
 
   #failingArchive(): Archive {

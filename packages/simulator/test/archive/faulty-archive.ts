@@ -6,6 +6,7 @@ import { archiveFailed, concatBytes } from "@quorate/contracts/adapter-kit";
 import type { Host } from "../../src/builds/build.ts";
 import type { SeededRandom } from "../../src/world/random.ts";
 
+type Caller = Pick<Host, "world" | "process">;
 type Request = (effect?: () => void) => Promise<void>;
 
 export class FaultyStore {
@@ -27,11 +28,11 @@ export class FaultyStore {
     return this.#archive(async (effect) => effect?.());
   }
 
-  seenBy(host: Host): Archive {
+  seenBy(host: Caller): Archive {
     return this.#archive((effect = () => {}) => this.#request(host, effect));
   }
 
-  #request({ world, process }: Host, effect: () => void): Promise<void> {
+  #request({ world, process }: Caller, effect: () => void): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     if (!process.isAlive || this.#strikes("hung")) return promise;
     const delayMs = this.#random.between(1, this.#strikes("slow") ? 4000 : 40);

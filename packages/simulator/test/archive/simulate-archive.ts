@@ -38,7 +38,7 @@ export async function simulateArchive(seed: number): Promise<Readonly<Record<str
     seed,
     nodes: random.pick([1, 3, 3, 5]),
     durationMs: 30_000,
-    // A new cluster repeats the indexes in `states`, and uploads to a folder of its own.
+    // Empty nodes do not bootstrap beside their archive. simulate-line.ts restores them.
     mayLoseCluster: false,
     snapshots: { everyEntries: random.pick([20, 150]), retainEntries: 5 },
     shrinkRuns: 0,

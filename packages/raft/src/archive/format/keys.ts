@@ -44,51 +44,42 @@ export function nameOf({ term, inheritedIndex, id }: Writer): string {
 }
 
 /** Returns undefined for an object that no cluster has written. Such objects are left alone. */
-function parseKey(
-  { key, sizeBytes }: ArchiveObject,
-  previous: Listed | undefined,
-): Listed | undefined {
+function parseKey({ key, sizeBytes }: ArchiveObject): Listed | undefined {
   const match = KEY.exec(key);
   if (match === null) return undefined;
   const [, clusterId = "", folder, index, firstIndex, firstMs, lastMs, elapsedMs] = match;
   const [term, inheritedIndex, id = ""] = match.slice(-3);
-  // A week has 600,000 keys, so neighbours share the memory of equal fields.
-  const shared =
-    previous?.clusterId === clusterId && key.endsWith(`-${nameOf(previous.writer)}`)
-      ? previous
-      : { clusterId, writer: { term: Number(term), inheritedIndex: Number(inheritedIndex), id } };
   return {
     key,
     sizeBytes,
-    clusterId: shared.clusterId,
+    clusterId,
     folder: folder === "log" ? "log" : "snapshots",
     index: Number(index),
     firstIndex: Number(firstIndex),
     firstMs: Number(firstMs),
     lastMs: Number(lastMs),
     elapsedMs: Number(elapsedMs),
-    writer: shared.writer,
+    writer: { term: Number(term), inheritedIndex: Number(inheritedIndex), id },
   };
 }
 
 type Place = Pick<KeyFields, "clusterId" | "folder" | "index">;
 
-/** Yields the objects of clusters below a folder, ascending by key. */
-export async function* objectsIn(
-  archive: Archive,
-  folder: string,
-  after?: string,
-): AsyncIterable<Listed> {
-  let previous: Listed | undefined;
-  for await (const object of archive.list(folder, { after })) {
-    previous = parseKey(object, previous);
-    if (previous !== undefined) yield previous;
+/** Yields the objects of one folder from an index on, inclusive, ascending by key. */
+export async function* objectsFrom(archive: Archive, from: Place): AsyncIterable<Listed> {
+  const folder = `${from.clusterId}/${from.folder}/`;
+  for await (const object of archive.list(folder, { after: keyPrefixOf(from) })) {
+    const listed = parseKey(object);
+    if (listed !== undefined) yield listed;
   }
 }
 
-/** Yields the objects of one folder from an index on, inclusive. */
-export function objectsFrom(archive: Archive, from: Place): AsyncIterable<Listed> {
-  return objectsIn(archive, `${from.clusterId}/${from.folder}/`, keyPrefixOf(from));
+export async function firstIn(
+  archive: Archive,
+  place: Omit<Place, "index">,
+): Promise<Listed | undefined> {
+  for await (const object of objectsFrom(archive, { ...place, index: 0 })) return object;
+  return undefined;
 }
 
 export async function listFolder(archive: Archive, from: Place): Promise<Listed[]> {

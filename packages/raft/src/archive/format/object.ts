@@ -62,6 +62,15 @@ export async function putObject(
   await archive.put(header.key, chunks(), { sizeBytes: start.length + header.bodyBytes + 4 });
 }
 
+/** Stores an object whose key says everything. Its content is only for a person who opens it. */
+export async function putNote(archive: Archive, key: string, fields: object): Promise<void> {
+  const content = encodeJson(fields);
+  async function* chunks(): AsyncIterable<Uint8Array> {
+    yield content;
+  }
+  await archive.put(key, chunks(), { sizeBytes: content.length });
+}
+
 /** Downloads only the beginning of an object. */
 export async function readHeader(archive: Archive, key: string): Promise<Header> {
   const download = new Download(archive, key);

@@ -1,8 +1,15 @@
 // The errors of a restore. A restore never guesses: each error lists the ranges that it can reach.
 
-import { type ErrorReason, fullCodeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { type Period, periodsOf } from "../format/periods.ts";
-import type { History } from "./contents.ts";
+import {
+  type Archive,
+  type ErrorReason,
+  fullCodeOf,
+  isQuorateError,
+  QuorateError,
+} from "@quorate/contracts";
+import type { Fork } from "../format/forks.ts";
+import type { Period } from "../format/periods.ts";
+import { type Filter, type Outline, outlineOf, type Scope } from "./contents.ts";
 
 /** A state that an archive can restore. */
 export type ArchivePoint = {
@@ -21,7 +28,7 @@ export type ArchivePeriod = {
 
 type Reason = ErrorReason<"QUORATE_NOT_RESTORABLE">;
 
-export function describePeriod({ first, last }: Period): ArchivePeriod {
+function describePeriod({ first, last }: Period): ArchivePeriod {
   return {
     clusterId: first.clusterId,
     from: { index: first.firstIndex, timeMs: first.firstMs },
@@ -30,9 +37,28 @@ export function describePeriod({ first, last }: Period): ArchivePeriod {
 }
 
 /** Returns the periods, as far as they belong to one history. */
-export function choicesOf({ objects, periods, fork }: History): ArchivePeriod[] {
+export async function choicesOf(
+  archive: Archive,
+  { clusterId, periods, fork }: Outline,
+  isIncluded: Filter = () => true,
+): Promise<ArchivePeriod[]> {
   if (fork === undefined) return periods.map(describePeriod);
-  return periodsOf(objects.filter(({ index }) => index <= fork.index)).map(describePeriod);
+  const isCommon: Filter = (object) => object.index <= fork.index && isIncluded(object);
+  const common = await outlineOf(archive, clusterId, isCommon);
+  return common.periods.map(describePeriod);
+}
+
+/** Lists all objects of the scope, so only a restore that has failed calls it. */
+export async function choicesIn(
+  { archive, clusters }: Scope,
+  isIncluded?: Filter,
+): Promise<ArchivePeriod[]> {
+  const choices: ArchivePeriod[] = [];
+  for (const { clusterId } of clusters) {
+    const outline = await outlineOf(archive, clusterId, isIncluded);
+    choices.push(...(await choicesOf(archive, outline, isIncluded)));
+  }
+  return choices;
 }
 
 export function notRestorable(
@@ -51,15 +77,17 @@ export function notRestorable(
 }
 
 /** Returns the problems that the keys alone reveal. */
-export function problemsOf(history: History): string[] {
-  const { clusterId, periods } = history;
-  const problems = [describeFork(history), ...periods.map(describeLoss)];
-  if (periods.length === 0) problems.push(`the first object of cluster ${clusterId} is missing`);
+export function problemsOf({ clusterId, periods, fork }: Outline): string[] {
+  const problems = [fork && describeFork(clusterId, fork), ...periods.map(describeLoss)];
+  if (periods.length === 0) problems.push(describeLostStart(clusterId));
   return problems.filter((problem) => problem !== undefined);
 }
 
-export function describeFork({ clusterId, fork }: History): string | undefined {
-  if (fork === undefined) return undefined;
+export function describeLostStart(clusterId: string): string {
+  return `the first object of cluster ${clusterId} is missing`;
+}
+
+export function describeFork(clusterId: string, fork: Fork): string {
   return (
     `cluster ${clusterId} has two histories after index ${fork.index}: ` +
     `the objects that end in ${fork.writers.join(" contradict those that end in ")}`
@@ -79,10 +107,9 @@ export function isDamage(error: unknown): error is QuorateError {
 }
 
 /** Adds the ranges that remain without a damaged object to its error. Other errors stay. */
-export function withChoices(error: unknown, history: History): unknown {
+export async function withChoices(error: unknown, scope: Scope): Promise<unknown> {
   if (!isDamage(error)) return error;
-  const objects = history.objects.filter(({ key }) => key !== error.details["key"]);
-  const choices = choicesOf({ ...history, objects, periods: periodsOf(objects) });
+  const choices = await choicesIn(scope, ({ key }) => key !== error.details["key"]);
   return notRestorable("damaged", error.message, choices);
 }
 

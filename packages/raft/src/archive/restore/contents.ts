@@ -1,16 +1,18 @@
-// Lists the clusters in an archive, and the periods of each.
+// Opens an archive for a tool, and outlines all objects of a cluster.
 
 import { type Archive, type Clock, systemClock } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { archiveSchema, clockSchema } from "../../driver/arguments.ts";
 import { BoundedArchive } from "../bounded-archive.ts";
+import type { Cluster } from "../format/clusters.ts";
 import { findFork, type Fork } from "../format/forks.ts";
-import { type Listed, listFolder, objectsIn } from "../format/keys.ts";
+import { type Listed, objectsFrom } from "../format/keys.ts";
 import { type Period, periodsOf } from "../format/periods.ts";
+import { addToRuns, segmentsFrom } from "../format/runs.ts";
 
 /** The options of all functions that read an archive. */
 export type ArchiveOptions = {
-  /** Selects one of the clusters in the archive. */
+  /** Selects one of the clusters in the archive. A restore then ignores its successors. */
   readonly clusterId?: string | undefined;
   /** Ends the work with `QUORATE_ABORTED`. */
   readonly signal?: AbortSignal | undefined;
@@ -20,14 +22,19 @@ export type ArchiveOptions = {
   readonly clock?: Clock | undefined;
 };
 
-/** The objects of one cluster. */
-export type History = {
-  readonly archive: Archive;
+/** The clusters among which a restore chooses, oldest first. */
+export type Scope = { readonly archive: Archive; readonly clusters: readonly Cluster[] };
+
+/** The objects of one cluster, with runs in place of segments: see format/runs.ts. */
+export type Outline = {
   readonly clusterId: string;
-  readonly objects: readonly Listed[];
+  readonly runs: readonly Listed[];
+  readonly objectCount: number;
   readonly periods: readonly Period[];
   readonly fork: Fork | undefined;
 };
+
+export type Filter = (object: Listed) => boolean;
 
 const { callback, exactObject, optional, signal, text } = schema;
 
@@ -50,35 +57,25 @@ export function openArchive(
   return new BoundedArchive(archive, { clock, signal: options.signal, stallMs: 60_000 });
 }
 
-/** Returns the histories of all clusters, or that of `clusterId`. */
-export async function historiesIn(archive: Archive, clusterId?: string): Promise<History[]> {
-  if (clusterId !== undefined && !/^[\w-]+$/.test(clusterId)) return [];
-  const all: Listed[] = [];
-  const folder = clusterId === undefined ? "" : `${clusterId}/`;
-  for await (const object of objectsIn(archive, folder)) all.push(object);
-  const histories: History[] = [];
-  for (const [id, listed] of Map.groupBy(all, (object) => object.clusterId)) {
-    const objects = listed.concat(await overlookedIn(archive, listed));
-    const periods = periodsOf(objects);
-    histories.push({ archive, clusterId: id, objects, periods, fork: findFork(objects) });
+export async function* objectsOf(archive: Archive, clusterId: string): AsyncIterable<Listed> {
+  yield* segmentsFrom(archive, clusterId, 0);
+  yield* objectsFrom(archive, { clusterId, folder: "snapshots", index: 0 });
+}
+
+/** Lists the whole cluster, which takes 600 requests for a week of one upload a second. */
+export async function outlineOf(
+  archive: Archive,
+  clusterId: string,
+  isIncluded: Filter = () => true,
+): Promise<Outline> {
+  const runs: Listed[] = [];
+  let objectCount = 0;
+  for await (const object of objectsOf(archive, clusterId)) {
+    if (!isIncluded(object)) continue;
+    addToRuns(runs, object);
+    objectCount += 1;
   }
-  const startOf = ({ periods }: History): number => periods[0]?.first.firstMs ?? 0;
-  return histories.toSorted((one, other) => startOf(one) - startOf(other));
-}
-
-/** The listing of a live archive may miss a new segment and show a later one, as after a loss. */
-async function overlookedIn(archive: Archive, listed: readonly Listed[]): Promise<Listed[]> {
-  const { last, stranded } = periodsOf(listed).at(-1) ?? {};
-  if (last === undefined || stranded === undefined) return [];
-  const later = listed.filter(({ index }) => index > last.index);
-  const keys = new Set(later.map(({ key }) => key));
-  const endIndex = endIndexOf(later);
-  const again = await listFolder(archive, { ...last, folder: "log", index: last.index + 1 });
-  return again.filter(({ key, index }) => index <= endIndex && !keys.has(key));
-}
-
-export function endIndexOf(objects: readonly Listed[]): number {
-  return objects.reduce((end, { index }) => Math.max(end, index), 0);
+  return { clusterId, runs, objectCount, periods: periodsOf(runs), fork: findFork(runs) };
 }
 
 export function sizeOf(objects: readonly Listed[]): number {

@@ -1,13 +1,15 @@
 // Reads the state at one index: the latest snapshot up to that index, and the entries after it.
 
 import { decodeConfiguration, type Entry, type EntryId } from "@quorate/core";
+import type { Descent } from "../../members/identity/descent.ts";
 import type { ClusterData, SnapshotSource } from "../../restore/new-cluster.ts";
 import type { Listed } from "../format/keys.ts";
 import { readBody, readHeader } from "../format/object.ts";
-import { type Period, periodsOf } from "../format/periods.ts";
+import type { Period } from "../format/periods.ts";
 import { isSameEntry, readSegment } from "../format/segment.ts";
-import { describePeriod, notRestorable, withChoices } from "./choices.ts";
-import { type ArchiveOptions, type History, sizeOf } from "./contents.ts";
+import { choicesIn, notRestorable, withChoices } from "./choices.ts";
+import { type ArchiveOptions, sizeOf } from "./contents.ts";
+import type { Excerpt } from "./excerpt.ts";
 import { prefetch } from "./prefetch.ts";
 
 /** The data of a cluster up to the entry `last`. */
@@ -18,15 +20,16 @@ export type ArchivedData = ClusterData & {
   readonly node: string;
   /** The time by which the last entry was committed, in ms since 1970. */
   readonly timeMs: number;
+  readonly descent: Descent;
 };
 
-type Target = { readonly history: History; readonly period: Period; readonly index: number };
+type Target = { readonly excerpt: Excerpt; readonly period: Period; readonly index: number };
 type OnBytes = (doneBytes: number) => void;
 
 export async function dataAt(
-  { history, period, index }: Target,
+  { excerpt, period, index }: Target,
   onProgress: ArchiveOptions["onProgress"],
-): Promise<ArchivedData> {
+): Promise<Omit<ArchivedData, "descent">> {
   const snapshot = period.snapshots.findLast((each) => each.index <= index);
   const baseIndex = snapshot?.index ?? 0;
   const later = period.segments.filter((segment) => segment.index > baseIndex);
@@ -36,13 +39,13 @@ export async function dataAt(
   const snapshotBytes = snapshot?.sizeBytes ?? 0;
   const totalBytes = snapshotBytes + sizeOf(segments);
   const report: OnBytes = (doneBytes) => onProgress?.({ doneBytes, totalBytes });
-  const source = snapshot && (await sourceOf(history, snapshot, report));
+  const source = snapshot && (await sourceOf(excerpt, snapshot, report));
   const base = { index: baseIndex, term: source?.snapshot.term ?? 0 };
-  const end = await describeEnd(history, segments.at(-1) ?? snapshot ?? period.first, index);
-  const range = { history, segments, base, lastIndex: index };
+  const end = await describeEnd(excerpt, segments.at(-1) ?? snapshot ?? period.first, index);
+  const range = { excerpt, segments, base, lastIndex: index };
   return {
     ...end,
-    clusterId: history.clusterId,
+    clusterId: excerpt.clusterId,
     identity: undefined,
     base,
     last: { index, term: end.term },
@@ -52,11 +55,11 @@ export async function dataAt(
 }
 
 async function sourceOf(
-  history: History,
+  excerpt: Excerpt,
   listed: Listed,
   report: OnBytes,
 ): Promise<SnapshotSource> {
-  const { archive, clusterId } = history;
+  const { archive, clusterId } = excerpt;
   const { term, configuration, bodyBytes } = await readHeader(archive, listed.key);
   async function* chunks(): AsyncIterable<Uint8Array> {
     let doneBytes = listed.sizeBytes - bodyBytes;
@@ -67,7 +70,7 @@ async function sourceOf(
         report(doneBytes);
       }
     } catch (error) {
-      throw withChoices(error, history);
+      throw await withChoices(error, excerpt);
     }
   }
   const snapshot = { clusterId, index: listed.index, term, configuration, sizeBytes: bodyBytes };
@@ -75,7 +78,7 @@ async function sourceOf(
 }
 
 /** Describes the entry at `index`, which `object` includes. */
-async function describeEnd({ archive }: History, object: Listed, index: number) {
+async function describeEnd({ archive }: Excerpt, object: Listed, index: number) {
   const header = await readHeader(archive, object.key);
   const all = object.folder === "log" ? await readSegment(archive, object) : [];
   const entries = all.filter((entry) => entry.index <= index);
@@ -91,7 +94,7 @@ async function describeEnd({ archive }: History, object: Listed, index: number) 
 }
 
 type Range = {
-  readonly history: History;
+  readonly excerpt: Excerpt;
   readonly segments: readonly Listed[];
   readonly base: EntryId;
   readonly lastIndex: number;
@@ -101,16 +104,16 @@ type Range = {
 const BATCH_BYTES = 2 ** 20;
 
 async function* entriesOf(range: Range, report: OnBytes): AsyncIterable<readonly Entry[]> {
-  const { history, segments, lastIndex } = range;
+  const { excerpt, segments, lastIndex } = range;
   let previous: EntryId | Entry = range.base;
   let batch: Entry[] = [];
   let batchBytes = 0;
   let doneBytes = 0;
   try {
-    const downloads = prefetch(segments, (segment) => readSegment(history.archive, segment));
+    const downloads = prefetch(segments, (segment) => readSegment(excerpt.archive, segment));
     for await (const [segment, entries] of downloads) {
       for (const entry of entries) {
-        if (contradicts(entry, previous)) throw diverged(history, segment);
+        if (contradicts(entry, previous)) throw await diverged(excerpt, segment);
         if (entry.index <= previous.index || entry.index > lastIndex) continue;
         previous = entry;
         batch.push(entry);
@@ -124,7 +127,7 @@ async function* entriesOf(range: Range, report: OnBytes): AsyncIterable<readonly
       report(doneBytes);
     }
   } catch (error) {
-    throw withChoices(error, history);
+    throw await withChoices(error, excerpt);
   }
 }
 
@@ -134,8 +137,8 @@ function contradicts(entry: Entry, previous: EntryId | Entry): boolean {
   return "data" in previous ? !isSameEntry(entry, previous) : entry.term !== previous.term;
 }
 
-function diverged(history: History, { key, firstIndex }: Listed): Error {
-  const objects = history.objects.filter(({ index }) => index < firstIndex);
+async function diverged(scope: Excerpt, { clusterId, key, firstIndex }: Listed): Promise<Error> {
+  const isUnaffected = (other: Listed) => other.clusterId !== clusterId || other.index < firstIndex;
   const problem = `the object ${key} contradicts the object before it`;
-  return notRestorable("diverged", problem, periodsOf(objects).map(describePeriod));
+  return notRestorable("diverged", problem, await choicesIn(scope, isUnaffected));
 }

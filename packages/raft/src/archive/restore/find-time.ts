@@ -1,38 +1,50 @@
 // Finds the last entry that was committed by a given time.
 
+import type { Cluster } from "../format/clusters.ts";
 import type { Listed } from "../format/keys.ts";
 import { readHeader } from "../format/object.ts";
 import type { Period } from "../format/periods.ts";
 import {
   type ArchivePoint,
-  choicesOf,
+  choicesIn,
   describeLoss,
   formatTime,
   notRestorable,
 } from "./choices.ts";
-import type { History } from "./contents.ts";
+import type { Excerpt, IndexRange } from "./excerpt.ts";
 
 /** A restore may omit the writes of this long before its time, if their times are not exact. */
-const TOLERATED_SLACK_MS = 2000;
+export const TOLERATED_SLACK_MS = 2000;
+
+/** Returns the indexes among which `findTime` must search. */
+export function rangeAround({ snapshots, tail }: Cluster, atMs: number): IndexRange {
+  const times = [...snapshots, ...tail.slice(-1)].map(({ lastMs }) => lastMs);
+  const goesBack = times.some((timeMs, at) => timeMs < (times[at - 1] ?? 0) - TOLERATED_SLACK_MS);
+  if (goesBack) return { firstIndex: 0, lastIndex: Infinity };
+  // The time of a snapshot may be later than that of its entry, so both sides get one more.
+  const before = snapshots.findLastIndex(({ lastMs }) => lastMs <= atMs);
+  const firstIndex = snapshots[before - 1]?.index ?? 0;
+  return { firstIndex, lastIndex: snapshots[before + 2]?.index ?? Infinity };
+}
 
 /** Rejects with `QUORATE_NOT_RESTORABLE` unless exactly one index belongs to the time. */
-export async function findTime(history: History, atMs: number): Promise<number> {
-  const { clusterId, periods } = history;
+export async function findTime(excerpt: Excerpt, atMs: number): Promise<number> {
+  const { clusterId, periods } = excerpt;
   const time = formatTime(atMs);
   const ambiguous = (problem: string, choices: readonly ArchivePoint[]) => {
     const ranges = choices.map((point) => ({ clusterId, from: point, to: point }));
     return notRestorable("ambiguousTime", problem, ranges);
   };
-  const outside = (place: string) =>
-    notRestorable("outside", `${time} is ${place} the archive`, choicesOf(history));
+  const outside = async (place: string) =>
+    notRestorable("outside", `${time} is ${place} the archive`, await choicesIn(excerpt));
 
   const points: ArchivePoint[] = [];
   for (const period of periods) {
-    for await (const point of pointsOf(history, period, atMs)) points.push(point);
+    for await (const point of pointsOf(excerpt, period, atMs)) points.push(point);
   }
   const candidates = candidatesFor(points, atMs);
   const [found] = candidates;
-  if (found === undefined) throw outside("before the first recorded time in");
+  if (found === undefined) throw await outside("before the first recorded time in");
   if (candidates.length > 1 || (points[0]?.timeMs ?? 0) > atMs) {
     throw ambiguous(`a leader's clock went back, so ${time} fits several points`, candidates);
   }
@@ -42,10 +54,10 @@ export async function findTime(history: History, atMs: number): Promise<number> 
   const segment = period?.segments.find(({ index }) => index > found.index);
   if (segment === undefined) {
     const loss = period && describeLoss(period);
-    if (loss !== undefined) throw notRestorable("damaged", loss, choicesOf(history));
-    throw outside(period === periods.at(-1) ? "after the last write in" : "inside a gap of");
+    if (loss !== undefined) throw notRestorable("damaged", loss, await choicesIn(excerpt));
+    throw await outside(period === periods.at(-1) ? "after the last write in" : "inside a gap of");
   }
-  const { times } = await readHeader(history.archive, segment.key);
+  const { times } = await readHeader(excerpt.archive, segment.key);
   const [index = 0, timeMs = 0, slackMs = 0] = times.find(([upTo]) => upTo > found.index) ?? [];
   if (atMs - (timeMs - slackMs) <= TOLERATED_SLACK_MS) return found.index;
   const problem =
@@ -73,7 +85,7 @@ function candidatesFor(points: readonly ArchivePoint[], atMs: number): readonly 
 }
 
 /** Yields the points of a period in order. Only a segment that includes `atMs` yields all. */
-async function* pointsOf({ archive }: History, period: Period, atMs: number) {
+async function* pointsOf({ archive }: Excerpt, period: Period, atMs: number) {
   const endOf = ({ index, lastMs }: Listed): ArchivePoint => ({ index, timeMs: lastMs });
   let previousIndex = 0;
   if (period.first.folder === "snapshots") {

@@ -1,19 +1,34 @@
 // Describes and verifies an archive, without a running cluster.
 
 import type { Archive } from "@quorate/contracts";
+import type { Descent } from "../../members/identity/descent.ts";
+import { clustersIn } from "../format/clusters.ts";
 import type { Listed } from "../format/keys.ts";
+import { findCluster, forksOf } from "../format/line.ts";
 import { readBody, readHeader } from "../format/object.ts";
-import { periodsOf } from "../format/periods.ts";
 import { readSegment } from "../format/segment.ts";
 import { type ArchivePeriod, choicesOf, isDamage, problemsOf } from "./choices.ts";
-import { type ArchiveOptions, historiesIn, type History, openArchive, sizeOf } from "./contents.ts";
+import {
+  type ArchiveOptions,
+  type Filter,
+  objectsOf,
+  openArchive,
+  type Outline,
+  outlineOf,
+  type Scope,
+  sizeOf,
+} from "./contents.ts";
 import { prefetch } from "./prefetch.ts";
-import { requireHistories } from "./read-archive.ts";
+import { noCluster } from "./read-archive.ts";
 
 export type ArchivedCluster = {
   readonly clusterId: string;
   /** The name of the cluster. Undefined if the object that would give it is damaged. */
   readonly cluster: string | undefined;
+  /** Undefined unless the cluster was restored. */
+  readonly descent: Descent | undefined;
+  /** Describes why a restore must choose between this cluster and another one. */
+  readonly forks: readonly string[];
   /** Oldest first. Between two periods is a gap. */
   readonly periods: readonly ArchivePeriod[];
   readonly objects: number;
@@ -32,9 +47,10 @@ export async function listArchive(
   options: ArchiveOptions = {},
 ): Promise<readonly ArchivedCluster[]> {
   const bounded = openArchive(archive, options);
+  const all = { archive: bounded, clusters: await clustersIn(bounded) };
   const clusters: ArchivedCluster[] = [];
-  for (const history of await historiesIn(bounded, options.clusterId)) {
-    clusters.push(await describeCluster(history));
+  for (const outline of await outlinesOf(all, options)) {
+    clusters.push(await describeCluster(all, outline));
   }
   return clusters;
 }
@@ -48,31 +64,48 @@ export async function verifyArchive(
   options: ArchiveOptions = {},
 ): Promise<readonly ArchivedCluster[]> {
   const bounded = openArchive(archive, options);
-  const histories = await requireHistories(bounded, options.clusterId);
-  const totalBytes = sizeOf(histories.flatMap(({ objects }) => objects));
+  const all = { archive: bounded, clusters: await clustersIn(bounded) };
+  const outlines = await outlinesOf(all, options);
+  if (outlines.length === 0) throw await noCluster(all, options.clusterId);
+  const totalBytes = sizeOf(outlines.flatMap(({ runs }) => runs));
   let doneBytes = 0;
   const onBytes = (bytes: number): void => {
-    doneBytes += bytes;
+    // A running cluster adds objects meanwhile.
+    doneBytes = Math.min(doneBytes + bytes, totalBytes);
     options.onProgress?.({ doneBytes, totalBytes });
   };
   const clusters: ArchivedCluster[] = [];
-  for (const history of histories) clusters.push(await verifyCluster(history, onBytes));
+  for (const outline of outlines) clusters.push(await verifyCluster(all, outline, onBytes));
   return clusters;
 }
 
-async function verifyCluster(history: History, onBytes: (bytes: number) => void) {
-  const { archive, clusterId } = history;
+async function outlinesOf(all: Scope, options: ArchiveOptions): Promise<readonly Outline[]> {
+  const outlines: Outline[] = [];
+  for (const { clusterId } of all.clusters) {
+    const isSelected = clusterId === (options.clusterId ?? clusterId);
+    if (isSelected) outlines.push(await outlineOf(all.archive, clusterId));
+  }
+  return outlines;
+}
+
+async function verifyCluster(all: Scope, outline: Outline, onBytes: (bytes: number) => void) {
+  const { archive } = all;
+  const { clusterId } = outline;
   const damaged = new Map<string, string>();
-  const checks = prefetch(history.objects, (object) => findDamage(archive, object, onBytes));
-  for await (const [{ key }, damage] of checks) {
+  const check = (object: Listed) => findDamage(archive, object, onBytes);
+  for await (const [{ key }, damage] of prefetch(objectsOf(archive, clusterId), check)) {
     if (damage !== undefined) damaged.set(key, damage);
   }
+  if (damaged.size === 0) return describeCluster(all, outline);
   // The retention of a running cluster may have deleted objects meanwhile. That is no damage.
-  const [current = history] = damaged.size > 0 ? await historiesIn(archive, clusterId) : [];
-  const damages = current.objects.flatMap(({ key }) => damaged.get(key) ?? []);
-  const objects = history.objects.filter(({ key }) => !damaged.has(key));
-  const intact = await describeCluster({ ...history, objects, periods: periodsOf(objects) });
-  return { ...intact, problems: [...problemsOf(current), ...damages] };
+  const problems = problemsOf(await outlineOf(archive, clusterId));
+  for await (const { key } of objectsOf(archive, clusterId)) {
+    const damage = damaged.get(key);
+    if (damage !== undefined) problems.push(damage);
+  }
+  const isIntact: Filter = ({ key }) => !damaged.has(key);
+  const intact = await outlineOf(archive, clusterId, isIntact);
+  return { ...(await describeCluster(all, intact, isIntact)), problems };
 }
 
 async function findDamage(archive: Archive, object: Listed, onBytes: (bytes: number) => void) {
@@ -95,21 +128,28 @@ async function findDamage(archive: Archive, object: Listed, onBytes: (bytes: num
   }
 }
 
-async function describeCluster(history: History): Promise<ArchivedCluster> {
-  const { clusterId, objects } = history;
+async function describeCluster(
+  { archive, clusters }: Scope,
+  outline: Outline,
+  isIncluded?: Filter,
+): Promise<ArchivedCluster> {
+  const { clusterId, runs } = outline;
+  const forks = forksOf(clusters).filter((fork) => fork.clusterId === clusterId);
   return {
     clusterId,
-    cluster: await nameOfCluster(history),
-    periods: choicesOf(history),
-    objects: objects.length,
-    snapshots: objects.filter(({ folder }) => folder === "snapshots").length,
-    sizeBytes: sizeOf(objects),
-    problems: problemsOf(history),
+    cluster: await nameOfCluster(archive, outline),
+    descent: findCluster(clusters, clusterId)?.descent,
+    forks: forks.map(({ problem }) => problem),
+    periods: await choicesOf(archive, outline, isIncluded),
+    objects: outline.objectCount,
+    snapshots: runs.filter(({ folder }) => folder === "snapshots").length,
+    sizeBytes: sizeOf(runs),
+    problems: problemsOf(outline),
   };
 }
 
-async function nameOfCluster({ archive, objects }: History): Promise<string | undefined> {
-  const latest = objects.at(-1);
+async function nameOfCluster(archive: Archive, { runs }: Outline): Promise<string | undefined> {
+  const latest = runs.at(-1);
   try {
     return latest && (await readHeader(archive, latest.key)).cluster;
   } catch (error) {

@@ -10,7 +10,7 @@ const MAX_BYTES = 16 * 2 ** 20;
 
 /** Yields each object with the result of `download`, in the order of `objects`. */
 export async function* prefetch<Result>(
-  objects: readonly Listed[],
+  objects: Iterable<Listed> | AsyncIterable<Listed>,
   download: (object: Listed) => Promise<Result>,
 ): AsyncIterable<readonly [Listed, Result]> {
   const started = new Map<Listed, Promise<Result>>();
@@ -21,7 +21,7 @@ export async function* prefetch<Result>(
       yield [object, await result] as const;
     }
   }
-  for (const object of objects) {
+  for await (const object of objects) {
     const result = download(object);
     // The rejection is thrown in its turn, and must not count as unhandled until then.
     result.catch(() => {});

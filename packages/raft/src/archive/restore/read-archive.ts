@@ -1,24 +1,22 @@
 // Chooses the point of a restore: a cluster, and an index in one of its periods.
 
-import type { Archive } from "@quorate/contracts";
+import { type Archive, systemClock } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
+import { type Cluster, clustersIn } from "../format/clusters.ts";
+import { describeForks, findCluster, forksOf, headsOf, lineTo } from "../format/line.ts";
+import type { Period } from "../format/periods.ts";
 import {
-  choicesOf,
+  choicesIn,
   describeFork,
   describeLoss,
+  describeLostStart,
   notRestorable,
-  problemsOf,
   withChoices,
 } from "./choices.ts";
-import {
-  type ArchiveOptions,
-  endIndexOf,
-  historiesIn,
-  type History,
-  openArchive,
-} from "./contents.ts";
+import { type ArchiveOptions, openArchive, type Scope } from "./contents.ts";
 import { type ArchivedData, dataAt } from "./data.ts";
-import { findTime } from "./find-time.ts";
+import { type Excerpt, excerptOf } from "./excerpt.ts";
+import { placeOfIndex, placeOfTime } from "./follow-line.ts";
 
 export type ReadArchiveOptions = ArchiveOptions & {
   /** The index of the last entry, or the time of the last write. Default: the end. */
@@ -34,6 +32,9 @@ const atSchema = schema.is(
  * Returns the data of a cluster at one point of its archive, for `writeNewCluster`. The snapshot
  * and the entries are downloaded and verified while that function reads them.
  *
+ * After earlier restores, it begins at the latest cluster, and follows its ancestors back to `at`.
+ * If that line has a fork, `clusterId` must name the cluster at which to begin.
+ *
  * Both functions reject with `QUORATE_NOT_RESTORABLE`, whose `details.choices` lists the periods
  * that can be restored instead, or with `QUORATE_ARCHIVE_FAILED`.
  */
@@ -42,49 +43,63 @@ export async function readArchive(
   options: ReadArchiveOptions = {},
 ): Promise<ArchivedData> {
   const bounded = openArchive(archive, options, { at: schema.optional(atSchema) });
-  const [history, ...others] = await requireHistories(bounded, options.clusterId);
-  if (others.length > 0) {
-    const problem = `the archive ${archive.name} has ${others.length + 1} clusters`;
-    throw notRestorable("severalClusters", problem, [history, ...others].flatMap(choicesOf));
-  }
-  if (history.periods.length === 0) throw notRestorable("damaged", problemsOf(history).join(), []);
-  try {
-    const index = await indexOf(history, options.at);
-    return await dataAt({ history, period: periodAt(history, index), index }, options.onProgress);
-  } catch (error) {
-    throw withChoices(error, history);
-  }
-}
-
-/** Like `historiesIn`, but rejects instead of returning no history. */
-export async function requireHistories(
-  archive: Archive,
-  clusterId: string | undefined,
-): Promise<readonly [History, ...History[]]> {
-  const [first, ...others] = await historiesIn(archive, clusterId);
-  if (first !== undefined) return [first, ...others];
-  const problem = `the archive ${archive.name} has no cluster`;
-  if (clusterId === undefined) throw notRestorable("empty", problem, []);
-  const all = await historiesIn(archive);
-  throw notRestorable("empty", `${problem} with the id ${clusterId}`, all.flatMap(choicesOf));
-}
-
-async function indexOf(history: History, at: ReadArchiveOptions["at"]): Promise<number> {
-  if (typeof at === "number") return at;
-  if (at !== undefined) return findTime(history, at.getTime());
+  const clusters = await clustersIn(bounded);
+  const head = await chooseHead({ archive: bounded, clusters }, options.clusterId);
+  const line = { archive: bounded, clusters: lineTo(head, clusters) };
   // The end of the last period would silently omit the entries behind a lost object.
-  return endIndexOf(history.objects);
+  const { at = head.endIndex, clock = systemClock } = options;
+  try {
+    const { cluster, index } =
+      typeof at === "number"
+        ? await placeOfIndex(line, head, at)
+        : await placeOfTime(line, head, at.getTime());
+    const excerpt = await excerptOf(line, cluster, { firstIndex: index, lastIndex: index });
+    const period = await periodAt(excerpt, index);
+    const data = await dataAt({ excerpt, period, index }, options.onProgress);
+    const descent = {
+      parentId: head.clusterId,
+      parentEndIndex: head.endIndex,
+      sourceId: cluster.clusterId,
+      index,
+      restoredAtMs: Math.max(Math.floor(clock.wallTime()), head.last.lastMs),
+    };
+    return { ...data, descent };
+  } catch (error) {
+    throw await withChoices(error, line);
+  }
 }
 
-function periodAt(history: History, index: number) {
-  const { fork, periods } = history;
+export async function noCluster(all: Scope, clusterId: string | undefined): Promise<Error> {
+  const wanted = clusterId === undefined ? "cluster" : `cluster with the id ${clusterId}`;
+  const problem = `the archive ${all.archive.name} has no ${wanted}`;
+  return notRestorable("empty", problem, await choicesIn(all));
+}
+
+async function chooseHead(all: Scope, clusterId: string | undefined): Promise<Cluster> {
+  const { archive, clusters } = all;
+  const forks = forksOf(clusters);
+  if (clusterId === undefined && forks.length > 0) {
+    throw notRestorable(
+      "severalClusters",
+      describeForks(archive.name, forks),
+      await choicesIn(all),
+    );
+  }
+  const head = clusterId === undefined ? headsOf(clusters)[0] : findCluster(clusters, clusterId);
+  if (head === undefined) throw await noCluster(all, clusterId);
+  return head;
+}
+
+async function periodAt(excerpt: Excerpt, index: number): Promise<Period> {
+  const { clusterId, fork, periods } = excerpt;
   if (fork !== undefined && index > fork.index) {
-    throw notRestorable("diverged", describeFork(history) ?? "", choicesOf(history));
+    throw notRestorable("diverged", describeFork(clusterId, fork), await choicesIn(excerpt));
   }
   const period = periods.findLast(({ first }) => first.firstIndex <= index);
   if (period !== undefined && index <= period.last.index) return period;
+  const choices = await choicesIn(excerpt);
+  if (periods.length === 0) throw notRestorable("damaged", describeLostStart(clusterId), choices);
   const loss = period && describeLoss(period);
-  if (loss !== undefined) throw notRestorable("damaged", loss, choicesOf(history));
-  const problem = `index ${index} is in no period of the archive`;
-  throw notRestorable("outside", problem, choicesOf(history));
+  if (loss !== undefined) throw notRestorable("damaged", loss, choices);
+  throw notRestorable("outside", `index ${index} is in no period of the archive`, choices);
 }

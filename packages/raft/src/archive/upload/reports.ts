@@ -5,12 +5,18 @@ import { conditionOf } from "@quorate/contracts/internal";
 import type { Loop } from "../../driver/loop.ts";
 
 /** The checks and tasks that fail independently of each other. */
-type Subject = "access" | "log" | "snapshot" | "upkeep" | "lag";
+type Subject = "access" | "log" | "snapshot" | "upkeep" | "line" | "lag";
 
 /** Object stores fail now and then, so a shorter failure of an upload needs no attention. */
 const TOLERATED_FAILURE_MS = 5000;
 /** `diverged` is not among them: a leader that was just deposed finds later entries too. */
-const URGENT_REASONS = new Set<string | undefined>(["denied", "missing", "corrupt"]);
+const URGENT_REASONS = new Set<string | undefined>([
+  "denied",
+  "missing",
+  "corrupt",
+  "foreign",
+  "forked",
+]);
 const TOLERATED_LAG_MS = 30_000;
 
 export class Reports {
@@ -67,13 +73,6 @@ export class Reports {
       `the archive ${this.#name} has a gap: ` +
       `no moment after index ${endIndex} and before index ${nextIndex} can be restored`;
     this.#loop.publish({ type: "incident", code: "QUORATE_ARCHIVE_GAP", detail });
-  }
-
-  onShared({ ownId, otherId }: Record<"ownId" | "otherId", string>): void {
-    const detail =
-      `the cluster ${ownId} is new in the archive ${this.#name}, ` +
-      `which already has the cluster ${otherId}`;
-    this.#loop.publish({ type: "incident", code: "QUORATE_ARCHIVE_SHARED", detail });
   }
 
   onClosedEarly(commitIndex: number): void {

@@ -5,7 +5,9 @@
 // omits some time at each election, so an object may expire late, but never early.
 
 import { type Archive, reasonOf } from "@quorate/contracts";
-import { type Listed, objectsFrom } from "../format/keys.ts";
+import type { Cluster } from "../format/clusters.ts";
+import { descentKeyOf } from "../format/descents.ts";
+import { type Listed, listFolder, objectsFrom } from "../format/keys.ts";
 import { readBody } from "../format/object.ts";
 
 export const DEFAULT_RETENTION_MS: number = 7 * 86_400_000;
@@ -35,8 +37,26 @@ export class Retention {
     this.#clearedIndex = kept.index;
   }
 
+  /** Deletes a whole cluster in favour of the snapshot `kept` of a later cluster. */
+  async deleteAncestor({ clusterId, descent, snapshots }: Cluster, kept: Listed): Promise<void> {
+    const archive = this.#archive;
+    await this.#checkIntact(kept);
+    const index = snapshots.at(-1)?.index ?? 0;
+    for await (const { key } of this.#objectsBefore({ clusterId, index }, snapshots)) {
+      await archive.delete(key);
+    }
+    // The rest goes from its end, or a crash would leave segments without their beginning.
+    const tail = await listFolder(archive, { clusterId, folder: "log", index });
+    const rest = [...snapshots.filter((snapshot) => snapshot.index === index), ...tail];
+    for (const { key } of rest.toReversed()) await archive.delete(key);
+    if (descent !== undefined) await archive.delete(descentKeyOf(clusterId, descent));
+  }
+
   /** The oldest come first. A crash then shortens the history, and leaves no hole in it. */
-  async *#objectsBefore({ clusterId, index }: Listed, snapshots: readonly Listed[]) {
+  async *#objectsBefore(
+    { clusterId, index }: Pick<Listed, "clusterId" | "index">,
+    snapshots: readonly Listed[],
+  ) {
     let older = snapshots.filter((snapshot) => snapshot.index < index);
     for await (const segment of objectsFrom(this.#archive, {
       clusterId,

@@ -1,9 +1,9 @@
 // Finds the end of an archive, and checks that the archive has the history of this leader.
 
 import { type Archive, codeOf, QuorateError, reasonOf } from "@quorate/contracts";
-import { encodeJson } from "../../driver/json.ts";
 import { findFork } from "../format/forks.ts";
 import { type Listed, listFolder } from "../format/keys.ts";
+import { putNote } from "../format/object.ts";
 import { periodsOf } from "../format/periods.ts";
 import { isSameEntry, readSegment } from "../format/segment.ts";
 import type { Source } from "./source.ts";
@@ -103,15 +103,9 @@ async function compare(archive: Archive, source: Source, segment: Listed): Promi
  * The mark applies only to this end, so that a copy cannot stop the uploads of its original.
  */
 async function markDiverged(archive: Archive, source: Source, endIndex: number): Promise<Error> {
-  const content = encodeJson({ endIndex });
-  async function* chunks(): AsyncIterable<Uint8Array> {
-    yield content;
-  }
   if (!source.hasLeftMark) {
     const key = `${markFolder(source, endIndex)}mark`;
-    const [put] = await Promise.allSettled([
-      archive.put(key, chunks(), { sizeBytes: content.length }),
-    ]);
+    const [put] = await Promise.allSettled([putNote(archive, key, { endIndex })]);
     source.hasLeftMark = put.status === "fulfilled";
   }
   return diverged(archive, source);

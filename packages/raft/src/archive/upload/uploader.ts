@@ -1,16 +1,18 @@
-// The uploads of one leader in one term. Three tasks run beside each other, so that neither a large
+// The uploads of one leader in one term. Four tasks run beside each other, so that neither a large
 // snapshot nor many deletions delay the entries:
 //
 //   log        uploads the entries that were committed since its last round
 //   snapshot   uploads a snapshot when that pays
 //   upkeep     checks that the archive is still complete, and deletes expired objects
+//   line       looks for a fork among the clusters of the archive, and deletes expired ancestors
 //
 // Only committed entries are uploaded, and each leader has keys of its own. So an old leader that
 // still uploads adds duplicates, and does no harm.
 
 import { type Archive, type Entry, QuorateError, type SnapshotReader } from "@quorate/contracts";
 import { BoundedArchive } from "../bounded-archive.ts";
-import { type Listed, objectsIn, type Writer } from "../format/keys.ts";
+import type { Listed, Writer } from "../format/keys.ts";
+import { LineKeeper } from "./line-keeper.ts";
 import { pause, ROUND_MS } from "./pause.ts";
 import type { Progress } from "./progress.ts";
 import type { Reports } from "./reports.ts";
@@ -30,7 +32,7 @@ export type UploaderParts = SourceParts & {
 };
 
 /** The longest pause of each task after repeated failures. */
-const MAX_RETRY_MS = { log: 4000, snapshot: 120_000, upkeep: 30_000 };
+const MAX_RETRY_MS = { log: 4000, snapshot: 120_000, upkeep: 30_000, line: 30_000 };
 const MAX_WAITING_ROUNDS = 300;
 /** The time for the last uploads of a leader that steps down or closes. */
 const FINISH_MS = 2000;
@@ -40,6 +42,7 @@ export class Uploader {
   readonly #parts: UploaderParts;
   readonly #plan: SnapshotPlan;
   readonly #upkeep: Upkeep;
+  readonly #line: LineKeeper;
   readonly #leading = new AbortController();
   readonly #finishing = new AbortController();
   /** The log has its own calls, because only its uploads outlast the leadership. */
@@ -53,7 +56,6 @@ export class Uploader {
   #idleIndex = 0;
   /** A snapshot waits for the entries up to this index, even if they are idle entries. */
   #snapshotIndex = 0;
-  #searchForOthers: Promise<void> | undefined;
 
   constructor(parts: UploaderParts, writer: Writer) {
     this.source = new Source(parts, writer);
@@ -67,6 +69,12 @@ export class Uploader {
       retentionMs: parts.retentionMs,
       intervalMs: this.#plan.intervalMs,
     });
+    this.#line = new LineKeeper({
+      ...parts,
+      archive: this.#bounded(this.#leading),
+      source: this.source,
+      intervalMs: this.#plan.intervalMs,
+    });
   }
 
   start(): void {
@@ -74,17 +82,17 @@ export class Uploader {
     this.#logTask = this.#repeat("log", () => this.#uploadLog());
     void this.#repeat("snapshot", () => this.#uploadSnapshotIfDue(archive));
     void this.#repeat("upkeep", () => this.#upkeep.runIfDue(this.#endIndex ?? 0));
+    void this.#repeat("line", () => this.#line.runIfDue(this.#endIndex ?? 0));
   }
 
   /** Tries once to upload the remaining entries. Resolves with true if none remains. */
   async finish(): Promise<boolean> {
     const { clock } = this.#parts.loop;
     this.#leading.abort();
-    this.#parts.reports.end("log", "snapshot", "upkeep");
+    this.#parts.reports.end("log", "snapshot", "upkeep", "line");
     const cancelTimer = clock.schedule(clock.now() + FINISH_MS, () => this.#finishing.abort());
     await this.#logTask;
     await this.#uploadLog().catch(() => {});
-    await this.#searchForOthers;
     cancelTimer();
     return this.#endIndex === this.source.commitIndex;
   }
@@ -122,7 +130,7 @@ export class Uploader {
     const survey = await surveyArchive(this.#logArchive, source);
     this.#plan.onSurvey(survey);
     this.#upkeep.onSurvey();
-    if (survey.endIndex === 0) this.#searchForOthers ??= this.#searchUntilComplete();
+    if (survey.endIndex === 0) await this.#line.enter(this.#logArchive);
     if (survey.corrupted === undefined && survey.endIndex + 1 >= source.firstIndex) {
       this.#stranded = survey.stranded;
       return this.#reach(survey.endIndex);
@@ -134,34 +142,6 @@ export class Uploader {
     );
     if (survey.endIndex > 0) this.#parts.reports.onGap({ endIndex, nextIndex });
     return this.#reach(nextIndex);
-  }
-
-  /**
-   * The search must neither delay nor fail an upload. But after the first upload, no leader begins
-   * another search, so this one is retried.
-   */
-  async #searchUntilComplete(): Promise<void> {
-    const { signal } = this.#leading;
-    let retryMs = ROUND_MS;
-    for (;;) {
-      try {
-        return await this.#reportOtherCluster();
-      } catch {
-        if (signal.aborted) return;
-      }
-      await pause(this.#parts.loop.clock, retryMs, signal);
-      retryMs = Math.min(2 * retryMs, MAX_RETRY_MS.snapshot);
-    }
-  }
-
-  /** Nodes that have lost their disks would otherwise serve an empty state without any warning. */
-  async #reportOtherCluster(): Promise<void> {
-    const ownId = this.source.clusterId;
-    for await (const { clusterId } of objectsIn(this.#bounded(this.#finishing), "")) {
-      if (clusterId === ownId) continue;
-      this.#parts.reports.onShared({ ownId, otherId: clusterId });
-      return;
-    }
   }
 
   /** Returns true if the log has no entry after `endIndex` that is worth an upload of its own. */

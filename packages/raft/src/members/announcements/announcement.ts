@@ -4,6 +4,7 @@
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import { decodeJson } from "../../driver/json.ts";
+import { type Descent, descentSchema } from "../identity/descent.ts";
 import {
   historySchema,
   stampOf,
@@ -29,6 +30,8 @@ export type Leaving = "drain" | "cluster";
 /** The facts that a node reports to all peers. It sends new announcements when they change. */
 export type Introduction = {
   readonly clusterId: string;
+  /** It changes only together with `clusterId`. */
+  readonly descent?: Descent | undefined;
   readonly stage: Stage;
   readonly history: StoreHistory;
   /**
@@ -108,6 +111,7 @@ const leaving = optional(oneOf("drain", "cluster"));
 
 const announcementSchema = object<Announcement>({
   clusterId: name,
+  descent: optional(descentSchema),
   stage: oneOf("bootstrap", "waiting", "member"),
   history: historySchema,
   initialVoters: optional(listUpTo(256, name)),

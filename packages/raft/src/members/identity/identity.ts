@@ -25,6 +25,7 @@ import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { notBootstrapped } from "../conditions/no-leader.ts";
 import { WaitDebouncer } from "../conditions/wait-debouncer.ts";
+import type { Descent } from "./descent.ts";
 import { withCommittedIndex } from "./lost-writes.ts";
 import type { Notebook } from "./metadata.ts";
 import { randomId } from "./random-id.ts";
@@ -145,10 +146,11 @@ export class Identity {
 
   introduction(): Introduction {
     const { loop, notebook, deployment } = this.#dependencies;
-    const { clusterId, history, choice } = notebook.durable;
+    const { clusterId, descent, history, choice } = notebook.durable;
     const announcesChoice = this.#stage !== "member" && deployment.peerDiscovery !== undefined;
     return {
       clusterId,
+      descent,
       stage: this.#stage,
       history,
       initialVoters: this.#initialVoters(),
@@ -324,8 +326,15 @@ export class Identity {
   #beginGeneration(clusterId: string, choice?: readonly NodeId[]): void {
     const { loop, notebook, random } = this.#dependencies;
     const history = withNewGeneration(notebook.latest.history, random, loop.clock.now());
-    const metadata = { ...withCommittedIndex(notebook.latest, loop.raft), clusterId, history };
+    const cluster = { clusterId, descent: this.#descentOf(clusterId) };
+    const metadata = { ...withCommittedIndex(notebook.latest, loop.raft), ...cluster, history };
     notebook.change(choice === undefined ? metadata : { ...metadata, choice });
+  }
+
+  #descentOf(clusterId: string): Descent | undefined {
+    const { notebook, contacts } = this.#dependencies;
+    const known = [notebook.latest, ...contacts.latest().map(({ announcement }) => announcement)];
+    return known.find((cluster) => cluster.clusterId === clusterId)?.descent;
   }
 
   #noteWaitReason(node: EmptyNode, cause: WaitReason | undefined): void {

@@ -6,6 +6,7 @@ import type { NodeId } from "@quorate/core";
 import type { LostWrites, OlderCopy } from "../../errors.ts";
 import { encodeJson } from "../../driver/json.ts";
 import { isSameList } from "../announcements/announcement.ts";
+import type { Descent } from "./descent.ts";
 import type { StoreHistory, StoreVersion } from "./store-history.ts";
 
 /** The latest report of a peer's store. */
@@ -21,6 +22,8 @@ export type Metadata = {
    * and never changes afterwards. An empty store has a provisional id.
    */
   readonly clusterId: string;
+  /** Defined if that cluster was restored. */
+  readonly descent?: Descent | undefined;
   /**
    * The store that the metadata belongs to. Metadata that was copied to another store is invalid.
    */

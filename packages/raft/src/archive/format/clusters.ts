@@ -1,0 +1,77 @@
+// Finds the clusters in an archive and their ends, without a listing of all their segments.
+
+import type { Archive } from "@quorate/contracts";
+import type { Descent } from "../../members/identity/descent.ts";
+import { descentsIn } from "./descents.ts";
+import { firstIn, type Listed, listFolder } from "./keys.ts";
+import { addToRuns, segmentsFrom } from "./runs.ts";
+
+export type Cluster = {
+  readonly clusterId: string;
+  readonly descent: Descent | undefined;
+  /** Ascending by index. */
+  readonly snapshots: readonly Listed[];
+  /** The runs from the latest snapshot on: see runs.ts. */
+  readonly tail: readonly Listed[];
+  /** The object that reaches furthest. */
+  readonly last: Listed;
+  /** It is beyond `last` until the cluster has uploaded all entries that it has inherited. */
+  readonly endIndex: number;
+};
+
+/** Yields the id of each cluster that has an object. */
+export async function* clusterIdsIn(archive: Archive): AsyncIterable<string> {
+  for await (const clusterId of foldersIn(archive)) {
+    const snapshot = await firstIn(archive, { clusterId, folder: "snapshots" });
+    const object = snapshot ?? (await firstIn(archive, { clusterId, folder: "log" }));
+    if (object !== undefined) yield clusterId;
+  }
+}
+
+/** Returns the clusters that have an object, in the order of their last writes. */
+export async function clustersIn(archive: Archive): Promise<readonly Cluster[]> {
+  const folders: string[] = [];
+  for await (const folder of foldersIn(archive)) folders.push(folder);
+  // A descent is uploaded before its cluster's objects, so each of those folders has it by now.
+  const descents = await descentsIn(archive);
+  const clusters: Cluster[] = [];
+  // A server that lists by time instead of by key can hide a successor from `foldersIn`.
+  for (const clusterId of new Set([...folders, ...descents.keys()])) {
+    const cluster = await readCluster(archive, clusterId, descents.get(clusterId));
+    if (cluster !== undefined) clusters.push(cluster);
+  }
+  return clusters.toSorted((one, other) => one.last.lastMs - other.last.lastMs);
+}
+
+async function readCluster(
+  archive: Archive,
+  clusterId: string,
+  descent: Descent | undefined,
+): Promise<Cluster | undefined> {
+  const snapshots = await listFolder(archive, { clusterId, folder: "snapshots", index: 0 });
+  const tail: Listed[] = [];
+  for await (const segment of segmentsFrom(archive, clusterId, snapshots.at(-1)?.index ?? 0)) {
+    addToRuns(tail, segment);
+  }
+  const last = tail.at(-1) ?? snapshots.at(-1);
+  if (last === undefined) return undefined;
+  const endIndex = Math.max(last.index, descent?.index ?? 0);
+  return { clusterId, descent, snapshots, tail, last, endIndex };
+}
+
+/** Yields the top folders. Each costs one request, which begins behind the previous folder. */
+async function* foldersIn(archive: Archive): AsyncIterable<string> {
+  let folder = await folderAfter(archive, undefined);
+  while (folder !== undefined) {
+    yield folder;
+    // A tilde sorts after all characters of a key. An adapter may begin one character early.
+    folder = await folderAfter(archive, `${folder}/~~`);
+  }
+}
+
+async function folderAfter(archive: Archive, after: string | undefined) {
+  for await (const { key } of archive.list("", { after })) {
+    if (key.includes("/")) return key.slice(0, key.indexOf("/"));
+  }
+  return undefined;
+}

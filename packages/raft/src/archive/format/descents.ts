@@ -1,0 +1,32 @@
+// The records that link each restored cluster to its parent. They share a folder, and their keys
+// have all fields, so one listing shows the whole line.
+//
+//   descents/<cluster id>-<parent id>-<parent's end>-<source id>-<index>-<restored at ms>
+
+import type { Archive } from "@quorate/contracts";
+import type { Descent } from "../../members/identity/descent.ts";
+
+const KEY = /^descents\/(\w+)-(\w+)-(\d+)-(\w+)-(\d+)-(\d+)$/;
+
+export function descentKeyOf(clusterId: string, descent: Descent): string {
+  const { parentId, parentEndIndex, sourceId, index, restoredAtMs } = descent;
+  return `descents/${clusterId}-${parentId}-${parentEndIndex}-${sourceId}-${index}-${restoredAtMs}`;
+}
+
+/** Returns the descents by cluster id. */
+export async function descentsIn(archive: Archive): Promise<ReadonlyMap<string, Descent>> {
+  const descents = new Map<string, Descent>();
+  for await (const { key } of archive.list("descents/")) {
+    const match = KEY.exec(key);
+    if (match === null) continue;
+    const [, clusterId = "", parentId = "", endIndex, sourceId = "", index, restoredAtMs] = match;
+    descents.set(clusterId, {
+      parentId,
+      parentEndIndex: Number(endIndex),
+      sourceId,
+      index: Number(index),
+      restoredAtMs: Number(restoredAtMs),
+    });
+  }
+  return descents;
+}

@@ -1,0 +1,35 @@
+// Lists the part of a cluster that a restore needs. Its size depends on the distance between two
+// snapshots, and not on the retention.
+
+import type { Cluster } from "../format/clusters.ts";
+import { findFork, type Fork } from "../format/forks.ts";
+import type { Listed } from "../format/keys.ts";
+import { type Period, periodsOf } from "../format/periods.ts";
+import { segmentsFrom } from "../format/runs.ts";
+import type { Scope } from "./contents.ts";
+
+export type Excerpt = Scope & {
+  readonly clusterId: string;
+  readonly periods: readonly Period[];
+  readonly fork: Fork | undefined;
+};
+
+export type IndexRange = { readonly firstIndex: number; readonly lastIndex: number };
+
+/** Returns all objects that a restore to any index of the range needs. */
+export async function excerptOf(
+  scope: Scope,
+  { clusterId, snapshots, tail }: Cluster,
+  { firstIndex, lastIndex }: IndexRange,
+): Promise<Excerpt> {
+  const baseIndex = snapshots.findLast(({ index }) => index <= firstIndex)?.index ?? 0;
+  const objects: Listed[] = snapshots.filter(({ index }) => index >= baseIndex);
+  for await (const segment of segmentsFrom(scope.archive, clusterId, baseIndex)) {
+    objects.push(segment);
+    // The first segment beyond the range tells a lost object from the end of a period.
+    if (segment.firstIndex > lastIndex) break;
+  }
+  // A second history stops the snapshots, so it shows in the tail even if it began earlier.
+  const fork = findFork([...snapshots, ...objects, ...tail]);
+  return { ...scope, clusterId, periods: periodsOf(objects), fork };
+}

@@ -1,0 +1,109 @@
+// A leader's duties towards the other clusters in its archive: it stays out of a foreign line,
+// records its own descent, reports a fork, and deletes the ancestors that have expired.
+
+import { type Archive, QuorateError } from "@quorate/contracts";
+import type { Loop } from "../../driver/loop.ts";
+import { type Cluster, clustersIn } from "../format/clusters.ts";
+import { descentKeyOf } from "../format/descents.ts";
+import { describeForks, findCluster, forksOf, headsOf, lineTo } from "../format/line.ts";
+import { putNote } from "../format/object.ts";
+import { Retention } from "./retention.ts";
+import type { Source } from "./source.ts";
+
+type Parts = {
+  readonly archive: Archive;
+  readonly source: Source;
+  readonly loop: Loop;
+  readonly retentionMs: number;
+  /** The longest time between two snapshots. A short retention needs frequent checks. */
+  readonly intervalMs: number;
+};
+
+/** Most forks show soon after a restore, so the pause between two checks doubles from here. */
+const FIRST_PAUSE_MS = 2000;
+const MAX_PAUSE_MS = 600_000;
+
+export class LineKeeper {
+  readonly #parts: Parts;
+  readonly #retention: Retention;
+  #pauseMs = FIRST_PAUSE_MS;
+  #dueAtMs = 0;
+  /** A cluster without relatives causes no fork while its uploads stay at this index. */
+  #aloneAtIndex: number | undefined;
+  #fork: QuorateError | undefined;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.#retention = new Retention(parts.archive);
+  }
+
+  /**
+   * Must precede the cluster's first object. Rejects if the archive belongs to another line, such
+   * as when a laptop with old data has the URL of production.
+   */
+  async enter(archive: Archive): Promise<void> {
+    const { source, loop } = this.#parts;
+    const clusters = await clustersIn(archive);
+    const ownIds = [source.clusterId, loop.descent()?.parentId];
+    const isRelated = ({ clusterId, descent }: Cluster) =>
+      ownIds.includes(clusterId) || descent?.parentId === source.clusterId;
+    const latest = clusters.at(-1);
+    if (latest !== undefined && !clusters.some(isRelated)) {
+      const message =
+        `the archive ${archive.name} belongs to cluster ${latest.clusterId}, ` +
+        `which cluster ${source.clusterId} does not continue, so nothing is uploaded`;
+      throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "foreign", message });
+    }
+    await this.#putDescent(archive);
+  }
+
+  /** Rejects for as long as the line has a fork. `endIndex` is 0 until the uploads work. */
+  async runIfDue(endIndex: number): Promise<void> {
+    const { loop, intervalMs } = this.#parts;
+    const isNeeded = endIndex > 0 && endIndex !== this.#aloneAtIndex;
+    if (isNeeded && loop.clock.now() >= this.#dueAtMs) {
+      await this.#check(endIndex);
+      this.#dueAtMs = loop.clock.now() + Math.min(this.#pauseMs, intervalMs);
+      this.#pauseMs = Math.min(2 * this.#pauseMs, MAX_PAUSE_MS);
+    }
+    if (this.#fork !== undefined) throw this.#fork;
+  }
+
+  async #check(endIndex: number): Promise<void> {
+    const { archive, source, loop } = this.#parts;
+    const clusters = await clustersIn(archive);
+    const own = findCluster(clusters, source.clusterId);
+    if (own === undefined) return;
+    if (own.descent === undefined && loop.descent() !== undefined) {
+      // Another program has deleted the record, and the line would seem to have a fork.
+      await this.#putDescent(archive);
+      return;
+    }
+    this.#aloneAtIndex = clusters.length === 1 ? endIndex : undefined;
+    const forks = forksOf(clusters);
+    this.#fork = forks.length > 0 ? forked(describeForks(archive.name, forks)) : undefined;
+    const isOnlyHead = forks.length === 0 && headsOf(clusters).includes(own);
+    if (isOnlyHead) await this.#deleteExpiredAncestors(own, clusters);
+  }
+
+  async #deleteExpiredAncestors(own: Cluster, clusters: readonly Cluster[]): Promise<void> {
+    const { source, retentionMs } = this.#parts;
+    const kept = own.snapshots.findLast(({ index }) => index > (own.descent?.index ?? 0));
+    if (kept === undefined || source.elapsedMs < retentionMs) return;
+    // The oldest go first, because a line with a missing middle would look like a fork.
+    for (const ancestor of lineTo(own, clusters).slice(0, -1)) {
+      await this.#retention.deleteAncestor(ancestor, kept);
+    }
+  }
+
+  async #putDescent(archive: Archive): Promise<void> {
+    const { source, loop } = this.#parts;
+    const descent = loop.descent();
+    if (descent === undefined) return;
+    await putNote(archive, descentKeyOf(source.clusterId, descent), descent);
+  }
+}
+
+function forked(message: string): QuorateError {
+  return new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "forked", message });
+}

@@ -1,0 +1,174 @@
+// Restored clusters continue their parents in one archive, until two of them run side by side.
+import { memoryDisk } from "@quorate/memory";
+import { expect, test } from "vitest";
+import { listArchive, type ReadArchiveOptions, verifyArchive } from "../../src/index.ts";
+import { ArchivedCluster } from "../support/archived-cluster.ts";
+
+const fork = { details: { reason: "severalClusters" } };
+
+async function archived(letters: string, archiveRetentionMs?: number) {
+  const cluster = await new ArchivedCluster(1, { archiveRetentionMs }).startAll();
+  await cluster.write(letters);
+  return cluster;
+}
+
+async function nextLife(cluster: ArchivedCluster, letters: string, options?: ReadArchiveOptions) {
+  await cluster.clock.run(1000);
+  await cluster.loseAndRestore(options);
+  await cluster.startAll();
+  await cluster.write(letters);
+}
+
+async function switchTo(cluster: ArchivedCluster, disk = memoryDisk()) {
+  await cluster.stop("n1");
+  cluster.disks.set("n1", disk);
+  await cluster.startAll();
+}
+
+test("the end, an index and a time are found across three lives", async () => {
+  const cluster = await archived("a", 28_000);
+  const inFirst = new Date(cluster.now.getTime() - 1);
+  await cluster.write("bcdef");
+  const inOutage = cluster.now;
+  await nextLife(cluster, "g");
+  const inSecond = new Date(cluster.now.getTime() - 1);
+  await cluster.write("h");
+  await nextLife(cluster, "i");
+
+  const points = [inFirst, 3, inOutage, inSecond, undefined];
+  const states = await Promise.all(points.map((at) => cluster.restore({ at })));
+
+  expect(states).toEqual(["a", "ab", "abcdef", "abcdefg", "abcdefghi"]);
+  expect(cluster.reports).toEqual([]);
+});
+
+test("a return to a moment of an ancestor continues the line, and can be undone", async () => {
+  const cluster = await archived("abc");
+  const beforeReturn = cluster.now;
+  await nextLife(cluster, "x", { at: 2 });
+  expect(await cluster.restore()).toBe("ax");
+
+  await nextLife(cluster, "d", { at: beforeReturn });
+
+  expect(await cluster.restore()).toBe("abcd");
+});
+
+test("a cluster that is lost during its first uploads loses no inherited write", async () => {
+  const cluster = await archived("abcdefg", 28_000);
+  await cluster.loseAndRestore();
+  cluster.before = (action, key) => {
+    if (action === "put" && key.includes("/log/")) throw new Error("connection refused");
+  };
+  await cluster.startAll();
+  await cluster.write("x");
+  const [, { periods = [] } = {}] = await listArchive(cluster.archive);
+  expect(periods[0]?.to.index).toBeLessThan(8);
+
+  expect(await cluster.restore()).toBe("abcdefg");
+});
+
+test("a node that has joined a restored cluster knows its parent", async () => {
+  const cluster = await new ArchivedCluster(2).startAll();
+  await cluster.write("a");
+  await cluster.loseAndRestore();
+  const first = await cluster.start("n1", { archive: undefined });
+  await cluster.start("n2", { archive: undefined });
+  await cluster.elect();
+  for (const type of ["addLearner", "promote"] as const) {
+    await cluster.clock.settle(first.changeMembership([{ type, id: "n2" }]));
+    await cluster.clock.run(2000);
+  }
+  await cluster.stop("n2");
+  await cluster.start("n2");
+  if ((await cluster.elect()) === "n1") await cluster.clock.settle(first.transferLeadership("n2"));
+
+  await cluster.write("b", 2000);
+
+  expect(await cluster.restore()).toBe("ab");
+});
+
+test("a parent that grows is a fork: both report it, and no ancestor expires", async () => {
+  const cluster = await archived("a", 7000);
+  const parent = { disk: cluster.disks.get("n1"), id: cluster.node("n1").clusterId };
+  await nextLife(cluster, "b");
+  const child = { disk: cluster.disks.get("n1"), id: cluster.node("n1").clusterId };
+
+  await switchTo(cluster, parent.disk);
+  await cluster.write("x", 3000);
+  await switchTo(cluster, child.disk);
+  await cluster.write("cde", 10_000);
+
+  expect(cluster.reports).toEqual(Array(2).fill("n1 QUORATE_ARCHIVE_FAILED/forked"));
+  await expect(cluster.restore()).rejects.toMatchObject(fork);
+  expect(await cluster.restore({ clusterId: parent.id })).toBe("ax");
+  expect(await cluster.restore({ clusterId: child.id })).toBe("abcde");
+});
+
+test("two successors of one parent are a fork, until one folder is moved away", async () => {
+  const cluster = await archived("a");
+  const { clusterId } = cluster.node("n1");
+  await nextLife(cluster, "x");
+  const wrongId = cluster.node("n1").clusterId ?? "";
+  await nextLife(cluster, "bc", { clusterId });
+  await expect(cluster.restore()).rejects.toMatchObject(fork);
+
+  for (const key of cluster.objects.keys())
+    if (key.startsWith(wrongId)) cluster.objects.delete(key);
+  await cluster.clock.run(10_000);
+
+  expect(await cluster.restore()).toBe("abc");
+  expect(cluster.node("n1").currentStatus().archive?.conditions).toEqual([]);
+});
+
+test("a cluster with data uploads nothing to the archive of another line", async () => {
+  const cluster = await archived("a");
+  await cluster.stop("n1");
+  cluster.disks.set("n1", memoryDisk());
+  await cluster.start("n1", { archive: undefined });
+  await cluster.write("x");
+
+  await switchTo(cluster, cluster.disks.get("n1"));
+  await cluster.write("y");
+
+  expect(cluster.reports).toEqual(["n1 QUORATE_ARCHIVE_FAILED/foreign"]);
+  expect(await cluster.restore()).toBe("a");
+});
+
+test("ancestors expire after a whole retention, and a crash meanwhile does no harm", async () => {
+  const cluster = await archived("abcdef", 14_000);
+  await nextLife(cluster, "g");
+  await nextLife(cluster, "hijklmnopqrs");
+  expect(await cluster.restore({ at: 2 })).toBe("a");
+  const findings: string[] = [];
+  cluster.before = async (action) => {
+    const clusters = action === "delete" ? await verifyArchive(cluster.archive) : [];
+    findings.push(...clusters.flatMap(({ problems, forks }) => [...problems, ...forks]));
+  };
+
+  await cluster.clock.run(6000);
+
+  expect(await listArchive(cluster.archive)).toHaveLength(1);
+  expect(findings).toEqual([]);
+  expect(await cluster.restore()).toBe("abcdefghijklmnopqrs");
+});
+
+test("no ancestor expires in favour of a corrupted snapshot", async () => {
+  const cluster = await archived("a", 14_000);
+  await nextLife(cluster, "bcde");
+  await cluster.clock.run(4000);
+  for (const key of cluster.keys("snapshots")) cluster.corrupt(key);
+
+  await cluster.clock.run(20_000);
+
+  expect(await listArchive(cluster.archive)).toHaveLength(2);
+});
+
+test("a time that two lives claim is ambiguous", async () => {
+  const cluster = await archived("abcdefgh");
+  cluster.clock.moveWallTime(-8000);
+  await nextLife(cluster, "x");
+  const at = cluster.now;
+  await cluster.write("yz");
+
+  await expect(cluster.restore({ at })).rejects.toThrow("before or after a restore");
+});
