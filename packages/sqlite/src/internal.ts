@@ -15,4 +15,5 @@ export {
   type Statement,
   type Value,
 } from "./sql/statement.ts";
+export { temporaryRoot } from "./sql/temporary-files.ts";
 export { tokensOf } from "./sql/tokens.ts";

@@ -21,6 +21,7 @@ import type { Database } from "./database.ts";
 import { ReadPool } from "./killable/pool.ts";
 import { checkDatabaseOptions, type DatabaseOptions } from "./options.ts";
 import { peersOf } from "./repair/fetch.ts";
+import { offerForTemporaryFiles, temporaryRoot } from "./sql/temporary-files.ts";
 import { checkPlatform } from "./start/platform.ts";
 import { startDatabase } from "./start/start-database.ts";
 import { createTemporaryDirectory, removeTemporaryDirectory } from "./start/temporary-directory.ts";
@@ -103,6 +104,8 @@ async function openIn<S extends State>(
     },
   };
   await checkPlatform(directory, setup);
+  // The directory of a database in memory disappears while other databases may still run.
+  offerForTemporaryFiles(options.data === IN_MEMORY ? temporaryRoot() : directory);
   // The backup that `quorate restore` has left is newer than the file in the option.
   const restored = databaseFolder.restoredFile;
   const imported = existsSync(restored) ? restored : from;

@@ -4,12 +4,13 @@ import { execFile } from "node:child_process";
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
-import type { DatabaseSync } from "node:sqlite";
+import { DatabaseSync } from "node:sqlite";
 import { promisify } from "node:util";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { start } from "quorate";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { openDatabase } from "../src/index.ts";
+import { offerForTemporaryFiles } from "../src/sql/temporary-files.ts";
 import { checkPlatform, checkRuntime, type Runtime } from "../src/start/platform.ts";
 
 const unsupported = (reason: string) =>
@@ -166,6 +167,39 @@ describe("an option", () => {
     },
   );
 });
+
+describe("the temporary files of SQLite", () => {
+  it("stay in the system's place if that is writable", () => {
+    offerForTemporaryFiles(temporaryDirectory());
+    using connection = new DatabaseSync(":memory:");
+    expect(connection.prepare("pragma temp_store_directory").all()).toEqual([]);
+  });
+
+  it("are in the data directory of a read-only container", async () => {
+    const data = join(temporaryDirectory(), "Ada's");
+    allowWritesOnlyIn(data);
+    await using db = await openDatabase({ data });
+    await db.execute(`create table posts as
+      with recursive n(i) as (select 1 union all select i + 1 from n where i < 200)
+      select hex(randomblob(500)) as body from n`);
+    // SQLite removes the name of the file at once, so only the time of the directory shows it.
+    fs.utimesSync(db.engine.directory, 0, 0);
+
+    await db.transaction((tx) => tx.execute("update posts set body = lower(body)"));
+
+    expect(fs.statSync(db.engine.directory).mtimeMs).toBeGreaterThan(0);
+  });
+});
+
+function allowWritesOnlyIn(directory: string): void {
+  replace("accessSync", (path: string) => {
+    if (!path.startsWith(directory)) throw new Error("EROFS");
+  });
+  onTestFinished(() => {
+    using connection = new DatabaseSync(":memory:");
+    connection.exec("pragma temp_store_directory = ''");
+  });
+}
 
 /** Replaces a function of `node:fs` until the test ends. */
 function replace(name: keyof typeof fs, replacement: unknown): void {

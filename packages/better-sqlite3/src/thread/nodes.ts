@@ -6,13 +6,13 @@
 
 import { existsSync } from "node:fs";
 import { mkdtempDisposable, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import { type Locks, locks } from "@quorate/locks";
 import { type Database, type DatabaseOptions, openDatabase } from "@quorate/sqlite";
+import { temporaryRoot } from "@quorate/sqlite/internal";
 import type { End, Target } from "../protocol.ts";
 import { rejection } from "./failures.ts";
 import { FunctionProxies } from "./functions.ts";
@@ -116,7 +116,7 @@ export class Nodes {
     const options = { data: IN_MEMORY, setup: given.setup, timeoutMs: given.timeoutMs };
     const start = { file: undefined, isConfigured: false, options };
     if (bytes === undefined || bytes.length === 0) return this.#start(start);
-    await using folder = await mkdtempDisposable(join(tmpdir(), "quorate-import-"));
+    await using folder = await mkdtempDisposable(join(temporaryRoot(), "quorate-import-"));
     const from = join(folder.path, "buffer.db");
     await writeFile(from, bytes);
     // A node without peers has imported its file when its start resolves.

@@ -1,7 +1,6 @@
 // One connection of the application, as a session of @quorate/sqlite.
 
 import { mkdtempDisposable, readFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { MessagePort } from "node:worker_threads";
 import { codeOf } from "@quorate/contracts";
@@ -13,6 +12,7 @@ import {
   type Result,
   Session,
   splitScript,
+  temporaryRoot,
   type Value,
 } from "@quorate/sqlite/internal";
 import type {
@@ -122,7 +122,7 @@ export class OpenConnection implements Methods {
   }
 
   async serialize(): Promise<Uint8Array> {
-    await using folder = await mkdtempDisposable(join(tmpdir(), "quorate-serialize-"));
+    await using folder = await mkdtempDisposable(join(temporaryRoot(), "quorate-serialize-"));
     const path = join(folder.path, "copy.db");
     await this.#node.database.backup(path);
     return await readFile(path);

@@ -5,6 +5,7 @@
 // builds an index of its own from their page numbers. No page is copied.
 
 import { join } from "node:path";
+import { offerForTemporaryFiles } from "../sql/temporary-files.ts";
 import { DatabaseFiles, removeScratchFiles } from "../wal/database-files.ts";
 import type { WalHeader } from "../wal/wal-index.ts";
 import { LINK_PREFIX, type Opening, type Task } from "./protocol.ts";
@@ -16,6 +17,7 @@ export class PrivateView {
   #header: WalHeader | undefined;
 
   constructor({ name, walPath }: Opening) {
+    offerForTemporaryFiles(name.directory);
     const linkName = LINK_PREFIX + process.pid;
     this.#link = join(name.directory, linkName);
     this.files = new DatabaseFiles(name, undefined, linkName);

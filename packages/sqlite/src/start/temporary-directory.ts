@@ -2,9 +2,9 @@
 // only the log can stay in memory.
 
 import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { asStorageFailure } from "@quorate/contracts/adapter-kit";
+import { temporaryRoot } from "../sql/temporary-files.ts";
 
 /** A test may end its process without `close()`. One listener then removes these directories. */
 const remaining = new Set<string>();
@@ -12,12 +12,12 @@ const remaining = new Set<string>();
 /** Creates a directory that only this user can read. Throws `QUORATE_STORAGE_FAILED`. */
 export function createTemporaryDirectory(): string {
   try {
-    const path = mkdtempSync(join(tmpdir(), "quorate-memory-"));
+    const path = mkdtempSync(join(temporaryRoot(), "quorate-memory-"));
     if (remaining.size === 0) process.on("exit", removeAll);
     remaining.add(path);
     return path;
   } catch (error) {
-    throw asStorageFailure(error, { action: "open", path: tmpdir() });
+    throw asStorageFailure(error, { action: "open", path: temporaryRoot() });
   }
 }
 
