@@ -145,7 +145,7 @@ export type NodeStatus = RaftStatus & {
   readonly isWaitingToBeAdded: boolean;
   /** This node's own address in the form that the log stores; undefined while it is unknown. */
   readonly address?: string | undefined;
-  /** The option `voters`. */
+  /** The option `voters`. While the members differ in it, a leader reports the number in effect. */
   readonly desiredVoters: number | undefined;
   /** With the option `voters`: true for a learner while a voter is missing, silent or leaving. */
   readonly isAwaitingVoters: boolean;

@@ -11,6 +11,8 @@ import { pause } from "./pause.ts";
 export type MemberList = Body & {
   readonly members: readonly ListedMember[];
   readonly leaderId?: string;
+  /** Absent with named members. */
+  readonly desiredVoters?: number;
   readonly conditions?: readonly Condition[];
 };
 
@@ -64,12 +66,16 @@ export function idIn({ members }: MemberList, name: string): string {
 
 /**
  * Waits until the members `names` respond to the leader, have caught up, and await no promotion. An
- * empty list stands for all members.
+ * empty list stands for all members. `needsAllVoters` adds the voters that have yet to join.
  *
  * Rejects with `QUORATE_MEMBER_BEHIND` when the time is over, or with `QUORATE_CHANGE_REJECTED` if
  * the leader withholds a promotion.
  */
-export async function waitForMembers(cli: Cli, names: readonly string[]): Promise<MemberList> {
+export async function waitForMembers(
+  cli: Cli,
+  names: readonly string[],
+  { needsAllVoters = false } = {},
+): Promise<MemberList> {
   const timeoutMs = cli.timeoutMs(WAIT_MS);
   const startMs = performance.now();
   let obstacles = "";
@@ -88,6 +94,7 @@ export async function waitForMembers(cli: Cli, names: readonly string[]): Promis
     requireMembers(list, ids);
     const awaited = list.members.filter(({ id }) => ids.length === 0 || ids.includes(id));
     const found = awaited.flatMap((member) => obstacleOf(member, waitedMs) ?? []);
+    if (needsAllVoters) found.push(...lackOfVoters(list));
     if (list["committed"] !== true) found.push("a change of the members is not committed");
     if (found.length === 0) return list;
     obstacles = found.join("; ");
@@ -141,6 +148,15 @@ function withheldPromotion(
       `Restart ${names}, one node at a time, with all nodes in "members" or with a bootstrapUntil ` +
       `that has passed. ${learner.id} then becomes a voter by itself.`,
   });
+}
+
+/** A restored or growing cluster does not list the nodes that it still lacks. */
+function lackOfVoters({ members, desiredVoters = 0 }: MemberList): readonly string[] {
+  const voters = members.filter(({ role }) => role === "voter").length;
+  if (voters >= desiredVoters) return [];
+  return [
+    `the cluster has ${voters} of ${desiredVoters} voters (start more nodes, or lower voters)`,
+  ];
 }
 
 function obstacleOf(member: ListedMember, waitedMs: number): string | undefined {

@@ -51,7 +51,9 @@ export function addMemberCommands(cli: Cli): void {
     .description(
       "wait until these members, or all, have caught up and have their votes (default: up to 60 s)",
     )
-    .action(async (ids: readonly string[]) => print(cli, await waitForMembers(cli, ids)));
+    .action(async (ids: readonly string[]) => {
+      print(cli, await waitForMembers(cli, ids, { needsAllVoters: ids.length === 0 }));
+    });
 
   addChangeOptions(
     members.command("prioritize <id>").argument("<priority>", "0 to 100", parsePriority),

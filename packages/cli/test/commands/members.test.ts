@@ -290,6 +290,18 @@ test("wait names the obstacle until a node with an empty disk is a voter again",
   expect(stdout).toMatch(/^n3 +voter /m);
 });
 
+test.each([
+  { line: "wait", desiredVoters: 3, stderr: /the cluster has 1 of 3 voters/ },
+  { line: "wait", desiredVoters: 1, stderr: /^$/ },
+  { line: "wait n1", desiredVoters: 3, stderr: /^$/ },
+])("$line with one of $desiredVoters voters reports $stderr", async (given) => {
+  const { line, desiredVoters, stderr } = given;
+  const { service, nodes } = oneNode();
+  service.status = { desiredVoters, configuration: { voters: ["n1"], learners: [] } };
+  const argv = ["members", ...line.split(" "), "--timeout-ms", "500"];
+  expect((await inVirtualTime(() => run(argv, nodes))).stderr).toMatch(stderr);
+});
+
 test("--wait fails if the member is not promoted in time, and an unknown member is a usage error", async () => {
   const { service, nodes } = oneNode();
   service.status = {

@@ -469,7 +469,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       conditions: this.#members.conditions,
       isWaitingToBeAdded: this.#members.isWaitingToBeAdded,
       address: this.#members.ownAddress,
-      desiredVoters: this.#options.voters,
+      desiredVoters: this.#members.desiredVoters,
       isAwaitingVoters: this.#members.isAwaitingVoters,
       isLeaving: this.#members.isLeaving,
       incarnation: this.#identity.incarnation,

@@ -189,6 +189,10 @@ export class Members {
     return this.#deployment.ownAddress;
   }
 
+  get desiredVoters(): number | undefined {
+    return this.#changes.desiredVoters;
+  }
+
   get isAwaitingVoters(): boolean {
     return this.#changes.isAwaitingVoters;
   }

@@ -185,12 +185,13 @@ describe("another value of voters", () => {
     const [a, b, c] = await bootstrap();
     await join("d", 5);
     await join("e", 5);
-    await site.restart(b, { ...automatic, voters: 5 });
+    const leader = await site.restart(b, { ...automatic, voters: 5 });
     await site.restart(c, { ...automatic, voters: 5 });
     await site.run(500);
     await site.settle(a.raft.transferLeadership("b"));
     await site.run(3000);
     expect(members()).toBe("abc/de");
+    expect(leader.raft.currentStatus().desiredVoters).toBe(3);
     await site.restart(a, { ...automatic, voters: 5 });
     await site.run(1000);
     expect(members()).toBe("abcde/");

@@ -14,7 +14,14 @@ import {
   type LocalNode,
 } from "./cluster-view.ts";
 import type { Departure } from "./departure.ts";
-import { areVotersHealthy, isNeeded, lacksVoters, learnerChanges, voteChanges } from "./policy.ts";
+import {
+  areVotersHealthy,
+  isNeeded,
+  lacksVoters,
+  learnerChanges,
+  voteChanges,
+  voterTarget,
+} from "./policy.ts";
 import { ReadyLearners } from "./ready-learners.ts";
 
 /** The time between two searches for due changes. A busy leader has thousands of turns a second. */
@@ -27,6 +34,7 @@ export class AutomaticChanges {
   #dueAtMs = Number.NEGATIVE_INFINITY;
   #leavingIds: readonly NodeId[] = [];
   #listingTooFew: readonly NodeId[] = [];
+  #voterTarget: number | undefined;
 
   constructor(node: LocalNode, departure: Pick<Departure, "leaving">) {
     this.#node = node;
@@ -37,6 +45,10 @@ export class AutomaticChanges {
   /** The members that list less than a majority of the voters, and so block a change of voters. */
   get listingTooFew(): readonly NodeId[] {
     return this.#listingTooFew;
+  }
+
+  get desiredVoters(): number | undefined {
+    return this.#voterTarget ?? this.#node.voters;
   }
 
   /** True on a learner until its leader reports that all voters respond and none is leaving. */
@@ -98,6 +110,7 @@ export class AutomaticChanges {
     if (!this.#node.raft.isLeader) {
       this.#readyLearners.clear();
       this.#listingTooFew = [];
+      this.#voterTarget = undefined;
     } else if (this.#isConfigurationCommitted()) {
       this.#propose(nowMs);
     } else {
@@ -127,6 +140,7 @@ export class AutomaticChanges {
   #propose(nowMs: number): void {
     const { raft } = this.#node;
     const view = clusterView(this.#node, this.#departure.leaving, nowMs);
+    this.#voterTarget = voterTarget(view);
     const changesOfVotes = voteChanges(view);
     const hasVoteChanges = changesOfVotes.length > 0;
     const result = hasVoteChanges

@@ -131,7 +131,7 @@ export function lacksVoters(view: ClusterView): boolean {
  * Suppose that a rolling deploy changes `voters` from 3 to 5. If only the leader's value counted,
  * each election between old and new nodes would reverse the previous change.
  */
-function voterTarget(view: ClusterView): number {
+export function voterTarget(view: ClusterView): number {
   const staying = membersOf(view).filter((member) => stays(member, view));
   const wanted = staying.flatMap(({ voters }) => voters ?? []);
   if (wanted.length === 0) {

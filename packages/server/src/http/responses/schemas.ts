@@ -61,6 +61,7 @@ export const members: v.GenericSchema = v.object({
   term: whole,
   configurationIndex: whole,
   committed: v.boolean(),
+  desiredVoters: v.optional(whole),
   members: v.array(
     v.object({
       id: text,

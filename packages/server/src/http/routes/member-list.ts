@@ -77,6 +77,7 @@ function memberList(service: Service): object {
     term,
     configurationIndex,
     committed: configurationIndex <= commitIndex && status.configuration.outgoing === undefined,
+    desiredVoters: status.desiredVoters,
     members: membersOf(service, status),
     conditions: status.conditions,
   };
