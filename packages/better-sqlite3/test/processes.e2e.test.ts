@@ -99,6 +99,15 @@ test("the constructor throws if no majority runs, and the script still ends", as
   expect(exitCode).toBe(1);
 });
 
+test("the constructor throws if the data is lost and the archive has it", async () => {
+  const variables = { QUORATE_ARCHIVE: temporaryDirectory() };
+  await newProject().launch(`new Database("shop.db").close()`, variables).ended;
+  const { launch } = newProject("export default { onEvent() {}, timeoutMs: 100 }");
+  const { exitCode, output } = await launch(`new Database("shop.db")`, variables).ended;
+  expect(output).toMatch(/already has a cluster[^]*quorate restore/);
+  expect(exitCode).toBe(1);
+});
+
 /** Reports the role of the node, and keeps the wait without a majority short. */
 const CLUSTER_OPTIONS = `
   import { writeFileSync } from "node:fs";

@@ -38,13 +38,20 @@ test("a node reports once that its archive works again", async () => {
   await using node = await cluster.start("a", counters, { archive, onEvent, members: { a: "a" } });
   await cluster.clock.run(10_000);
   const detail = `cannot list the objects in the archive ${archive.name}: refused`;
-  expect(events.splice(0)).toMatchObject([{ type: "condition", detail }]);
+  expect(events.splice(0)).toMatchObject([
+    { type: "condition", detail },
+    { code: "QUORATE_NOT_BOOTSTRAPPED" },
+  ]);
 
   list.mockRestore();
   await cluster.clock.run(10_000);
 
-  expect(events).toEqual([{ type: "conditionEnded", code: "QUORATE_ARCHIVE_FAILED" }]);
-  expect(node.monitor.history.after().at(-1)?.text).toContain("QUORATE_ARCHIVE_FAILED has ended");
+  expect(events).toEqual([
+    { type: "conditionEnded", code: "QUORATE_ARCHIVE_FAILED" },
+    { type: "conditionEnded", code: "QUORATE_NOT_BOOTSTRAPPED" },
+  ]);
+  const texts = node.monitor.history.after().map(({ text }) => text);
+  expect(texts.join()).toContain("QUORATE_ARCHIVE_FAILED has ended");
 });
 
 test.each([
@@ -61,4 +68,23 @@ test.each([
 
   const events = cluster.problems.map(({ event }) => `${event.type} ${event.code}`);
   expect(events).toContain("incident QUORATE_ARCHIVE_BEHIND");
+});
+
+test.each([
+  { name: "without a worker", Kind: Cluster },
+  { name: "with a worker", Kind: ThreadedCluster },
+])("after the loss of its disk, a node's errors advise a restore, $name", async ({ Kind }) => {
+  const options = { archive: memoryArchive(), members: { a: "a" } };
+  const lost = new Cluster();
+  const first = await lost.start("a", counters, options);
+  await lost.settle(first.call.counters.add(hit));
+  await lost.settle(first.close());
+
+  const cluster = new Kind();
+  const node = await cluster.start("a", counters, options);
+
+  const error = { hint: expect.stringContaining("quorate restore"), outcome: "none" };
+  await expect(cluster.settle(node.ready({ timeoutMs: 1000 }))).rejects.toMatchObject(error);
+  await expect(cluster.settle(node.call.counters.add(hit))).rejects.toMatchObject(error);
+  await cluster.settle(node.close());
 });

@@ -20,9 +20,9 @@ export function notLeader(
   status: RaftStatus & Partial<Pick<NodeStatus, "conditions">>,
 ): QuorateError {
   const { id, leaderId, term, conditions } = status;
-  const suspension = conditions?.find(({ rejectsWrites }) => rejectsWrites);
-  if (suspension !== undefined) {
-    const { detail: message, hint } = suspension;
+  const cause = conditions?.find(({ rejectsWrites }) => rejectsWrites);
+  if (cause !== undefined) {
+    const { detail: message, hint } = cause;
     return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, details: { term } });
   }
   if (leaderId === undefined) {

@@ -17,6 +17,7 @@ import {
   launch,
   withEnvironment,
 } from "quorate/internal";
+import type { DatabaseNode } from "./calls/leader-link.ts";
 import type { Database } from "./database.ts";
 import { ReadPool } from "./killable/pool.ts";
 import { checkDatabaseOptions, type DatabaseOptions } from "./options.ts";
@@ -128,7 +129,9 @@ async function openIn<S extends State>(
   });
   const { node } = database;
   if (options.storage === undefined) node.monitor.dataDirectory = data;
-  if (placementOf(options).type === "alone" && peersOf(node).length === 0) {
+  const isAlone = placementOf(options).type === "alone" && peersOf(node).length === 0;
+  const mayWaitLong = !isAlone || (await Promise.race([opened, waitsForArchive(node)]));
+  if (mayWaitLong !== true) {
     // No step depends on another node, so a wrong file or a corrupted page fails the start itself.
     await opened;
   } else {
@@ -140,6 +143,18 @@ async function openIn<S extends State>(
     });
   }
   return database;
+}
+
+/**
+ * Resolves with true if the archive keeps a node without peers from bootstrapping. That can last
+ * for ever, and a program that hangs in `openDatabase` could neither report it nor close the node.
+ */
+async function waitsForArchive(node: DatabaseNode): Promise<boolean> {
+  for await (const { lastIndex, conditions } of node.raft.status()) {
+    if (lastIndex > 0) break;
+    if (conditions.some(({ rejectsWrites }) => rejectsWrites)) return true;
+  }
+  return false;
 }
 
 /** Names the export of worker-stores.ts, so that the worker thread can import and call it. */

@@ -52,6 +52,9 @@ function explainAbsentVoters(
     );
   }
   if (!running.some(hasData)) {
+    // If the archive prevents the first election, more voters would not help.
+    const ofArchive = reportedCause(statuses, waitsForArchive);
+    if (ofArchive !== undefined) return ofArchive;
     if (down.length > 0) return `The first election needs all voters. Start ${down.join(", ")}.`;
     const cause = reportedCause(running, ({ code }) => code === "QUORATE_NOT_BOOTSTRAPPED");
     if (cause !== undefined) return cause;
@@ -120,6 +123,10 @@ function reportedCause(
     if (condition !== undefined) return describeFinding(findingOf(status.id, condition));
   }
   return undefined;
+}
+
+function waitsForArchive({ code, rejectsWrites }: Condition): boolean {
+  return code === "QUORATE_NOT_BOOTSTRAPPED" && rejectsWrites === true;
 }
 
 function preventsVote({ code }: Condition, { broker }: NodeStatus): boolean {

@@ -43,8 +43,8 @@ test("doctor names the failure of the archive before its lag, but after a dead n
 
 test("a failing archive fails no probe, and delays no replacement of a node", async () => {
   const archive = faultyArchive();
-  archive.fault = "denied";
   await using cluster = await OperatedCluster.start({ archive });
+  archive.fault = "denied";
   await cluster.write();
   await cluster.startEmpty("n3", { archive });
   await cluster.clock.run(32_000);

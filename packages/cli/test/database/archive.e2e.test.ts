@@ -1,6 +1,6 @@
 // Restores of a database from its archive, as a new cluster and as an ordinary file.
 
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, renameSync } from "node:fs";
 import { serve } from "@quorate/server";
 import { state } from "@quorate/sqlite/fixtures";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
@@ -32,6 +32,28 @@ it("has the last write before close, and marks a database that is only in the lo
   expect(readdirSync(archive, { recursive: true }).join()).not.toContain("snapshots");
   expect(await fileAt(archive)).toBe("6 orders, version 2, ok");
   await expect(start({ data, state })).rejects.toThrow(`${data} contains a SQLite database`);
+});
+
+it("imports no file after the loss of its disk, and names the steps that restore it", async () => {
+  const from = newPath();
+  await using original = await open({});
+  await original.migrate([CREATE]);
+  await original.backup(from);
+  const options = { from, archive: temporaryDirectory(), onEvent() {} };
+  const lost = await open(options);
+  await lost.execute(FILL);
+  await lost.close();
+
+  const data = newPath();
+  const empty = await open({ ...options, data });
+  const hint = expect.stringMatching(/stop .* move .* aside, and run quorate restore/);
+  await expect(empty.ready({ timeoutMs: 1 })).rejects.toMatchObject({ hint });
+  await empty.close();
+  renameSync(data, newPath());
+  await quorate(["restore", options.archive, "--data", data]);
+
+  await using restored = await open({ ...options, data });
+  expect(await restored.sql`select count(*) as count from orders`).toEqual([{ count: 6 }]);
 });
 
 it("restores from a snapshot in the archive, or from a backup", async () => {

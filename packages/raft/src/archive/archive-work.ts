@@ -13,8 +13,8 @@ import type { AnyNodeOptions } from "../driver/options.ts";
 import type { PeerCalls } from "../driver/peer-calls.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import type { SnapshotWork } from "../snapshots/snapshots.ts";
-import { BoundedArchive } from "./bounded-archive.ts";
 import type { Writer } from "./format/keys.ts";
+import { StartCheck } from "./start-check.ts";
 import { pause, ROUND_MS } from "./upload/pause.ts";
 import { Progress } from "./upload/progress.ts";
 import { Reports } from "./upload/reports.ts";
@@ -29,10 +29,9 @@ type NodeParts = {
   readonly snapshots: SnapshotWork | undefined;
 };
 
-const ACCESS_RETRY_MS = 5000;
-
 /** The archive work of one node. */
 export class ArchiveWork {
+  readonly startCheck: StartCheck;
   readonly #parts: UploaderParts;
   readonly #snapshots: SnapshotWork | undefined;
   readonly #random: Random;
@@ -61,6 +60,7 @@ export class ArchiveWork {
       progress: new Progress(archive.name, peerCalls),
       reports: new Reports(loop, archive.name),
     };
+    this.startCheck = new StartCheck(this.#parts);
     snapshots?.pinFrom(() => this.#parts.progress.reached.neededIndex);
   }
 
@@ -77,7 +77,7 @@ export class ArchiveWork {
   }
 
   start(): void {
-    void this.#checkAccess();
+    void this.startCheck.run(this.#running.signal);
     void this.#followProgress();
   }
 
@@ -148,24 +148,6 @@ export class ArchiveWork {
     const { term, lastIndex } = loop.raft.status();
     this.#writer = { term, inheritedIndex: lastIndex - 1, id: randomId(this.#random) };
     progress.leaderWithoutArchive = undefined;
-  }
-
-  /** Reports wrong credentials now. A follower would otherwise notice them only as the leader. */
-  async #checkAccess(): Promise<void> {
-    const { loop, reports } = this.#parts;
-    const { signal } = this.#running;
-    const archive = new BoundedArchive(this.#parts.archive, { clock: loop.clock, signal });
-    while (!signal.aborted) {
-      try {
-        // No object is in this folder, so the listing is short.
-        for await (const _ of archive.list("access-check/")) break;
-        reports.end("access");
-        return;
-      } catch (error) {
-        if (!signal.aborted) reports.onFailure("access", error);
-      }
-      await pause(loop.clock, ACCESS_RETRY_MS, signal);
-    }
   }
 
   async #followProgress(): Promise<void> {

@@ -5,7 +5,7 @@ import { type Outcome, QuorateError } from "@quorate/contracts";
 import { BytePool } from "@quorate/contracts/adapter-kit";
 import { RecentMap } from "@quorate/contracts/internal";
 import type { Entry, EntryId, Raft, Ready } from "@quorate/core";
-import type { Proposed } from "../api.ts";
+import type { Condition, Proposed } from "../api.ts";
 import { busy, commandTooLarge, notLeader, outcomeUnknown, transferring } from "../errors.ts";
 import type { Waiting } from "./waiting.ts";
 
@@ -24,6 +24,7 @@ type Appended<Result> = { readonly term: number; readonly caller: Waiting<Propos
 /** The proposals of one node that have not ended. */
 export class Proposals<Result> {
   readonly #raft: Raft;
+  readonly #conditions: () => readonly Condition[];
   /** The proposals that wait for the end of a disk write. They share the next write. */
   #queued: Proposal<Result>[] = [];
   #queuedBytes = 0;
@@ -35,8 +36,9 @@ export class Proposals<Result> {
   /** The size of the commands that this node appended in its latest term, and has not applied. */
   #unapplied = { term: 0, sizeBytes: 0 };
 
-  constructor(raft: Raft) {
+  constructor(raft: Raft, conditions: () => readonly Condition[]) {
     this.#raft = raft;
+    this.#conditions = conditions;
   }
 
   get size(): number {
@@ -174,7 +176,9 @@ export class Proposals<Result> {
     reason: "notLeader" | "transferring" | "busy" | "tooLarge",
     sizeBytes: number,
   ): QuorateError {
-    if (reason === "notLeader") return notLeader(this.#raft.status());
+    if (reason === "notLeader") {
+      return notLeader({ ...this.#raft.status(), conditions: this.#conditions() });
+    }
     if (reason === "transferring") return transferring(this.#raft.status());
     if (reason === "busy") return busy("uncommitted proposals");
     const limitBytes = this.#raft.options.limits.maxCommandBytes;

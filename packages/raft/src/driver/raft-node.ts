@@ -612,7 +612,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       turn: () => this.#run(() => this.#turn()),
     });
     this.#log = new LogWork(loop);
-    this.#proposals = new Proposals(this.#raft);
+    this.#proposals = new Proposals(this.#raft, () => this.#members.conditions);
     this.#readyCalls = new ReadyCalls(loop, this);
     this.#reads = new PendingReads(loop, replica, () => this.#members.conditions);
     this.#changes = new PendingChanges(loop);
@@ -622,6 +622,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       bootstrapUntilMs: parseBootstrapUntil(options.bootstrapUntil),
       deployment: options,
       voters: options.voters,
+      waitReasonOfArchive: () => this.#archive?.startCheck.waitReason,
       isReceivingSnapshot: () => this.#snapshots?.isReceiving === true,
       wallClock: options.wallClock ?? (() => loop.clock.wallTime()),
       random,

@@ -81,6 +81,7 @@ export class ReadyCalls {
     const { id } = this.#loop.raft.options;
     if (index !== undefined) return notInPlace(id);
     const message = `${id} reached no leader in ${caller.timeoutMs} ms: ${this.#host.explain()}`;
-    return new QuorateError({ code: "QUORATE_NO_LEADER", message });
+    const cause = this.#host.currentStatus().conditions.find(({ rejectsWrites }) => rejectsWrites);
+    return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint: cause?.hint });
   }
 }

@@ -134,7 +134,9 @@ test("beyond its limit the log is compacted, and a snapshot begins a new period"
 test("a full disk frees the entries that were kept for the archive", async () => {
   const cluster = new ArchivedCluster(1, { snapshots: shortLog });
   const storage = { ...cluster.storage("n1"), isDiskLow: false };
-  cluster.isAway = true;
+  cluster.before = (action) => {
+    if (action === "put") throw new Error("connection refused");
+  };
   const node = await cluster.start("n1", { storage });
   await cluster.write("abcde");
   expect(node.currentStatus().firstIndex).toBe(1);
@@ -176,8 +178,10 @@ test("a snapshot that hangs delays no entry", async () => {
   expect(await cluster.restore()).toBe("abcdefgh");
 });
 
-test("every node reports wrong credentials at its start, and the cluster works", async () => {
-  const cluster = new ArchivedCluster(3);
+test("every node reports wrong credentials at its restart, and the cluster works", async () => {
+  const cluster = await new ArchivedCluster(3).startAll();
+  await cluster.clock.run(2000);
+  await cluster.clock.settle(cluster.close());
   cluster.before = (_, key) => {
     throw archiveFailed({ archive: "memory:", action: "list", key, reason: "denied" });
   };

@@ -1,6 +1,7 @@
 // When instances with `peers` bootstrap a cluster, and when they must not.
 
 import type { Message } from "@quorate/contracts";
+import { memoryArchive } from "@quorate/memory";
 import { describe, expect, test } from "vitest";
 import { idsOf, type Instance, NAME, reported, voterIdsOf, YESTERDAY } from "../support/fleet.ts";
 import { fleet, listing, useFleet } from "../support/fleet-setup.ts";
@@ -35,6 +36,21 @@ test.each([
   expect(fleet.clusterIds).toEqual([]);
   const line = expect.stringMatching(/missing volumes.*"bootstrapUntil": "2027-01-15T10:00Z"/);
   expect(instances.map(reported)).toEqual([[line], [line], [line]]);
+});
+
+test("with an archive, the first start is quiet, and a start without disks is not", async () => {
+  const options = { archive: memoryArchive() };
+  const lost = await fleet.bootstrap(options);
+  await fleet.run(2000);
+  expect(lost.flatMap(reported)).toEqual([]);
+  for (const instance of lost) await fleet.settle(instance.close());
+
+  const empty = await fleet.startEach([1, 2, 3], options);
+  await fleet.run(15_000);
+
+  expect(empty.filter(hasData)).toEqual([]);
+  const line = expect.stringMatching(/already has a cluster.*quorate restore/);
+  expect(empty.map(reported)).toEqual([[line], [line], [line]]);
 });
 
 test("new nodes behind a partition bootstrap no cluster", async () => {

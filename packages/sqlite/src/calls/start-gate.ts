@@ -64,12 +64,16 @@ export class StartGate {
   }
 
   #notReady(timeoutMs: number): QuorateError {
-    const hasLeader = this.#link.node.raft.currentStatus().leaderId !== undefined;
+    const { leaderId, conditions } = this.#link.node.raft.currentStatus();
+    const condition = conditions.find(({ rejectsWrites }) => rejectsWrites);
+    const hasLeader = leaderId !== undefined;
     const cause = hasLeader ? "it is still being created or copied" : "no leader is known";
     return new QuorateError({
       code: hasLeader ? "QUORATE_MEMBER_BEHIND" : "QUORATE_NO_LEADER",
-      message: `the database was not ready within ${timeoutMs} ms: ${cause}`,
-      hint: "check that the other nodes run, and await db.ready() before the first statement",
+      message: `the database was not ready within ${timeoutMs} ms: ${condition?.detail ?? cause}`,
+      hint:
+        condition?.hint ??
+        "check that the other nodes run, and await db.ready() before the first statement",
       retryable: true,
       outcome: "none",
     });

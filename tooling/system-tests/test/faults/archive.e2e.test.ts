@@ -59,14 +59,17 @@ test("a database is restored from S3 after the loss of all disks", async () => {
   await cluster.execute("n1", "delete from history");
 });
 
-test("a node with wrong credentials starts, and reports them without the secret", async () => {
+test("a node restarts with wrong credentials, and reports them without the secret", async () => {
   await using s3 = await S3Server.start();
-  process.env["AWS_SECRET_ACCESS_KEY"] = "hunter2";
   const cluster = await startService(1, s3.urlOf("production"));
+  const { next } = await readTickets(cluster.member("n1").clientUrl);
+  await cluster.kill("n1");
+  process.env["AWS_SECRET_ACCESS_KEY"] = "hunter2";
+  await cluster.start("n1");
   const output = () => cluster.process("n1")?.output;
   await expect.poll(output).toContain("correct AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
   expect(output()).not.toContain("hunter2");
-  expect((await readTickets(cluster.member("n1").clientUrl)).next.ticket).toBe(1);
+  expect((await readTickets(cluster.member("n1").clientUrl)).next.ticket).toBe(next.ticket + 1);
 });
 
 async function startService(nodes: number, archive: string): Promise<Cluster> {

@@ -33,6 +33,8 @@ export type EmptyNode = {
   readonly discovered: DiscoveredNodes | undefined;
   /** `missing` means that the node needs `bootstrapUntil` and does not have it. */
   readonly permission: Permission | "missing";
+  /** Undefined if the node has no archive, or an empty archive. */
+  readonly waitReasonOfArchive: ArchiveWaitReason | undefined;
   /** The most recent contact of each node id. */
   readonly contacts: readonly Contact[];
   /**
@@ -44,9 +46,16 @@ export type EmptyNode = {
   readonly nowMs: number;
 };
 
+/** The archive has a cluster, or may have one. A new cluster would hide the loss of its data. */
+export type ArchiveWaitReason =
+  | { readonly type: "archiveUsed"; readonly archive: string }
+  | { readonly type: "archivePending"; readonly archive: string }
+  | { readonly type: "archiveFailed"; readonly detail: string; readonly hint: string | undefined };
+
 /** Why an empty node does not bootstrap a cluster. */
 export type WaitReason =
   | DiscoveryWaitReason
+  | ArchiveWaitReason
   | { readonly type: "twoClusters"; readonly leaders: readonly Contact[] }
   | { readonly type: "dataExists"; readonly holder: Contact }
   | { readonly type: "notAdded" }
@@ -137,6 +146,8 @@ function waitReasonWithPeers(node: EmptyNode, discovered: DiscoveredNodes): Wait
 }
 
 function waitReasonOfPermission(node: EmptyNode): WaitReason | undefined {
+  // The archive comes first. After the loss of all disks, a new `bootstrapUntil` would not help.
+  if (node.waitReasonOfArchive !== undefined) return node.waitReasonOfArchive;
   return node.permission === "granted" ? undefined : { type: "notPermitted" };
 }
 
@@ -182,7 +193,7 @@ function haveAllReplied(node: EmptyNode): boolean {
 }
 
 /** Returns the initial voters without a recent reply. With `peers`, all nodes must reply. */
-function silentInitialVoters(node: EmptyNode): readonly NodeId[] {
+export function silentInitialVoters(node: EmptyNode): readonly NodeId[] {
   const replied = node.contacts.filter((contact) => isCurrent(contact, node));
   const isSilent = (id: NodeId) => id !== node.id && !replied.some(({ nodeId }) => nodeId === id);
   return (node.discovered?.ids ?? node.initialVoters).filter(isSilent);

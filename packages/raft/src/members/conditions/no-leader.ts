@@ -4,7 +4,7 @@ import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition } from "../../api.ts";
 import { suggestBootstrapUntil } from "../bootstrap/bootstrap-until.ts";
-import type { EmptyNode, WaitReason } from "../bootstrap/bootstrap.ts";
+import { type EmptyNode, silentInitialVoters, type WaitReason } from "../bootstrap/bootstrap.ts";
 import { FIRST_START_MS, STABLE_DNS_MS } from "../bootstrap/initial-voters.ts";
 import type { Gap } from "../peers/peer-discovery.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
@@ -12,6 +12,10 @@ import { clusterOf, list } from "./messages.ts";
 
 const REJECTION_HINT = "correct the secret, or the other setting that the error names";
 const BROKER_HINT = "check the broker, its permissions, and the connections to it";
+const RESTORE_HINT =
+  "if its disks are lost, stop the empty nodes, move their data directories aside, and run " +
+  "quorate restore ARCHIVE --data DIRECTORY for one node. " +
+  "For a new cluster, as on a laptop, set another archive or none";
 
 type ReasonAndHint = readonly [reason: string, hint: string | undefined];
 
@@ -31,6 +35,8 @@ export function notBootstrapped(
   const [reason, hint] = ofBroker ?? describeWaitReason(node, cause, around);
   const detail = `${node.id} has no data and bootstraps no cluster: ${reason}`;
   const condition = { code: "QUORATE_NOT_BOOTSTRAPPED", detail, hint };
+  // With `rejectsWrites`, the errors of calls name this cause instead of an election.
+  if (cause === node.waitReasonOfArchive) return { ...condition, rejectsWrites: true };
   return cause.type === "noResponse" ? { ...condition, lacksInitialVoters: true } : condition;
 }
 
@@ -109,6 +115,12 @@ function describeWaitReason(
       return ["it does not list itself as a voter", "start the cluster that it is to join"];
     case "notPermitted":
       return describePermission(node, around.wallMs);
+    case "archiveUsed":
+      return describeUsedArchive(node, cause.archive, around.peers);
+    case "archivePending":
+      return [`its archive ${cause.archive} has not responded yet`, "wait, or check the network"];
+    case "archiveFailed":
+      return [`it must check that its archive is empty, but ${cause.detail}`, cause.hint];
     case "otherInitialVoters":
       return describeOtherInitialVoters(node, cause);
     case "peerWaits":
@@ -174,6 +186,14 @@ function describePermission({ permission }: EmptyNode, wallMs: number): ReasonAn
   }
   if (permission === "expired") return ["its bootstrapUntil has passed", hint];
   return ["its bootstrapUntil is more than 24 hours ahead", hint];
+}
+
+function describeUsedArchive(node: EmptyNode, archive: string, peers: PeerRegistry): ReasonAndHint {
+  const reason = `the archive ${archive} already has a cluster`;
+  const silent = silentInitialVoters(node);
+  const silence = silent.length === 0 ? "" : `. No response: ${describeSilent(silent, peers)}`;
+  // A restore loses the last writes, and forks a cluster that still runs.
+  return [reason + silence, `check the volumes and the nodes of that cluster; ${RESTORE_HINT}`];
 }
 
 function describeOtherInitialVoters(

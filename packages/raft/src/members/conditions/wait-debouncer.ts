@@ -2,7 +2,7 @@
 // several reasons in turn, so only a reason that lasts becomes a condition.
 
 import type { Condition } from "../../api.ts";
-import type { WaitReason } from "../bootstrap/bootstrap.ts";
+import type { EmptyNode, WaitReason } from "../bootstrap/bootstrap.ts";
 
 /**
  * The initial voters of a new cluster do not all start at once, so a reason may last this long.
@@ -30,7 +30,8 @@ export class WaitDebouncer {
     return this.#reported === undefined ? [] : [this.#reported];
   }
 
-  note(cause: WaitReason, condition: Condition, nowMs: number): void {
+  note(cause: WaitReason, condition: Condition, node: EmptyNode): void {
+    const { nowMs } = node;
     if (cause.type !== this.#type) this.#typeSinceMs = nowMs;
     this.#type = cause.type;
     this.#present = condition;
@@ -39,7 +40,7 @@ export class WaitDebouncer {
     const usualMs = isPending || cause.type === "dnsChanges" ? LONGEST_MS : USUAL_MS;
     const hasLasted = nowMs - this.#typeSinceMs >= usualMs;
     const isOverdue = this.#reported === undefined && nowMs - this.#anySinceMs >= LONGEST_MS;
-    if (hasLasted || (isOverdue && !isPending)) this.#reported = condition;
+    if (hasLasted || isUrgent(cause, node) || (isOverdue && !isPending)) this.#reported = condition;
   }
 
   clear(): void {
@@ -48,4 +49,10 @@ export class WaitDebouncer {
     this.#reported = undefined;
     this.#anySinceMs = undefined;
   }
+}
+
+/** Only a sole voter can be sure at once. Any other node may be about to join its peers. */
+function isUrgent({ type }: WaitReason, { discovered, initialVoters }: EmptyNode): boolean {
+  const isSoleVoter = discovered === undefined && initialVoters.length === 1;
+  return isSoleVoter && (type === "archiveUsed" || type === "archiveFailed");
 }

@@ -8,6 +8,7 @@ import type { Condition } from "../../api.ts";
 import type { Loop } from "../../driver/loop.ts";
 import { permissionAt } from "../bootstrap/bootstrap-until.ts";
 import {
+  type ArchiveWaitReason,
   clusterIdToAdopt,
   type EmptyNode,
   isClusterGone,
@@ -39,6 +40,7 @@ export type IdentityOptions = {
   readonly random: Random;
   /** True while a chunk from a leader is written, or its snapshot is installed. */
   readonly isReceivingSnapshot: () => boolean;
+  readonly waitReasonOfArchive: () => ArchiveWaitReason | undefined;
 };
 
 type Dependencies = IdentityOptions & {
@@ -244,6 +246,7 @@ export class Identity {
       initialVoters: this.listed,
       discovered: deployment.discovered,
       permission: this.#permission(),
+      waitReasonOfArchive: this.#dependencies.waitReasonOfArchive(),
       contacts: this.#rememberedContacts(nowMs),
       metHolder: this.#metHolder,
       startedAtMs: this.#startedAtMs,
@@ -345,7 +348,7 @@ export class Identity {
       return;
     }
     const condition = notBootstrapped(node, waitReason, { wallMs: wallClock(), peers });
-    this.#waits.note(waitReason, condition, node.nowMs);
+    this.#waits.note(waitReason, condition, node);
   }
 
   #allowBootstrap(isAllowed: boolean, nowMs: number): void {

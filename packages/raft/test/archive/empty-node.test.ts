@@ -1,0 +1,123 @@
+// An empty node bootstraps no cluster while its archive has one, or cannot be listed.
+import { memoryDisk } from "@quorate/memory";
+import { expect, test } from "vitest";
+import type { NodeEvent } from "../../src/index.ts";
+import { ArchivedCluster } from "../support/archived-cluster.ts";
+import { word } from "../support/cluster.ts";
+
+const hint = expect.stringContaining("quorate restore");
+const used = { code: "QUORATE_NOT_BOOTSTRAPPED", hint };
+
+/** Adds the objects of a lost cluster to the archive. */
+async function fillArchive(cluster: ArchivedCluster): Promise<ArchivedCluster> {
+  const lost = await new ArchivedCluster(1, { archive: cluster.archive }).startAll();
+  await lost.stop("n1");
+  return cluster;
+}
+
+function termsOf({ nodes }: ArchivedCluster): number[] {
+  return Array.from(nodes.values(), (node) => node.currentStatus().term);
+}
+
+test("a sole voter reports a used archive at once, and in the errors of its calls", async () => {
+  const cluster = await fillArchive(new ArchivedCluster(1));
+  const node = await cluster.start("n1");
+  await cluster.clock.run(1);
+
+  expect(node.currentStatus().conditions).toMatchObject([used]);
+  await expect(node.propose(word("a"))).rejects.toMatchObject({ hint, outcome: "none" });
+  await expect(node.query("all")).rejects.toMatchObject({ hint });
+  const ready = cluster.clock.settle(node.ready({ timeoutMs: 12_000 }));
+  await expect(ready).rejects.toMatchObject({ hint });
+});
+
+test("a node bootstraps when its archive is emptied, even if foreign objects remain", async () => {
+  const cluster = await fillArchive(new ArchivedCluster(1));
+  const node = await cluster.start("n1");
+  await cluster.clock.run(1000);
+
+  cluster.objects.clear();
+  cluster.objects.set("notes/readme.txt", word("a"));
+  await cluster.clock.run(5000);
+
+  expect(node.currentStatus()).toMatchObject({ role: "leader", conditions: [] });
+});
+
+test.each([
+  { fault: "fails", before: () => Promise.reject(new Error("refused")), cause: /refused/ },
+  { fault: "hangs", before: () => new Promise<void>(() => {}), cause: /has not responded/ },
+])("a node waits while the listing $fault, and then bootstraps", async ({ before, cause }) => {
+  const cluster = new ArchivedCluster(1);
+  cluster.before = before;
+  const node = await cluster.start("n1");
+  await cluster.clock.run(4000);
+  await expect(node.propose(word("a"))).rejects.toThrow(cause);
+
+  cluster.isAway = false;
+  await cluster.clock.run(12_000);
+
+  expect(node.currentStatus()).toMatchObject({ role: "leader", archive: { conditions: [] } });
+});
+
+test("a used archive is reported instead of a bootstrapUntil that has passed", async () => {
+  const cluster = await fillArchive(new ArchivedCluster(3));
+  const node = await cluster.start("n1", { bootstrapUntil: "2020-01-01T00:00Z" });
+
+  await cluster.clock.run(4000);
+
+  const detail = expect.stringContaining("No response: n2");
+  expect(node.currentStatus().conditions).toMatchObject([{ ...used, detail }]);
+});
+
+test.each([
+  { listing: "finds a cluster", before: () => {} },
+  { listing: "hangs", before: () => new Promise<void>(() => {}) },
+])("one voter holds all back if its next listing $listing", async ({ before }) => {
+  const cluster = new ArchivedCluster(3);
+  await cluster.start("n3");
+  await cluster.clock.run(1000);
+  await fillArchive(cluster);
+  cluster.before = before;
+  await cluster.clock.run(10_000);
+
+  await cluster.start("n1", { archive: undefined });
+  await cluster.start("n2", { archive: undefined });
+  await cluster.clock.run(3000);
+
+  expect(termsOf(cluster)).toEqual([0, 0, 0]);
+});
+
+test.each([false, true])("an empty node joins its peers (archive away: %s)", async (isAway) => {
+  const cluster = await new ArchivedCluster(3).startAll();
+  await cluster.write("a");
+  await cluster.stop("n3");
+  cluster.disks.set("n3", memoryDisk());
+  cluster.isAway = isAway;
+  const events: NodeEvent[] = [];
+
+  const node = await cluster.start("n3", { onEvent: (event) => events.push(event) });
+  await cluster.clock.settle(node.ready({ timeoutMs: 5000 }));
+
+  expect(events).not.toContainEqual(expect.objectContaining({ code: used.code }));
+});
+
+test("an initial voter that lists the first upload joins, even if the leader dies", async () => {
+  const cluster = new ArchivedCluster(3);
+  const events: NodeEvent[] = [];
+  const late = await cluster.start("n3", { onEvent: (event) => events.push(event) });
+  await cluster.clock.run(4000);
+  await cluster.start("n2");
+  await cluster.start("n1", {
+    onEvent(event) {
+      if (event.type === "roleChanged" && event.role === "leader") cluster.isolate("n3");
+    },
+  });
+  await cluster.write("a", 1500);
+  await cluster.stop("n1");
+  expect(late.explain()).toContain("already has a cluster");
+
+  cluster.network.heal();
+  await cluster.clock.settle(late.ready({ timeoutMs: 5000 }));
+
+  expect(events).not.toContainEqual(expect.objectContaining(used));
+});
