@@ -184,7 +184,7 @@ groups:
 
       # Followers count too, because a leader without the option archive reports no lag.
       - alert: QuorateArchiveBehind
-        expr: max by (raft_cluster) (quorate_archive_lag_seconds) > 30
+        expr: max by (raft_cluster) (quorate_archive_lag_seconds and quorate_archive_behind == 1)
         for: 5m
         labels: { severity: critical }
         annotations:

@@ -45,7 +45,7 @@ export const conditionCatalogue: Readonly<Record<string, ErrorDescription>> = {
     hint: "Configure a snapshot store.",
   },
   QUORATE_ARCHIVE_BEHIND: {
-    title: "The archive lacks more than 30 s of writes",
+    title: "The uploads to the archive are more than 30 s late",
     hint: "Check the conditions of the leader, and its bandwidth to the archive.",
   },
   QUORATE_STATE_DIVERGED: {

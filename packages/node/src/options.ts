@@ -22,6 +22,7 @@ type SharedOption =
   | "storage"
   | "snapshots"
   | "archive"
+  | "archiveIntervalMs"
   | "archiveRetentionMs"
   | "limits"
   | "raft"

@@ -250,6 +250,7 @@ function raftOptionsOf<S extends State>(options: AnyOptions<S>) {
     advertise: id === undefined ? { ...options.advertise, ...labelOf(options) } : undefined,
     bootstrapUntil,
     voters,
+    archiveIntervalMs: options.archiveIntervalMs,
     archiveRetentionMs: options.archiveRetentionMs,
     limits: logLimitsWithin(memoryOfProcess(), limits),
     ...(raft !== undefined && { raft }),

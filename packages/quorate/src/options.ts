@@ -161,6 +161,10 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
     // Otherwise the missing archive would be noticed only when a restore needs it.
     variable: { name: "QUORATE_ARCHIVE", rejectsEmpty: true },
   },
+  archiveIntervalMs: {
+    ...nodeOptions.archiveIntervalMs,
+    variable: { name: "QUORATE_ARCHIVE_INTERVAL_MS" },
+  },
   archiveRetentionMs: {
     ...nodeOptions.archiveRetentionMs,
     variable: { name: "QUORATE_ARCHIVE_RETENTION_MS" },

@@ -46,6 +46,7 @@ test("QUORATE_ARCHIVE is the default, except for a private node", async () => {
 test.each([
   ["QUORATE_ARCHIVE", ""],
   ["QUORATE_ARCHIVE", "gs://shop"],
+  ["QUORATE_ARCHIVE_INTERVAL_MS", "60"],
   ["QUORATE_ARCHIVE_RETENTION_MS", "7d"],
 ])("the error for %s=%s names the variable", async (variable, value) => {
   vi.stubEnv(variable, value);

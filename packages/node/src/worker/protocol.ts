@@ -38,6 +38,7 @@ export type HostSettings = Pick<
   | "members"
   | "bootstrapUntil"
   | "voters"
+  | "archiveIntervalMs"
   | "archiveRetentionMs"
   | "raft"
   | "limits"

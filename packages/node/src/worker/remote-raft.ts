@@ -248,6 +248,7 @@ export class RemoteRaft implements StateRaft {
       members: setup.members,
       bootstrapUntil: setup.bootstrapUntil,
       voters: setup.voters,
+      archiveIntervalMs: setup.archiveIntervalMs,
       archiveRetentionMs: setup.archiveRetentionMs,
       peers: setup.peers,
       address: setup.address,

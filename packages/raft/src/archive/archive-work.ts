@@ -19,6 +19,7 @@ import { pause, ROUND_MS } from "./upload/pause.ts";
 import { Progress } from "./upload/progress.ts";
 import { Reports } from "./upload/reports.ts";
 import { DEFAULT_RETENTION_MS } from "./upload/retention.ts";
+import { DEFAULT_INTERVAL_MS, SegmentPlan } from "./upload/segment-plan.ts";
 import { Timeline } from "./upload/timeline.ts";
 import { Uploader, type UploaderParts } from "./upload/uploader.ts";
 
@@ -47,6 +48,7 @@ export class ArchiveWork {
 
   constructor(archive: Archive, { loop, options, peerCalls, snapshots }: NodeParts) {
     const { wallClock = () => loop.clock.wallTime() } = options;
+    const { archiveIntervalMs: intervalMs = DEFAULT_INTERVAL_MS } = options;
     this.#random = options.random ?? secureRandom;
     this.#snapshots = snapshots;
     this.#parts = {
@@ -57,7 +59,8 @@ export class ArchiveWork {
       isIdleEntry: options.isIdleEntry,
       openSnapshot: snapshots && ((minIndex) => snapshots.open(minIndex)),
       timeline: new Timeline(loop.clock, wallClock),
-      progress: new Progress(archive.name, peerCalls),
+      segmentPlan: new SegmentPlan(intervalMs, snapshots),
+      progress: new Progress({ name: archive.name, intervalMs }, peerCalls),
       reports: new Reports(loop, archive.name),
     };
     this.startCheck = new StartCheck(this.#parts);
@@ -89,8 +92,9 @@ export class ArchiveWork {
   }
 
   /** Notes the commits of a turn, before any caller gets their results. */
-  perform({ events }: Ready): void {
-    const { loop, timeline } = this.#parts;
+  perform({ events, committed }: Ready): void {
+    const { loop, segmentPlan, timeline } = this.#parts;
+    segmentPlan.onCommitted(committed);
     if (events.some(({ type }) => type === "roleChanged")) this.#onRoleChanged();
     const { index, term } = loop.raft.lastCommitted;
     const writer = this.#writer;
@@ -106,6 +110,10 @@ export class ArchiveWork {
     this.#uploader ??= new Uploader(this.#parts, writer);
     this.#uploader.source.commitIndex = index;
     if (isFirstCommit) this.#uploader.start();
+  }
+
+  onLeaving(): void {
+    this.#parts.segmentPlan.isLeaving = true;
   }
 
   /** Ends all work of a node that has failed. */
@@ -160,7 +168,7 @@ export class ArchiveWork {
         void progress.askLeader(leaderId);
       }
       timeline.forget(progress.reached.archivedIndex);
-      reports.onLag(this.status.lagMs, progress.leaderWithoutArchive);
+      reports.onLag(this.status.lagMs, progress);
       this.#snapshots?.releasePin();
       await pause(loop.clock, ROUND_MS, signal);
     }

@@ -108,11 +108,17 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
      */
     readonly snapshots?: SnapshotOptions | (SnapshotTuning & { readonly store?: undefined });
     /**
-     * The leader uploads the committed entries to this archive about once a second, so that any
-     * moment can be restored. Give all nodes the same archive. Its failures are conditions, and
-     * never stop a node. `close` waits up to 2 s for the last upload. Default: none.
+     * The leader uploads the committed entries to this archive, so that any moment can be
+     * restored. Give all nodes the same archive. Its failures are conditions, and never stop a
+     * node. Default: none.
      */
     readonly archive?: Archive | undefined;
+    /**
+     * The time between two uploads, in milliseconds: 100 or more. The loss of all machines loses
+     * the writes of this long. About 3 MiB of writes, a snapshot, a new leader and `close` cause
+     * an earlier upload. The leader's value applies. Default 1000.
+     */
+    readonly archiveIntervalMs?: number | undefined;
     /**
      * For how long at least a moment stays restorable, in milliseconds: 1000 or more. The latest
      * state never expires. The leader's value applies. Default: 7 days.
@@ -219,6 +225,11 @@ export const sharedOptions: OptionTable<
   raft: row.group(tuningOptions),
   snapshots: row.group(snapshotOptions),
   archive: { check: archiveSchema },
+  archiveIntervalMs: {
+    ...row.wholeNumber({ from: 100 }),
+    argument: "ms",
+    description: "time between two uploads to the archive; 1000 unless it is set",
+  },
   archiveRetentionMs: {
     ...row.wholeNumber({ from: 1000 }),
     argument: "ms",

@@ -406,6 +406,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    */
   leave(step: Leaving): Promise<void> {
     checkCall("leave", step);
+    this.#archive?.onLeaving();
     let complete = Promise.resolve();
     this.#resume(() => {
       complete = this.#members.leave(step, this.#loop.clock.now());

@@ -221,6 +221,12 @@ function archiveMetrics({ raft }: MonitoredNode): OwnMetrics {
       "Gaps that this node has left in the archive",
       ofArchive(({ gaps }) => gaps),
     ],
+    quorate_archive_behind: [
+      "1 while the uploads are more than 30 s late",
+      ofArchive(({ conditions }) =>
+        conditions.some(({ code }) => code === "QUORATE_ARCHIVE_BEHIND"),
+      ),
+    ],
     quorate_archive_failing: [
       "1 while this node cannot use the archive",
       ofArchive(({ conditions }) =>

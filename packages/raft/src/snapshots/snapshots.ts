@@ -20,6 +20,8 @@ import { SnapshotReceiver } from "./receiver.ts";
 import { SnapshotSender } from "./sender.ts";
 
 const MiB = 2 ** 20;
+const DEFAULT_RETAIN_BYTES = 32 * MiB;
+const DEFAULT_PINNED_BYTES = 256 * MiB;
 
 /** By default, one entry stays in the log for this many bytes of a large snapshot. */
 const STATE_BYTES_PER_RETAINED_ENTRY = 1024;
@@ -74,6 +76,22 @@ export class SnapshotWork {
   /** False for a transfer that only waits for its sender, whose cluster may be gone. */
   get isReceiving(): boolean {
     return this.#receiver.isBusy;
+  }
+
+  /** The index of the latest snapshot, or 0. */
+  get latestIndex(): number {
+    return this.#latest.index;
+  }
+
+  /** The most bytes of entries that the log keeps for the archive. */
+  get maxPinnedBytes(): number {
+    const { storage, options } = this.#parts;
+    const {
+      retainBytes = DEFAULT_RETAIN_BYTES,
+      pinnedBytes = Math.max(DEFAULT_PINNED_BYTES, this.#latest.sizeBytes),
+    } = options;
+    const { freeBytes = Infinity } = storage;
+    return Math.min(storage.supports.durable ? pinnedBytes : retainBytes, freeBytes / 4);
   }
 
   /** Begins the transfers that the core requests, and passes on the messages of transfers. */
@@ -162,8 +180,8 @@ export class SnapshotWork {
     const stateBytes = storage.supports.durable ? this.#latest.sizeBytes : 0;
     const {
       retainEntries = Math.max(10_000, Math.floor(stateBytes / STATE_BYTES_PER_RETAINED_ENTRY)),
-      retainBytes = Math.max(32 * MiB, stateBytes),
-      pinnedBytes = Math.max(256 * MiB, stateBytes),
+      retainBytes = Math.max(DEFAULT_RETAIN_BYTES, stateBytes),
+      pinnedBytes = Math.max(DEFAULT_PINNED_BYTES, stateBytes),
     } = options;
     const indexBeforeTail = Math.max(
       snapshotIndex - retainEntries,
@@ -181,7 +199,7 @@ export class SnapshotWork {
       this.#volume.reach(replica.last.index, pinnedBytes),
     );
     const wantedIndex = Math.min(indexBeforeTail, indexBeforePinned);
-    const archiveIndex = this.#indexBeforePin(storage.supports.durable ? pinnedBytes : retainBytes);
+    const archiveIndex = this.#indexBeforePin();
     const pinnedIndex = archiveIndex + 1;
     this.#held = archiveIndex < wantedIndex ? { snapshotIndex, pinnedIndex } : undefined;
     const { index } = raft.compact(Math.min(wantedIndex, archiveIndex));
@@ -221,13 +239,12 @@ export class SnapshotWork {
   }
 
   /** Returns Infinity if the pinned entries are too large. A part of them would close no gap. */
-  #indexBeforePin(maxBytes: number): number {
+  #indexBeforePin(): number {
     const { raft, storage } = this.#parts;
-    const { isDiskLow, freeBytes = Infinity } = storage;
     const pinnedIndex = this.#pinnedIndex();
-    if (pinnedIndex === Infinity || isDiskLow === true) return Infinity;
+    if (pinnedIndex === Infinity || storage.isDiskLow === true) return Infinity;
     const index = Math.max(pinnedIndex, raft.status().firstIndex) - 1;
-    return this.#volume.bytesAfter(index) <= Math.min(maxBytes, freeBytes / 4) ? index : Infinity;
+    return this.#volume.bytesAfter(index) <= this.maxPinnedBytes ? index : Infinity;
   }
 
   #takeIfDue(): void {

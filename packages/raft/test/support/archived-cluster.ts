@@ -55,6 +55,13 @@ export class ArchivedCluster extends TestCluster {
     this.before = () => (isAway ? Promise.reject(new Error("connection refused")) : undefined);
   }
 
+  /** Makes each upload take this long. */
+  set uploadMs(ms: number) {
+    const { clock } = this;
+    const wait = () => new Promise<void>((resolve) => clock.schedule(clock.now() + ms, resolve));
+    this.before = (action) => (action === "put" ? wait() : undefined);
+  }
+
   get now(): Date {
     return new Date(this.clock.wallTime());
   }

@@ -9,6 +9,8 @@ import type { PeerCalls } from "../../driver/peer-calls.ts";
 type Reached = {
   /** The archive of the leader. During a change of the option, it differs from this node's. */
   readonly name: string;
+  /** The leader's `archiveIntervalMs`, which may differ in the same way. */
+  readonly intervalMs: number;
   /** The last index that can be restored, or 0. */
   readonly archivedIndex: number;
   /** The lag begins after this index. It includes the idle entries after `archivedIndex`. */
@@ -17,12 +19,15 @@ type Reached = {
   readonly neededIndex: number;
 };
 
+type Settings = Pick<Reached, "name" | "intervalMs">;
+
 /** See `peer-calls.ts`. */
 const CALL_TYPE = 0x81;
 
 const { count, object, text } = schema;
 const reachedSchema = object<Reached>({
   name: text,
+  intervalMs: count,
   archivedIndex: count,
   settledIndex: count,
   neededIndex: count,
@@ -31,19 +36,19 @@ const reachedSchema = object<Reached>({
 export class Progress {
   reached: Reached;
   leaderWithoutArchive: NodeId | undefined;
-  readonly #name: string;
+  readonly #settings: Settings;
   readonly #peers: PeerCalls;
 
-  constructor(name: string, peers: PeerCalls) {
-    this.#name = name;
+  constructor(settings: Settings, peers: PeerCalls) {
+    this.#settings = settings;
     this.#peers = peers;
-    this.reached = { name, archivedIndex: 0, settledIndex: 0, neededIndex: 0 };
+    this.reached = { ...settings, archivedIndex: 0, settledIndex: 0, neededIndex: 0 };
     peers.handle(CALL_TYPE, () => encodeJson(this.reached));
   }
 
   onArchived(index: number): void {
-    const name = this.#name;
-    this.reached = { name, archivedIndex: index, settledIndex: index, neededIndex: index };
+    const indexes = { archivedIndex: index, settledIndex: index, neededIndex: index };
+    this.reached = { ...this.#settings, ...indexes };
   }
 
   onIdleUpTo(settledIndex: number): void {

@@ -3,6 +3,8 @@
 import { type Condition, isQuorateError, messageOf } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
 import type { Loop } from "../../driver/loop.ts";
+import type { Progress } from "./progress.ts";
+import { DEFAULT_INTERVAL_MS } from "./segment-plan.ts";
 
 /** The checks and tasks that fail independently of each other. */
 type Subject = "access" | "log" | "snapshot" | "upkeep" | "line" | "lag";
@@ -54,8 +56,9 @@ export class Reports {
     }
   }
 
-  onLag(lagMs: number, leaderWithoutArchive: string | undefined): void {
-    if (lagMs <= TOLERATED_LAG_MS) {
+  onLag(lagMs: number, { reached, leaderWithoutArchive }: Progress): void {
+    const chosenLagMs = Math.max(0, reached.intervalMs - DEFAULT_INTERVAL_MS);
+    if (lagMs <= TOLERATED_LAG_MS + chosenLagMs) {
       this.end("lag");
       return;
     }

@@ -13,12 +13,15 @@ type Parts = {
   readonly retentionMs: number;
   /** The longest time between two snapshots. A short retention needs a frequent upkeep. */
   readonly intervalMs: number;
+  readonly uploadIntervalMs: number;
 };
 
 const IDLE_INTERVAL_MS = 3_600_000;
 const BUSY_INTERVAL_MS = 60_000;
 /** A survey lists all segments since the latest snapshot, so a long list makes it rarer. */
 const INTERVAL_PER_SEGMENT_MS = 10;
+/** A listing has the price of an upload, so frequent surveys would undo a long interval. */
+const MIN_UPLOADS_PER_SURVEY = 30;
 
 export class Upkeep {
   /** True if the uploads must not continue without a new survey. */
@@ -62,11 +65,12 @@ export class Upkeep {
   }
 
   #isDue(endIndex: number): boolean {
-    const { clock, intervalMs } = this.#parts;
+    const { clock, intervalMs, uploadIntervalMs } = this.#parts;
     const last = this.#lastRun;
     if (last === undefined) return false;
     const busyMs = BUSY_INTERVAL_MS + last.segments * INTERVAL_PER_SEGMENT_MS;
     const usualMs = endIndex === last.endIndex ? IDLE_INTERVAL_MS : busyMs;
-    return clock.now() - last.atMs >= Math.min(usualMs, intervalMs);
+    const affordableMs = Math.max(usualMs, MIN_UPLOADS_PER_SURVEY * uploadIntervalMs);
+    return clock.now() - last.atMs >= Math.min(affordableMs, intervalMs);
   }
 }

@@ -1,7 +1,7 @@
 // The uploads of one leader in one term. Four tasks run beside each other, so that neither a large
 // snapshot nor many deletions delay the entries:
 //
-//   log        uploads the entries that were committed since its last round
+//   log        uploads the entries that were committed since its last upload
 //   snapshot   uploads a snapshot when that pays
 //   upkeep     checks that the archive is still complete, and deletes expired objects
 //   line       looks for a fork among the clusters of the archive, and deletes expired ancestors
@@ -16,6 +16,7 @@ import { LineKeeper } from "./line-keeper.ts";
 import { pause, ROUND_MS } from "./pause.ts";
 import type { Progress } from "./progress.ts";
 import type { Reports } from "./reports.ts";
+import type { SegmentPlan } from "./segment-plan.ts";
 import { SnapshotPlan } from "./snapshot-plan.ts";
 import { Source, type SourceParts } from "./source.ts";
 import { surveyArchive } from "./survey.ts";
@@ -24,6 +25,7 @@ import { Upkeep } from "./upkeep.ts";
 export type UploaderParts = SourceParts & {
   readonly archive: Archive;
   readonly retentionMs: number;
+  readonly segmentPlan: SegmentPlan;
   readonly progress: Progress;
   readonly reports: Reports;
   /** See `SnapshotWork.open`. Undefined for a node without a snapshot store. */
@@ -68,6 +70,7 @@ export class Uploader {
       clock: parts.loop.clock,
       retentionMs: parts.retentionMs,
       intervalMs: this.#plan.intervalMs,
+      uploadIntervalMs: parts.segmentPlan.intervalMs,
     });
     this.#line = new LineKeeper({
       ...parts,
@@ -79,7 +82,7 @@ export class Uploader {
 
   start(): void {
     const archive = this.#bounded(this.#leading);
-    this.#logTask = this.#repeat("log", () => this.#uploadLog());
+    this.#logTask = this.#runLogTask();
     void this.#repeat("snapshot", () => this.#uploadSnapshotIfDue(archive));
     void this.#repeat("upkeep", () => this.#upkeep.runIfDue(this.#endIndex ?? 0));
     void this.#repeat("line", () => this.#line.runIfDue(this.#endIndex ?? 0));
@@ -103,13 +106,27 @@ export class Uploader {
     this.#finishing.abort();
   }
 
+  async #runLogTask(): Promise<void> {
+    const { loop, segmentPlan } = this.#parts;
+    const { voters } = loop.raft.configurationAt(this.source.commitIndex);
+    const hasPredecessor = voters.length > 1 && this.source.writer.inheritedIndex > 0;
+    if (hasPredecessor && segmentPlan.headStartMs > 0) {
+      await pause(loop.clock, segmentPlan.headStartMs, this.#leading.signal);
+    }
+    await this.#repeat("log", () => this.#uploadLog());
+  }
+
   async #uploadLog(): Promise<void> {
     const { source } = this;
+    const { loop, segmentPlan } = this.#parts;
+    const nowMs = loop.clock.now();
     // Later commits wait for the next round. Otherwise a steady load would cause tiny segments.
     const { commitIndex } = source;
     let endIndex = this.#endIndex;
     if (endIndex === undefined || this.#upkeep.isEndInDoubt) endIndex = await this.#findEnd();
-    if (await this.#isIdleAfter(endIndex)) return;
+    if (endIndex >= commitIndex || (await this.#isIdleAfter(endIndex))) return;
+    if (!this.#leading.signal.aborted && !segmentPlan.isDue({ endIndex, nowMs })) return;
+    segmentPlan.onUploadBegins();
     while (endIndex < commitIndex) {
       if (endIndex + 1 < source.firstIndex || endIndex + 1 === this.#stranded?.firstIndex) {
         endIndex = await this.#findEnd();
@@ -119,6 +136,7 @@ export class Uploader {
       this.#plan.onSegment(segment.sizeBytes, source.elapsedMs);
       endIndex = this.#reach(segment.index);
     }
+    segmentPlan.onUploaded(nowMs);
   }
 
   /** Returns the index after which the log continues the archive. It may begin a new period. */
@@ -128,6 +146,7 @@ export class Uploader {
     this.#idleIndex = 0;
     this.#stranded = undefined;
     const survey = await surveyArchive(this.#logArchive, source);
+    this.#parts.segmentPlan.onSurvey();
     this.#plan.onSurvey(survey);
     this.#upkeep.onSurvey();
     if (survey.endIndex === 0) await this.#line.enter(this.#logArchive);
@@ -202,11 +221,12 @@ export class Uploader {
   }
 
   async #repeat(task: keyof typeof MAX_RETRY_MS, round: () => Promise<void>): Promise<void> {
-    const { loop, reports } = this.#parts;
+    const { loop, reports, segmentPlan } = this.#parts;
     const { signal } = this.#leading;
+    const roundMs = task === "log" ? segmentPlan.roundMs : ROUND_MS;
     let retryMs = ROUND_MS;
     while (!signal.aborted) {
-      let nextMs = loop.clock.now() + ROUND_MS;
+      let nextMs = loop.clock.now() + roundMs;
       try {
         await round();
         if (!signal.aborted) reports.end(task);

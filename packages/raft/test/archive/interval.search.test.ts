@@ -1,0 +1,93 @@
+// The option archiveIntervalMs saves requests, and causes neither gaps nor false reports.
+import { expect, test } from "vitest";
+import { ArchivedCluster } from "../support/archived-cluster.ts";
+
+const minute = { archiveIntervalMs: 60_000 };
+const hour = { archiveIntervalMs: 3_600_000 };
+
+test.each([200, 1500, 60_000])("ten intervals of %i ms make ten requests", async (intervalMs) => {
+  const cluster = await new ArchivedCluster(1, { archiveIntervalMs: intervalMs }).startAll();
+  await cluster.write("x".repeat(20), intervalMs / 4);
+  const calls: string[] = [];
+  cluster.before = (action) => void calls.push(action);
+
+  await cluster.write("x".repeat(40), intervalMs / 4);
+
+  expect(calls).toEqual(Array.from({ length: 10 }, () => "put"));
+  expect(cluster.reports).toEqual([]);
+});
+
+test("a follower reports only the lag beyond the interval of its leader", async () => {
+  const cluster = await new ArchivedCluster(3, minute).startAll();
+  const id = (await cluster.elect()) === "n1" ? "n2" : "n1";
+  await cluster.stop(id);
+  await cluster.start(id, { archiveIntervalMs: 1000 });
+  await cluster.write("a", 65_000);
+  expect(cluster.reports).toEqual([]);
+
+  cluster.isAway = true;
+  await cluster.write("b", 92_000);
+
+  expect(cluster.reports).toContain(`${id} QUORATE_ARCHIVE_BEHIND`);
+});
+
+test("a snapshot does not wait for the interval", async () => {
+  const cluster = await new ArchivedCluster(1, hour).startAll();
+  await cluster.write("ab");
+
+  await cluster.clock.settle(cluster.node("n1").takeSnapshot());
+  await cluster.clock.run(1000);
+
+  expect(await cluster.restore()).toBe("ab");
+});
+
+test("entries are uploaded before they outgrow the limit of the log", async () => {
+  const limits = { retainEntries: 0, retainBytes: 400_000, pinnedBytes: 400_000 };
+  const snapshots = { ...limits, everyEntries: 10 };
+  const cluster = await new ArchivedCluster(1, { ...hour, snapshots }).startAll();
+
+  for (let count = 0; count < 12; count += 1) {
+    await cluster.clock.settle(cluster.node("n1").propose(new Uint8Array(70_000).fill(97)));
+    await cluster.clock.run(1000);
+  }
+
+  expect(cluster.reports).toEqual([]);
+});
+
+test("a failed upload is retried before the next interval", async () => {
+  const cluster = await new ArchivedCluster(1, minute).startAll();
+  await cluster.write("a");
+  cluster.isAway = true;
+  await cluster.clock.run(61_000);
+
+  cluster.isAway = false;
+  await cluster.clock.run(4000);
+
+  expect(await cluster.restore()).toBe("a");
+});
+
+test("a transfer to a restarted node keeps the times of the waiting writes", async () => {
+  const cluster = await new ArchivedCluster(3, minute).startAll();
+  await cluster.write("a", 5000);
+  const at = new Date(cluster.now.getTime() - 1);
+  await cluster.write("b");
+  const id = (await cluster.elect()) === "n1" ? "n2" : "n1";
+  await cluster.stop(id);
+  await cluster.start(id);
+  await cluster.clock.run(1000);
+  cluster.uploadMs = 500;
+
+  await cluster.clock.settle((await cluster.leader()).transferLeadership(id));
+  await cluster.clock.run(4000);
+
+  expect(await cluster.restore({ at })).toBe("a");
+});
+
+test("a node that leaves no longer waits for the interval", async () => {
+  const cluster = await new ArchivedCluster(1, hour).startAll();
+  await cluster.clock.settle(cluster.node("n1").leave("drain"));
+
+  await cluster.write("ab");
+
+  expect(await cluster.restore()).toBe("ab");
+});
