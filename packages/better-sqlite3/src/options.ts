@@ -5,7 +5,7 @@ import type { Untyped } from "./functions.ts";
 
 export type Options = {
   readonly?: boolean | undefined;
-  /** Throws `SQLITE_CANTOPEN` instead of creating a database, unless the node has peers. */
+  /** Throws `SQLITE_CANTOPEN` for a missing database, except with peers or `restoreIfEmpty`. */
   fileMustExist?: boolean | undefined;
   /** The least milliseconds for which a call waits for other nodes. It waits 30 000 in any case. */
   timeout?: number | undefined;

@@ -90,6 +90,10 @@ export const incidentCatalogue: Readonly<Record<string, ErrorDescription>> = {
     title: "The archive has begun a new period after a gap",
     hint: "Later moments can be restored. To bridge longer outages, raise snapshots.pinnedBytes.",
   },
+  QUORATE_RESTORE_AT_START: {
+    title: "A node without data restores its archive",
+    hint: "If the node should have had data, check its volume. Writes after that point are lost.",
+  },
   QUORATE_CLOSE_HOOK_FAILED: {
     title: "A hook of beforeClose failed",
     hint: "Handle the error in the hook. The node closes anyway.",

@@ -24,6 +24,7 @@ type SharedOption =
   | "archive"
   | "archiveIntervalMs"
   | "archiveRetentionMs"
+  | "restoreIfEmpty"
   | "limits"
   | "raft"
   | "onEvent"

@@ -21,6 +21,7 @@ import {
 } from "@quorate/raft/internal";
 import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
+import { restoreCommand } from "./calls/format/entries.ts";
 import { isIdleEntry } from "./calls/format/idle-entry.ts";
 import { checkStartOptions, nodeOptions, type StartNodeOptions } from "./options.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
@@ -210,6 +211,7 @@ async function startHere<S extends State>(
     transport: transportFor(placement, options),
     archive: options.archive,
     isIdleEntry,
+    restoreCommands: () => [restoreCommand(Math.floor(setup.wallClock()))],
     ...(snapshots !== undefined && { snapshots }),
   });
   return { raft, store: snapshots?.store };
@@ -252,6 +254,7 @@ function raftOptionsOf<S extends State>(options: AnyOptions<S>) {
     voters,
     archiveIntervalMs: options.archiveIntervalMs,
     archiveRetentionMs: options.archiveRetentionMs,
+    restoreIfEmpty: options.restoreIfEmpty,
     limits: logLimitsWithin(memoryOfProcess(), limits),
     ...(raft !== undefined && { raft }),
     ...(random !== undefined && { random }),

@@ -41,6 +41,7 @@ export {
   nameForHost,
 } from "./members/peers/addresses.ts";
 export {
+  checkRestoreIfEmpty,
   DEFAULT_CLUSTER,
   listenAddress,
   noTransport,

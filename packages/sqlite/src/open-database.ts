@@ -113,6 +113,7 @@ async function openIn<S extends State>(
   const { database, opened } = await startDatabase({
     directory,
     from: imported === undefined ? undefined : resolve(imported),
+    restoreIfEmpty: options.restoreIfEmpty,
     setup,
     timeoutMs,
     statementHangMs,

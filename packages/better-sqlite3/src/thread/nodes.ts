@@ -101,7 +101,9 @@ export class Nodes {
     const isConfigured = named !== undefined || peers !== undefined;
     const directory = named ?? defaultDirectoryOf(file);
     const from = hasContent(file) ? file : given.from;
-    if (target.mustExist && peers === undefined && !existsSync(file) && !existsSync(directory)) {
+    const restores = given.restoreIfEmpty ?? env["QUORATE_RESTORE_IF_EMPTY"] === "true";
+    const isOnlyLocal = peers === undefined && !restores;
+    if (target.mustExist && isOnlyLocal && !existsSync(file) && !existsSync(directory)) {
       throw rejection("SQLITE_CANTOPEN", "unable to open database file", "correct the filename");
     }
     // `openDatabase` reads the variable itself, and names it if its value is wrong.

@@ -40,6 +40,7 @@ export type HostSettings = Pick<
   | "voters"
   | "archiveIntervalMs"
   | "archiveRetentionMs"
+  | "restoreIfEmpty"
   | "raft"
   | "limits"
   | keyof PeersOptions

@@ -250,6 +250,7 @@ export class RemoteRaft implements StateRaft {
       voters: setup.voters,
       archiveIntervalMs: setup.archiveIntervalMs,
       archiveRetentionMs: setup.archiveRetentionMs,
+      restoreIfEmpty: setup.restoreIfEmpty,
       peers: setup.peers,
       address: setup.address,
       advertise: setup.advertise,

@@ -26,7 +26,12 @@ import {
   type PeersOptions,
   placeOptions,
 } from "../members/peers/peer-options.ts";
-import { DEFAULT_CLUSTER, placementOf, transportFor } from "../members/peers/placement.ts";
+import {
+  checkRestoreIfEmpty,
+  DEFAULT_CLUSTER,
+  placementOf,
+  transportFor,
+} from "../members/peers/placement.ts";
 import { withLogging } from "../monitor/logging.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
 import {
@@ -125,6 +130,19 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
      */
     readonly archiveRetentionMs?: number | undefined;
     /**
+     * If this node has no data, its start restores the latest state of `archive`. It begins anew
+     * only if the archive is empty, and waits while the archive is away. Requires a node without
+     * peers. The start rejects with `QUORATE_NOT_RESTORABLE` for a fork, for damage, and for an
+     * archive that still grows. Default false, because a laptop may have the URL of production.
+     */
+    readonly restoreIfEmpty?: boolean | undefined;
+    /**
+     * Returns the first commands after such a restore.
+     *
+     * @internal
+     */
+    readonly restoreCommands?: () => readonly Uint8Array[];
+    /**
      * Returns true for an entry whose upload may wait for the next other entry.
      *
      * @internal
@@ -194,7 +212,13 @@ const snapshotOptions: OptionTable<keyof SnapshotOptions> = {
   },
 };
 
-type OwnName = "stateMachine" | "onCall" | "measuresProposals" | "forwardsChanges" | "isIdleEntry";
+type OwnName =
+  | "stateMachine"
+  | "onCall"
+  | "measuresProposals"
+  | "forwardsChanges"
+  | "isIdleEntry"
+  | "restoreCommands";
 
 /** The options that every way to start a node has. */
 export const sharedOptions: OptionTable<
@@ -235,6 +259,11 @@ export const sharedOptions: OptionTable<
     argument: "ms",
     description: "for how long the archive can restore a moment; 7 days unless it is set",
   },
+  restoreIfEmpty: {
+    ...row.flag,
+    description: "a node without data and without peers restores the latest state of its archive",
+    variable: { name: "QUORATE_RESTORE_IF_EMPTY" },
+  },
   limits: row.group(limitOptions),
   onEvent: { check: callback },
   logger: { check: port("a logger", "debug", "info", "warn", "error") },
@@ -249,6 +278,7 @@ const raftNodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknow
   stateMachine: { check: stateMachineSchema, isRequired: true },
   onCall: { check: callback },
   isIdleEntry: { check: callback },
+  restoreCommands: { check: callback },
   measuresProposals: row.flag,
   forwardsChanges: row.flag,
 };
@@ -277,6 +307,7 @@ export function resolveOptions<Query, QueryResult, Result>(
   );
   checkCoreOptions(options);
   const placement = placementOf(options);
+  checkRestoreIfEmpty(placement, options);
   return withLogging({
     ...options,
     cluster: options.cluster ?? DEFAULT_CLUSTER,

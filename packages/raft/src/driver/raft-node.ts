@@ -48,6 +48,7 @@ import { Members } from "../members/members.ts";
 import { checkDiscovery } from "../members/peers/placement.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
 import { SlownessEvents } from "../monitor/slowness-events.ts";
+import { restoreIfEmpty } from "../restore/restore-if-empty.ts";
 import { checkCall, checkConstruction, optionsOf } from "./arguments.ts";
 import { PendingChanges } from "./changes.ts";
 import { Broadcast, endlessLog, printEvent } from "./events.ts";
@@ -547,7 +548,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     const machine = durableMachineOf(options);
     try {
       checkDiscovery(options, options.transport);
-      const recovered = await recover(options, machine);
+      const recovered = await recover(options, machine, restoreIfEmpty);
       const node = new RaftNode(options, recovered, machine);
       await node.#join();
       return node;

@@ -5,7 +5,9 @@
 
 import {
   type DurableStateMachine,
+  type Incident,
   QuorateError,
+  type SnapshotStore,
   type StoredSnapshot,
   type StoredState,
   type StoreIdentity,
@@ -35,11 +37,26 @@ export type Recovered = {
 
 type Machine = DurableStateMachine<never, unknown, unknown>;
 
+/** The contents of the log storage and of the snapshot store, which are both open. */
+export type LoadedStores = {
+  readonly stored: StoredState;
+  readonly snapshot: StoredSnapshot | undefined;
+  readonly snapshots: SnapshotStore | undefined;
+};
+
 /** Loads the stores, checks that they belong to this node, and installs the snapshot. */
-export async function recover(options: AnyNodeOptions, machine: Machine): Promise<Recovered> {
-  const stored = await loadWhenFree(options.storage, options);
+export async function recover(
+  options: AnyNodeOptions,
+  machine: Machine,
+  restoreIfEmpty: (loaded: LoadedStores, options: AnyNodeOptions) => Promise<LoadedStores>,
+): Promise<Recovered> {
+  const { snapshots } = machine;
+  let stored = await loadWhenFree(options.storage, options);
   checkSavedTerm(stored);
-  const snapshot = machine.snapshots && (await loadWhenFree(machine.snapshots, options));
+  let snapshot = snapshots && (await loadWhenFree(snapshots, options));
+  if (options.restoreIfEmpty === true) {
+    ({ stored, snapshot } = await restoreIfEmpty({ stored, snapshot, snapshots }, options));
+  }
   const identity = await claimIdentity(stored, snapshot, options);
   const metadata = await recordNewRun({ stored, snapshot, identity }, options);
   checkNoGap(stored.log.base.index, snapshot?.index ?? 0);
@@ -56,16 +73,19 @@ export async function recover(options: AnyNodeOptions, machine: Machine): Promis
 
 function loadWhenFree<Content>(
   store: { load(): Promise<Content> },
-  { clock, monitor, onEvent = printEvent }: AnyNodeOptions,
+  options: AnyNodeOptions,
 ): Promise<Content> {
   return afterPredecessor(() => store.load(), {
-    clock,
-    onWaiting(incident) {
-      const event = { type: "incident", ...incident } as const;
-      monitor?.onEvent(event);
-      onEvent(event);
-    },
+    clock: options.clock,
+    onWaiting: (incident) => reportDuringStart(incident, options),
   });
+}
+
+export function reportDuringStart(incident: Incident, options: AnyNodeOptions): void {
+  const { monitor, onEvent = printEvent } = options;
+  const event = { type: "incident", ...incident } as const;
+  monitor?.onEvent(event);
+  onEvent(event);
 }
 
 type Loaded = {
@@ -132,6 +152,7 @@ export function clusterIdOf(
   stored: StoredState,
   snapshot: StoredSnapshot | undefined,
 ): string | undefined {
+  checkNoUnfinishedRestore(stored);
   if (stored.log.lastIndex === 0 && snapshot === undefined) return undefined;
   const clusterId = clusterIdInMetadata(stored);
   if (clusterId === undefined) {
@@ -152,6 +173,14 @@ export function clusterIdOf(
       "majority runs; to use the other restore it as a new cluster",
     details: { clusterId, otherClusterId: snapshot.clusterId },
   });
+}
+
+/** Such a store has only a part of the data, and the next restore would replace any new writes. */
+function checkNoUnfinishedRestore(stored: StoredState): void {
+  if (clusterIdInMetadata(stored) === undefined) return;
+  if (parseMetadata(stored.metadata)?.unfinishedRestore === undefined) return;
+  const message = "the store has only a part of its data, because a restore has not finished";
+  throw new QuorateError({ code: "QUORATE_NOT_RESTORABLE", reason: "unfinished", message });
 }
 
 /**
@@ -212,7 +241,7 @@ export function checkNoGap(baseIndex: number, snapshotIndex: number): void {
  * Returns the identity of a loaded store. Initialises a new store, and rejects the store of another
  * node or cluster.
  */
-async function claimIdentity(
+export async function claimIdentity(
   stored: StoredState,
   snapshot: StoredSnapshot | undefined,
   options: AnyNodeOptions,

@@ -31,6 +31,7 @@ import { withNewRun } from "../members/identity/store-history.ts";
 import { configurationSchema, snapshotStoreSchema, storageSchema } from "../driver/arguments.ts";
 import { clusterIdOf, isBlank, logAfterSnapshot, checkNoGap, termAt } from "../driver/recovery.ts";
 import { chunksOf } from "../snapshots/bytes.ts";
+import { entriesOf } from "./stored-log.ts";
 
 /** The log and the snapshots of one node. The caller creates and closes both. */
 export type Stores = { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
@@ -79,8 +80,6 @@ export type NewCluster = InitialVoter & {
    */
   readonly commands: readonly Uint8Array[];
 };
-
-const BATCH_BYTES = 1024 * 1024;
 
 const dataSchema = schema.object({
   entries: schema.callback,
@@ -169,15 +168,29 @@ export async function writeNewCluster(
   checkArgument(newClusterSchema(), "cluster", cluster);
   checkArgument(storesSchema, "stores", stores);
   const { storage } = stores;
-  const { cluster: clusterName, id: nodeId, address, commands, random = secureRandom } = cluster;
+  const { cluster: clusterName, id: nodeId, random = secureRandom } = cluster;
   const incarnation = randomId(random);
-  const record = { id: nodeId, incarnation, ...(address !== undefined && { address }) };
-  const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
   const history = withNewRun(undefined, random);
   const clusterId = randomId(random);
   const descent = data.descent ?? descentFrom(data);
   const metadata: Metadata = { clusterId, descent, incarnation, history, peers: [] };
   await loadFresh(stores);
+  const { index, term } = await fillStores(data, { ...cluster, clusterId, incarnation }, stores);
+  await storage.writeMetadata(JSON.stringify(metadata));
+  await storage.initialise({ clusterName, nodeId, incarnation });
+  return { clusterId, index, term };
+}
+
+/** Writes the snapshot and the log of loaded stores. Returns the position of the configuration. */
+export async function fillStores(
+  data: ClusterData,
+  cluster: NewCluster & Pick<Metadata, "clusterId" | "incarnation">,
+  stores: Stores,
+): Promise<EntryId> {
+  const { storage } = stores;
+  const { id: nodeId, address, commands, clusterId, incarnation } = cluster;
+  const record = { id: nodeId, incarnation, ...(address !== undefined && { address }) };
+  const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
   if (data.source !== undefined) {
     await writeSnapshot(stores.snapshots, data.source, clusterId);
   }
@@ -198,9 +211,7 @@ export async function writeNewCluster(
     return { index: index + 1 + offset, term, kind: "command", data: command };
   });
   await storage.write({ hardState, entries: [configurationEntry, ...commandEntries] });
-  await storage.writeMetadata(JSON.stringify(metadata));
-  await storage.initialise({ clusterName, nodeId, incarnation });
-  return { clusterId, index, term };
+  return { index, term };
 }
 
 function descentFrom({ clusterId, last: { index } }: ClusterData): Descent | undefined {
@@ -250,18 +261,6 @@ function sourceOf(latest: StoredSnapshot, snapshots: SnapshotStore): SnapshotSou
     if (reader !== undefined) yield* chunksOf(reader);
   }
   return { snapshot: latest, chunks };
-}
-
-async function* entriesOf(
-  storage: LogStorage,
-  firstIndex: number,
-  lastIndex: number,
-): AsyncIterable<readonly Entry[]> {
-  for (let next = firstIndex; next <= lastIndex; ) {
-    const entries = await storage.read({ firstIndex: next, lastIndex, maxBytes: BATCH_BYTES });
-    yield entries;
-    next += entries.length;
-  }
 }
 
 function unusedStore(): QuorateError {

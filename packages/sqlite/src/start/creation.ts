@@ -59,7 +59,10 @@ export async function untilCreated(parts: Parts, options: CallOptions): Promise<
 async function tryToCreate(parts: Parts, options: CallOptions): Promise<string | undefined> {
   const { driver, from } = parts;
   const { node } = driver.link;
-  if (from !== undefined && !existsSync(from)) {
+  const isInsideImport = parts.engine.summary.pageCount > 1;
+  const hasFile = from !== undefined && existsSync(from);
+  if (parts.restoreIfEmpty === true && isInsideImport && !hasFile) throw importUnfinished();
+  if (from !== undefined && !hasFile) {
     if (othersOf(node).length === 0) throw fileMissing(from);
     return `${from} does not exist here, and no other node has imported it yet`;
   }
@@ -104,6 +107,16 @@ function notImported(from: string): QuorateError {
     message: `${from} was not imported, because the cluster has begun without the option from`,
     hint: "remove the option, or begin a new cluster with it in other data directories",
     details: { option: "from" },
+  });
+}
+
+/** The disk was lost during an import. An empty database would look like a successful restore. */
+function importUnfinished(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_NOT_RESTORABLE",
+    reason: "outside",
+    message: "the cluster has imported only a part of its SQLite file, and that file is missing",
+    hint: "put the file back, and name it in the option from",
   });
 }
 

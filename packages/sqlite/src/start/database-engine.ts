@@ -42,6 +42,7 @@ export type DatabaseSettings = {
   readonly directory: string;
   /** The file from which a new cluster takes its database. */
   readonly from?: string | undefined;
+  readonly restoreIfEmpty?: boolean | undefined;
   readonly setup?: Setup | undefined;
   readonly clock: Clock;
   readonly random: Random;
