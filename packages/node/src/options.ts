@@ -67,8 +67,8 @@ export type StartNodeOptions<S extends State> = Pick<
    */
   readonly wallClock?: () => number;
   /**
-   * The longest time for which `close()` waits for hooks and for the hand-over, in milliseconds.
-   * With 0, the node stops at once. Default 10 000.
+   * The longest time for which `close()` waits for hooks, the hand-over and the last uploads, in
+   * milliseconds. With 0, the node stops at once. Default 10 000.
    */
   readonly closeTimeoutMs?: number | undefined;
   /** For Raft in a worker thread, see `WorkerNodeOptions`. */

@@ -5,6 +5,7 @@ import { type Logger, type LogStorage, QuorateError, systemClock } from "@quorat
 import { checkOptionNames, inEmptyContext } from "@quorate/contracts/internal";
 import { type NodeEvent, NodeMonitor, RaftNode } from "@quorate/raft";
 import {
+  DEFAULT_CLOSE_TIMEOUT_MS,
   AddressBook,
   checkCoreOptions,
   DEFAULT_CLUSTER,
@@ -24,7 +25,6 @@ import { resolveLimits } from "@quorate/state/internal";
 import { restoreCommand } from "./calls/format/entries.ts";
 import { isIdleEntry } from "./calls/format/idle-entry.ts";
 import { checkStartOptions, nodeOptions, type StartNodeOptions } from "./options.ts";
-import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
 import { reportConditionEnds } from "./state/condition-ends.ts";
 import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
 import type { Publish } from "./state/node-parts.ts";

@@ -460,7 +460,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   /**
    * Awaits the hooks of `beforeClose`, the hand-over and, with the option `voters`, the removal of
-   * this node. Then it stops the node and rejects all pending calls. Idempotent.
+   * this node. Then it stops the node, rejects all pending calls, and uploads the last writes to
+   * the archive. If the time ends first, it reports `QUORATE_ARCHIVE_BEHIND`. Idempotent.
    *
    * `close({ timeoutMs: 0 })` stops at once, even if an earlier `close` still waits.
    */

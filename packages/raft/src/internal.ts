@@ -13,6 +13,7 @@ export { decodeJson, encodeJson } from "./driver/json.ts";
 export type { Input } from "./driver/loop.ts";
 export {
   type AnyNodeOptions,
+  DEFAULT_CLOSE_TIMEOUT_MS,
   sharedOptions,
   withSeparateStores,
 } from "./driver/options.ts";

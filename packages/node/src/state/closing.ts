@@ -2,7 +2,7 @@
 //
 // 1. The hooks of the application run. Meanwhile, the node hands over its leadership and its vote.
 // 2. The node is removed from the cluster. Its calls no longer work then.
-// 3. A database completes its file, and the node stops.
+// 3. A database completes its file. The node stops, and uploads its last writes to the archive.
 //
 // One time limit covers all steps, because a supervisor kills a slow process.
 
@@ -15,13 +15,12 @@ export type CloseHook = (signal: AbortSignal) => Promise<void>;
 /** Options of `close`. */
 export type CloseOptions = {
   /**
-   * The longest wait for hooks and for the hand-over, in milliseconds. With 0, the node stops at
-   * once and runs no hook. Default: the option `closeTimeoutMs` of `startNode`.
+   * The longest wait for hooks, the hand-over and the last uploads, in milliseconds. With 0, the
+   * node stops at once, without any of them. Default: the option `closeTimeoutMs` of `startNode`.
    */
   readonly timeoutMs?: number;
 };
 
-export const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
 /**
  * The share of the time limit after which the hooks' signal aborts. A hook that hangs must not
  * prevent the last step.
@@ -32,6 +31,11 @@ const SHARE_OF_HOOKS = 0.9;
  * aborted may still need a call, for example to release a lock.
  */
 const SHARE_WITH_CLEAN_UP = 0.95;
+/**
+ * The last uploads get this long even if the earlier steps have used up the time limit. Otherwise a
+ * hook that hangs would keep acknowledged writes out of the archive.
+ */
+const MIN_UPLOAD_MS = 1000;
 
 type Parts = {
   readonly raft: Pick<StateRaft, "close" | "leave">;
@@ -50,6 +54,8 @@ export class Closing {
   readonly #cleanUpTime = Promise.withResolvers<void>();
   readonly #cancelTimers: (() => void)[] = [];
   readonly #closed = Promise.withResolvers<void>();
+  #deadlineMs = Infinity;
+  #minUploadMs = MIN_UPLOAD_MS;
   #hasBegun = false;
   #hasStopped = false;
 
@@ -84,6 +90,14 @@ export class Closing {
 
   /** Resolves when the node has stopped. A later call can shorten the time limit, not extend it. */
   close(timeoutMs: number): Promise<void> {
+    const { raft, clock } = this.#parts;
+    if (this.#hasStopped) {
+      // This only shortens the uploads. `#closed` carries any error.
+      raft.close({ timeoutMs }).catch(() => {});
+      return this.#closed.promise;
+    }
+    this.#deadlineMs = Math.min(this.#deadlineMs, clock.now() + timeoutMs);
+    this.#minUploadMs = Math.min(this.#minUploadMs, timeoutMs);
     if (timeoutMs === 0 || this.#parts.ending.signal.aborted) {
       this.#stop();
       return this.#closed.promise;
@@ -180,8 +194,10 @@ export class Closing {
   }
 
   async #release(): Promise<void> {
+    const { raft, clock } = this.#parts;
+    const timeoutMs = Math.max(this.#deadlineMs - clock.now(), this.#minUploadMs);
     try {
-      await this.#parts.raft.close();
+      await raft.close({ timeoutMs });
     } finally {
       await Promise.all(this.#resources.map((release) => release()));
     }

@@ -100,7 +100,7 @@ export type WorkerMethods = StoreMethods & {
   readonly reportSpace: (space: { readonly isDiskLow: boolean }) => void;
   readonly pong: (state: { readonly isRead: boolean }) => void;
   readonly fail: (error: EncodedError) => void;
-  readonly close: () => Promise<void>;
+  readonly close: (timeoutMs: number) => Promise<void>;
 };
 
 export type ApplicationMethods = {

@@ -98,7 +98,7 @@ export class RaftHost {
       },
       reportSpace: (space) => this.#raft.reportSpace(space),
       fail: (error) => this.#fail(decodeError(error)),
-      close: () => this.#raft.close().finally(() => this.#stopTimers()),
+      close: (timeoutMs) => this.#raft.close({ timeoutMs }).finally(() => this.#stopTimers()),
     };
   }
 

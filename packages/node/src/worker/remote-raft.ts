@@ -9,6 +9,7 @@ import type { Leaving, NodeLimits } from "@quorate/raft";
 import {
   Broadcast,
   checkCall,
+  DEFAULT_CLOSE_TIMEOUT_MS,
   failedEvent,
   failureOf,
   measure,
@@ -52,6 +53,8 @@ export class RemoteRaft implements StateRaft {
   #limits: Required<NodeLimits> | undefined;
   #hasCrashed = false;
   #closing: Promise<void> | undefined;
+  #closeByMs = Infinity;
+  #isWorkerClosing = false;
 
   /** Use {@link RemoteRaft.start}. */
   constructor(setup: RemoteSetup, thread: Thread) {
@@ -198,7 +201,11 @@ export class RemoteRaft implements StateRaft {
     this.#onFailed(failure, failedEvent(failure));
   }
 
-  close(): Promise<void> {
+  close(options: Pick<api.CallOptions, "timeoutMs"> = {}): Promise<void> {
+    checkArgument(optionsOf.close, "options", options);
+    const { timeoutMs = DEFAULT_CLOSE_TIMEOUT_MS } = options;
+    this.#closeByMs = Math.min(this.#closeByMs, this.#setup.clock.now() + timeoutMs);
+    if (this.#isWorkerClosing) this.#channel.notify("close", timeoutMs);
     this.#closing ??= this.#close();
     return this.#closing;
   }
@@ -329,9 +336,12 @@ export class RemoteRaft implements StateRaft {
     this.#thread.keepProcessAlive(true);
     // The worker releases the lock of the directory, which an `apply` in progress may still use.
     await this.#replica.stop((outcome) => this.#stopped(outcome));
+    const timeoutMs = Math.max(0, this.#closeByMs - this.#setup.clock.now());
+    this.#isWorkerClosing = true;
     try {
-      if (!this.#hasCrashed) await this.#channel.call("close", undefined);
+      if (!this.#hasCrashed) await this.#channel.call("close", timeoutMs);
     } finally {
+      this.#isWorkerClosing = false;
       this.#channel.close((outcome) => this.#stopped(outcome));
       this.#events.close();
       await this.#thread.end();

@@ -43,8 +43,9 @@ export class ArchiveWork {
   #uploader: Uploader | undefined;
   /** The last uploads of earlier terms. */
   #finishing: Promise<unknown> = Promise.resolve();
-  /** The commit index of the latest leadership whose last uploads have failed. */
-  #unfinishedIndex = 0;
+  /** The uploader of the latest leadership that has ended. */
+  #retired: Uploader | undefined;
+  readonly #closed = new AbortController();
 
   constructor(archive: Archive, { loop, options, peerCalls, snapshots }: NodeParts) {
     const { wallClock = () => loop.clock.wallTime() } = options;
@@ -109,7 +110,9 @@ export class ArchiveWork {
     const isFirstCommit = this.#uploader === undefined;
     this.#uploader ??= new Uploader(this.#parts, writer);
     this.#uploader.source.commitIndex = index;
-    if (isFirstCommit) this.#uploader.start();
+    if (!isFirstCommit) return;
+    this.#retired?.abort();
+    this.#uploader.start();
   }
 
   onLeaving(): void {
@@ -119,37 +122,44 @@ export class ArchiveWork {
   /** Ends all work of a node that has failed. */
   abort(): void {
     this.#running.abort();
+    this.#retired?.abort();
     this.#uploader?.abort();
     this.#uploader = undefined;
   }
 
-  /** Uploads the last entries. The stores must still be open. */
+  /** Uploads the last entries, until `limitClose` ends that. The stores must still be open. */
   async close(): Promise<void> {
     const { progress, reports } = this.#parts;
-    const uploader = this.#uploader;
-    if (uploader !== undefined) {
-      const { commitIndex } = uploader.source;
-      if (await this.#finish(uploader)) progress.onArchived(commitIndex);
-    }
+    this.#retire();
     this.#running.abort();
     await this.#finishing;
+    this.#closed.abort();
     // A leader usually transfers its role before it closes, so a follower reports this too.
-    const isBehind = progress.reached.settledIndex < this.#unfinishedIndex;
-    if (isBehind) reports.onClosedEarly(this.#unfinishedIndex);
+    if (this.#retired === undefined) return;
+    const { endIndex = 0, source } = this.#retired;
+    if (endIndex >= progress.reached.settledIndex) progress.onArchived(endIndex);
+    const isBehind = progress.reached.settledIndex < source.commitIndex;
+    if (isBehind) reports.onClosedEarly(source.commitIndex);
   }
 
-  /** Resolves with true if the archive has all entries that this leader has committed. */
-  async #finish(uploader: Uploader): Promise<boolean> {
-    const isComplete = await uploader.finish();
-    if (!isComplete) this.#unfinishedIndex = uploader.source.commitIndex;
-    return isComplete;
+  /** Ends the uploads of a `close` in progress after `timeoutMs`. The earliest limit applies. */
+  async limitClose(timeoutMs: number): Promise<void> {
+    if (timeoutMs === Infinity) return;
+    if (timeoutMs > 0) await pause(this.#parts.loop.clock, timeoutMs, this.#closed.signal);
+    this.#retired?.abort();
+  }
+
+  #retire(): void {
+    if (this.#uploader === undefined) return;
+    const finished = this.#uploader.finish();
+    this.#finishing = this.#finishing.then(() => finished);
+    this.#retired = this.#uploader;
+    this.#uploader = undefined;
   }
 
   #onRoleChanged(): void {
     const { loop, progress } = this.#parts;
-    const finished = this.#uploader && this.#finish(this.#uploader);
-    this.#finishing = this.#finishing.then(() => finished);
-    this.#uploader = undefined;
+    this.#retire();
     this.#writer = undefined;
     if (!loop.raft.isLeader) return;
     // The last entry is the first entry of this term.
@@ -167,7 +177,10 @@ export class ArchiveWork {
       if (isBehind && role !== "leader" && leaderId !== undefined) {
         void progress.askLeader(leaderId);
       }
-      timeline.forget(progress.reached.archivedIndex);
+      const { archivedIndex } = progress.reached;
+      // Once the next leader is ahead, the last uploads would only add duplicates without times.
+      if (archivedIndex > (this.#retired?.endIndex ?? Infinity)) this.#retired?.abort();
+      timeline.forget(archivedIndex);
       reports.onLag(this.status.lagMs, progress);
       this.#snapshots?.releasePin();
       await pause(loop.clock, ROUND_MS, signal);

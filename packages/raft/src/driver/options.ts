@@ -186,6 +186,9 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
     readonly random?: Random;
   };
 
+/** Below the 15 s after which the supervisors of the guides kill a process. */
+export const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
+
 /** The options of a node with any state machine. */
 export type AnyNodeOptions = RaftNodeOptions<never, unknown, unknown>;
 

@@ -57,7 +57,12 @@ import { ForwardedProposals } from "./forwarded-proposals.ts";
 import { LogWork } from "./log-work.ts";
 import type { Input, Loop } from "./loop.ts";
 import { durableMachineOf } from "./machine.ts";
-import { type RaftNodeOptions, type RaftStartOptions, resolveOptions } from "./options.ts";
+import {
+  DEFAULT_CLOSE_TIMEOUT_MS,
+  type RaftNodeOptions,
+  type RaftStartOptions,
+  resolveOptions,
+} from "./options.ts";
 import { coreOptions, type NodeLimits } from "./core-options.ts";
 import { PeerCalls } from "./peer-calls.ts";
 import { ownBytes, type Proposal, Proposals } from "./proposals.ts";
@@ -577,9 +582,15 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   /**
    * Stops the node, rejects all pending calls, waits for an asynchronous `apply`, and closes the
    * transport and the stores. Idempotent. To avoid an election, call `leave` first.
+   *
+   * A leader, or a former leader, first uploads its last writes to the archive. If that takes
+   * longer than `timeoutMs` (default 10 000), the node reports the incident
+   * `QUORATE_ARCHIVE_BEHIND`, and closes. A later call can shorten that time, but not extend it.
    */
-  close(): Promise<void> {
+  close(options: Pick<CallOptions, "timeoutMs"> = {}): Promise<void> {
+    checkArgument(optionsOf.close, "options", options);
     this.#closing ??= this.#close();
+    void this.#archive?.limitClose(options.timeoutMs ?? DEFAULT_CLOSE_TIMEOUT_MS);
     return this.#closing;
   }
 

@@ -41,7 +41,46 @@ test("close uploads the last writes", async () => {
   expect(cluster.clock.dueTimesMs).toEqual([]);
 });
 
-test("close waits 2 s for an archive that hangs, and reports the missing writes", async () => {
+test("close retries an upload that has failed", async () => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  cluster.isAway = true;
+  await cluster.write("ab");
+  const closing = cluster.node("n1").close();
+  await cluster.clock.run(5000);
+
+  cluster.isAway = false;
+  await cluster.clock.settle(closing);
+
+  expect(await cluster.restore()).toBe("ab");
+});
+
+test("close does not wait for an archive that denies the access", async () => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  cluster.before = (_, key) => {
+    throw archiveFailed({ archive: "memory:", action: "put", key, reason: "denied" });
+  };
+  await cluster.write("a");
+  const beforeMs = cluster.clock.now();
+
+  await cluster.stop("n1");
+
+  expect(cluster.clock.now()).toBe(beforeMs);
+});
+
+test("a leader that has lost its followers still completes a slow upload", async () => {
+  const cluster = await new ArchivedCluster(3, { archiveIntervalMs: 60_000 }).startAll();
+  await cluster.write("ab");
+  cluster.uploadMs = 8000;
+  const leaderId = await cluster.elect();
+  for (const id of cluster.ids.filter((each) => each !== leaderId)) await cluster.stop(id);
+  await cluster.clock.run(5000);
+
+  await cluster.stop(leaderId);
+
+  expect(await cluster.restore()).toBe("ab");
+});
+
+test("close waits 10 s for an archive that hangs, and reports the missing writes", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   cluster.before = forever;
   await cluster.write("ab");
@@ -49,7 +88,7 @@ test("close waits 2 s for an archive that hangs, and reports the missing writes"
 
   await cluster.stop("n1");
 
-  expect(cluster.clock.now() - beforeMs).toBe(2000);
+  expect(cluster.clock.now() - beforeMs).toBe(10_000);
   expect(cluster.reports).toEqual(["n1 QUORATE_ARCHIVE_BEHIND"]);
   expect(cluster.clock.dueTimesMs).toEqual([]);
 });

@@ -83,7 +83,9 @@ export class Reports {
       type: "incident",
       code: "QUORATE_ARCHIVE_BEHIND",
       detail: `this node has stopped before the archive ${this.#name} reached index ${commitIndex}`,
-      hint: "keep the data directories: the next leader uploads the rest",
+      hint:
+        "keep the data directories: the next leader uploads the rest. " +
+        "If the archive is only slow, give close a longer timeoutMs",
     });
   }
 

@@ -9,7 +9,13 @@
 // Only committed entries are uploaded, and each leader has keys of its own. So an old leader that
 // still uploads adds duplicates, and does no harm.
 
-import { type Archive, type Entry, QuorateError, type SnapshotReader } from "@quorate/contracts";
+import {
+  type Archive,
+  type Entry,
+  QuorateError,
+  reasonOf,
+  type SnapshotReader,
+} from "@quorate/contracts";
 import { BoundedArchive } from "../bounded-archive.ts";
 import type { Listed, Writer } from "../format/keys.ts";
 import { LineKeeper } from "./line-keeper.ts";
@@ -36,8 +42,8 @@ export type UploaderParts = SourceParts & {
 /** The longest pause of each task after repeated failures. */
 const MAX_RETRY_MS = { log: 4000, snapshot: 120_000, upkeep: 30_000, line: 30_000 };
 const MAX_WAITING_ROUNDS = 300;
-/** The time for the last uploads of a leader that steps down or closes. */
-const FINISH_MS = 2000;
+/** The first pause between the last uploads. It is short, because `close` waits for them. */
+const LAST_RETRY_MS = 100;
 
 export class Uploader {
   readonly source: Source;
@@ -88,16 +94,30 @@ export class Uploader {
     void this.#repeat("line", () => this.#line.runIfDue(this.#endIndex ?? 0));
   }
 
-  /** Tries once to upload the remaining entries. Resolves with true if none remains. */
-  async finish(): Promise<boolean> {
-    const { clock } = this.#parts.loop;
+  /** The last index that is in the archive, if this leader knows it. */
+  get endIndex(): number | undefined {
+    return this.#endIndex;
+  }
+
+  /**
+   * Uploads the remaining entries after the leadership, because there may be no next leader. While
+   * the archive is unreachable and lacks a write, only `abort` ends the attempts.
+   */
+  async finish(): Promise<void> {
+    const { loop, progress, reports } = this.#parts;
+    const { signal } = this.#finishing;
     this.#leading.abort();
-    this.#parts.reports.end("log", "snapshot", "upkeep", "line");
-    const cancelTimer = clock.schedule(clock.now() + FINISH_MS, () => this.#finishing.abort());
+    reports.end("log", "snapshot", "upkeep");
     await this.#logTask;
-    await this.#uploadLog().catch(() => {});
-    cancelTimer();
-    return this.#endIndex === this.source.commitIndex;
+    for (let retryMs = LAST_RETRY_MS; !signal.aborted; retryMs = Math.min(2 * retryMs, ROUND_MS)) {
+      try {
+        return await this.#uploadLog();
+      } catch (error) {
+        const lacksWrite = progress.reached.settledIndex < this.source.commitIndex;
+        if (!lacksWrite || reasonOf(error) !== "unreachable") return;
+      }
+      await pause(loop.clock, retryMs, signal);
+    }
   }
 
   /** Ends all uploads at once. */
