@@ -27,6 +27,25 @@ test("an idle cluster uploads nothing, and its next write takes the idle entries
   expect((await readArchive(archive)).last.index).toBe(node.raft.currentStatus().commitIndex);
 });
 
+test("the quiet time before a crash can be restored", async () => {
+  const archive = memoryArchive();
+  const cluster = new Cluster();
+  const { clock } = cluster;
+  const options = { archive, members: { a: "a" }, wallClock: () => clock.now() };
+  const crashing = await cluster.start("a", counters, options);
+  await clock.settle(crashing.call.counters.add(hit));
+  const { commitIndex } = crashing.raft.currentStatus();
+  await clock.run(70_000);
+  const at = new Date(clock.now() - 1);
+  await crashing.close({ timeoutMs: 0 });
+
+  await using node = await cluster.start("a", counters, options);
+  await clock.settle(node.call.counters.add(hit));
+  await clock.run(2000);
+
+  expect((await readArchive(archive, { at })).last.index).toBe(commitIndex);
+});
+
 test("a node reports once that its archive works again", async () => {
   const archive = memoryArchive();
   const list = vi.spyOn(archive, "list").mockImplementation(() => {

@@ -1,5 +1,5 @@
-// Recognises the entries in which an idle leader logs only its time: see leader/idle-time.ts. They
-// wait for the next write, so that an idle cluster uploads nothing to its archive.
+// Recognises the entries without a write, such as those in which an idle leader logs its time: see
+// leader/idle-time.ts. They wait for the next write, so that an idle cluster uploads nothing.
 
 import type { Entry } from "@quorate/contracts";
 import { decodeEffectBatch } from "./effect-batch.ts";
@@ -7,6 +7,7 @@ import { decodeEntry } from "./entries.ts";
 
 export function isIdleEntry({ kind, data }: Entry): boolean {
   const entry = kind === "command" ? decodeEntry(data) : undefined;
+  if (entry?.type === "barrier") return true;
   if (entry?.type !== "fragment" || entry.position > 0 || !entry.isLast) return false;
   const { sections, results, endsRestore } = decodeEffectBatch(entry.name, entry.bytes);
   const hasEffects = endsRestore || sections.some((section) => section.length > 0);

@@ -35,6 +35,11 @@ test("a batch with the result for a key is not idle", () => {
   expect(isIdle(batch)).toBe(false);
 });
 
+test("a barrier is idle", () => {
+  const data = encodeEntry({ type: "barrier", name: { term: 1, counter: 1 } });
+  expect(isIdleEntry({ index: 1, term: 1, kind: "command", data })).toBe(true);
+});
+
 test("a configuration is not idle, even with the bytes of an idle batch", () => {
   expect(isIdle(batchOf(), "configuration")).toBe(false);
 });

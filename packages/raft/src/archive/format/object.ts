@@ -11,7 +11,7 @@ import { decodeJson, encodeJson } from "../../driver/json.ts";
 
 /**
  * The entries after the previous time's index, up to `index`, were committed by `atMs` (since
- * 1970), and at most `slackMs` earlier.
+ * 1970), and no write among them or after them was committed more than `slackMs` earlier.
  */
 export type CommitTime = readonly [index: number, atMs: number, slackMs: number];
 

@@ -4,7 +4,7 @@ import type { Archive, Entry, SnapshotReader } from "@quorate/contracts";
 import type { Loop } from "../../driver/loop.ts";
 import { ChecksumReader } from "../../snapshots/checksum.ts";
 import { type KeyFields, keyOf, type Writer } from "../format/keys.ts";
-import { putObject } from "../format/object.ts";
+import { type CommitTime, putObject } from "../format/object.ts";
 import { encodeSegment } from "../format/segment.ts";
 import type { Timeline } from "./timeline.ts";
 
@@ -12,6 +12,7 @@ export type SourceParts = {
   readonly loop: Loop;
   readonly cluster: string;
   readonly timeline: Timeline;
+  readonly isIdleEntry: ((entry: Entry) => boolean) | undefined;
 };
 
 /** These limits bound the memory of an upload, and the time for which it blocks the loop. */
@@ -78,7 +79,8 @@ export class Source {
     const lastIndex = Math.min(this.commitIndex, endIndex - 1, firstIndex + SEGMENT_ENTRIES - 1);
     const entries = await this.read(firstIndex, lastIndex);
     const noted = timeline.between({ firstIndex, lastIndex: firstIndex + entries.length - 1 });
-    const times = noted.map(
+    const narrowed = await this.#narrowToWrites(noted, entries);
+    const times = narrowed.map(
       ([upTo, atMs, slackMs]) => [upTo, Math.min(atMs, latestMs), slackMs] as const,
     );
     const [, firstMs] = required(times[0]);
@@ -101,6 +103,51 @@ export class Source {
     const names = this.#namesOf({ folder: "snapshots", ...position });
     const header = { ...names, term, configuration, times: [], bodyBytes: sizeBytes };
     await putObject(archive, header, this.#chunksOf(reader));
+  }
+
+  /**
+   * Removes the slack that concerns no write. A restart loses the times of the idle entries that
+   * waited, and a restore would reject that whole quiet time as ambiguous.
+   *
+   * A restore reads only the first slack after its time. So the slack of entries without a write
+   * must still cover the next write, or that write would be omitted silently.
+   */
+  async #narrowToWrites(
+    times: readonly CommitTime[],
+    entries: readonly Entry[],
+  ): Promise<readonly CommitTime[]> {
+    const baseIndex = required(entries[0]).index - 1;
+    const [lastIndex, , lastSlackMs] = required(times.at(-1));
+    let nextWriteMs = lastSlackMs > 0 ? await this.#earliestWriteMsAfter(lastIndex) : Infinity;
+    const narrowed: CommitTime[] = [];
+    for (const [position, [index, atMs, slackMs]] of [...times.entries()].toReversed()) {
+      const previousIndex = times[position - 1]?.[0] ?? baseIndex;
+      const covered = entries.slice(previousIndex - baseIndex, index - baseIndex);
+      const keepsSlack = slackMs === 0 || covered.some((entry) => this.#isWrite(entry));
+      if (keepsSlack) nextWriteMs = atMs - slackMs;
+      narrowed.push([index, atMs, Math.min(slackMs, Math.max(0, atMs - nextWriteMs))]);
+    }
+    return narrowed.toReversed();
+  }
+
+  /** Returns the earliest possible time of the first write after `index`, or Infinity. */
+  async #earliestWriteMsAfter(index: number): Promise<number> {
+    for (let readIndex = index; readIndex < this.commitIndex; ) {
+      const lastIndex = Math.min(this.commitIndex, readIndex + SEGMENT_ENTRIES);
+      const entries = await this.read(readIndex + 1, lastIndex);
+      const write = entries.find((entry) => this.#isWrite(entry));
+      if (write !== undefined) {
+        const range = { firstIndex: write.index, lastIndex: write.index };
+        const [, atMs, slackMs] = required(this.#parts.timeline.between(range)[0]);
+        return atMs - slackMs;
+      }
+      readIndex = required(entries.at(-1)).index;
+    }
+    return Infinity;
+  }
+
+  #isWrite(entry: Entry): boolean {
+    return entry.kind === "command" && this.#parts.isIdleEntry?.(entry) !== true;
   }
 
   async *#chunksOf(reader: SnapshotReader): AsyncIterable<Uint8Array> {

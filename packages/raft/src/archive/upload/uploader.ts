@@ -9,13 +9,7 @@
 // Only committed entries are uploaded, and each leader has keys of its own. So an old leader that
 // still uploads adds duplicates, and does no harm.
 
-import {
-  type Archive,
-  type Entry,
-  QuorateError,
-  reasonOf,
-  type SnapshotReader,
-} from "@quorate/contracts";
+import { type Archive, QuorateError, reasonOf, type SnapshotReader } from "@quorate/contracts";
 import { BoundedArchive } from "../bounded-archive.ts";
 import type { Listed, Writer } from "../format/keys.ts";
 import { LineKeeper } from "./line-keeper.ts";
@@ -36,7 +30,6 @@ export type UploaderParts = SourceParts & {
   readonly reports: Reports;
   /** See `SnapshotWork.open`. Undefined for a node without a snapshot store. */
   readonly openSnapshot: ((minIndex: number) => Promise<SnapshotReader>) | undefined;
-  readonly isIdleEntry: ((entry: Entry) => boolean) | undefined;
 };
 
 /** The longest pause of each task after repeated failures. */

@@ -1,0 +1,54 @@
+// Lost times of entries without a write make no moment ambiguous. Lost times of writes still do.
+import type { Entry } from "@quorate/contracts";
+import { expect, test } from "vitest";
+import { ArchivedCluster } from "../support/archived-cluster.ts";
+import { word } from "../support/cluster.ts";
+
+const isIdleEntry = ({ data }: Entry): boolean => data[0] === word(".")[0];
+
+async function crashAndRestart(cluster: ArchivedCluster): Promise<void> {
+  const closing = cluster.ids.map((id) => cluster.node(id).close({ timeoutMs: 0 }));
+  await cluster.clock.settle(Promise.all(closing));
+  await cluster.startAll();
+}
+
+test.each([1, 3])("a quiet time before several crashes of %i nodes is restored", async (size) => {
+  const cluster = await new ArchivedCluster(size, { isIdleEntry }).startAll();
+  await cluster.write("a..", 3000);
+  const at = cluster.now;
+  cluster.isAway = true;
+  await crashAndRestart(cluster);
+  await cluster.write(".", 3000);
+  await crashAndRestart(cluster);
+  cluster.isAway = false;
+
+  await cluster.write("X", 5000);
+
+  expect(await cluster.restore({ at })).toBe("a");
+});
+
+/** Loses the times of idle entries that fill more than a segment, and of `letters` after them. */
+async function restoreAfterLongQuiet(letters: string): Promise<string> {
+  const cluster = await new ArchivedCluster(1, { isIdleEntry }).startAll();
+  await cluster.write("a");
+  cluster.isAway = true;
+  for (let count = 0; count < 10; count += 1) {
+    await cluster.clock.settle(cluster.node("n1").propose(word(".".repeat(500_000))));
+  }
+  await cluster.write(letters, 3000);
+  const at = new Date(cluster.now.getTime() - 1);
+  await crashAndRestart(cluster);
+  cluster.isAway = false;
+  await cluster.write("X", 5000);
+  return cluster.restore({ at });
+}
+
+test("a quiet time that fills several segments is restored", async () => {
+  expect(await restoreAfterLongQuiet(".")).toBe("a");
+});
+
+test("a write without a time behind a segment of idle entries is not omitted", async () => {
+  const restoring = restoreAfterLongQuiet("b");
+
+  await expect(restoring).rejects.toHaveProperty("details.reason", "ambiguousTime");
+});
