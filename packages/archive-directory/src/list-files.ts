@@ -5,11 +5,11 @@
 
 import { opendir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { setImmediate } from "node:timers/promises";
 import type { ArchiveObject } from "@quorate/contracts";
 import { archiveKey } from "@quorate/contracts/adapter-kit";
 import { ignoreAbsenceIn } from "./failure.ts";
 import { inTurn } from "./in-turn.ts";
+import { sortedKeys } from "./sorted-keys.ts";
 
 type Listing = {
   readonly root: string;
@@ -17,12 +17,9 @@ type Listing = {
   readonly signal: AbortSignal | undefined;
 };
 
-/** Sorting more keys in one step would block the event loop long enough for an election. */
-const SORTED_AT_ONCE = 5000;
-
 export async function* listFiles(listing: Listing, folder: string): AsyncIterable<ArchiveObject> {
   const { root, signal } = listing;
-  for await (const key of inOrder(await keysIn(listing, folder))) {
+  for await (const key of sortedKeys(() => keysIn(listing, folder))) {
     if (key.endsWith("/")) {
       yield* listFiles(listing, key);
       continue;
@@ -33,19 +30,17 @@ export async function* listFiles(listing: Listing, folder: string): AsyncIterabl
   }
 }
 
-/** Returns the keys in one folder. A subfolder ends with `/`, and so sorts like its keys. */
-async function keysIn(listing: Listing, folder: string): Promise<string[]> {
+/** Yields the keys in one folder. A subfolder ends with `/`, and so sorts like its keys. */
+async function* keysIn(listing: Listing, folder: string): AsyncIterable<string> {
   const { after } = listing;
-  const keys: string[] = [];
   for await (const entry of entriesOf(listing, folder)) {
     const key = folder + entry.name + (entry.isDirectory() ? "/" : "");
     const containsStart = entry.isDirectory() && after.startsWith(key);
     if (key <= after && !containsStart) continue;
     // This skips unfinished uploads, and foreign names such as `lost+found`.
     const isKey = archiveKey(entry.name, "name") === undefined;
-    if (isKey) keys.push(key);
+    if (isKey) yield key;
   }
-  return keys;
 }
 
 async function* entriesOf({ root, signal }: Listing, folder: string) {
@@ -58,17 +53,4 @@ async function* entriesOf({ root, signal }: Listing, folder: string) {
   } finally {
     await inTurn(() => directory.close());
   }
-}
-
-/** A quicksort that lets other work run between its steps, and ends when its caller does. */
-async function* inOrder(keys: readonly string[]): AsyncIterable<string> {
-  if (keys.length <= SORTED_AT_ONCE) {
-    yield* keys.toSorted();
-    return;
-  }
-  const pivot = keys[Math.floor(keys.length / 2)] ?? "";
-  await setImmediate();
-  yield* inOrder(keys.filter((key) => key < pivot));
-  yield pivot;
-  yield* inOrder(keys.filter((key) => key > pivot));
 }
