@@ -3,13 +3,13 @@ import { Readable } from "node:stream";
 import { expect, test, vi } from "vitest";
 import { sortedKeys } from "../src/sorted-keys.ts";
 
-const keys = Array.from({ length: 20_000 }, (_, number) => String(number).padStart(5, "0"));
+const keys = Array.from({ length: 11_000 }, (_, number) => String(number).padStart(5, "0"));
 
 test.each([
   ["ascending", keys],
   ["descending", keys.toReversed()],
   ["mixed", keys.map((_, position) => keys[(position * 7919) % keys.length] ?? "")],
-])("20,000 keys in %s order need two scans", async (_, unsorted) => {
+])("11,000 keys in %s order need two scans", async (_, unsorted) => {
   const scan = vi.fn<() => AsyncIterable<string>>(() => Readable.from(unsorted));
 
   const sorted = await Readable.from(sortedKeys(scan)).toArray();

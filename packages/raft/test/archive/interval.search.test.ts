@@ -5,7 +5,7 @@ import { ArchivedCluster } from "../support/archived-cluster.ts";
 const minute = { archiveIntervalMs: 60_000 };
 const hour = { archiveIntervalMs: 3_600_000 };
 
-test.each([200, 1500, 60_000])("ten intervals of %i ms make ten requests", async (intervalMs) => {
+test.each([200, 1500, 60_000])("ten intervals of %i ms make ten uploads", async (intervalMs) => {
   const cluster = await new ArchivedCluster(1, { archiveIntervalMs: intervalMs }).startAll();
   await cluster.write("x".repeat(20), intervalMs / 4);
   const calls: string[] = [];
@@ -13,8 +13,19 @@ test.each([200, 1500, 60_000])("ten intervals of %i ms make ten requests", async
 
   await cluster.write("x".repeat(40), intervalMs / 4);
 
-  expect(calls).toEqual(Array.from({ length: 10 }, () => "put"));
+  expect(calls.filter((action) => action === "put")).toHaveLength(10);
   expect(cluster.reports).toEqual([]);
+});
+
+test("60 uploads in an hour need at most ten listings", async () => {
+  const cluster = await new ArchivedCluster(1, minute).startAll();
+  await cluster.write("x".repeat(40), 60_000);
+  const calls: string[] = [];
+  cluster.before = (action) => void calls.push(action);
+
+  await cluster.write("x".repeat(60), 60_000);
+
+  expect(calls.filter((action) => action === "list").length).toBeLessThanOrEqual(10);
 });
 
 test("a follower reports only the lag beyond the interval of its leader", async () => {

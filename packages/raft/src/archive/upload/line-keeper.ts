@@ -8,6 +8,7 @@ import { descentKeyOf } from "../format/descents.ts";
 import { describeForks, findCluster, forksOf, headsOf, lineTo } from "../format/line.ts";
 import { putNote } from "../format/object.ts";
 import { Retention } from "./retention.ts";
+import type { SegmentPlan } from "./segment-plan.ts";
 import type { Source } from "./source.ts";
 
 type Parts = {
@@ -17,11 +18,14 @@ type Parts = {
   readonly retentionMs: number;
   /** The longest time between two snapshots. A short retention needs frequent checks. */
   readonly intervalMs: number;
+  readonly segmentPlan: SegmentPlan;
 };
 
 /** Most forks show soon after a restore, so the pause between two checks doubles from here. */
 const FIRST_PAUSE_MS = 2000;
 const MAX_PAUSE_MS = 600_000;
+/** A check has five listings or more, which must not undo the savings of a long interval. */
+const UPLOADS_PER_CHECK = 150;
 
 export class LineKeeper {
   readonly #parts: Parts;
@@ -59,12 +63,13 @@ export class LineKeeper {
 
   /** Rejects for as long as the line has a fork. `endIndex` is 0 until the uploads work. */
   async runIfDue(endIndex: number): Promise<void> {
-    const { loop, intervalMs } = this.#parts;
+    const { loop, intervalMs, segmentPlan } = this.#parts;
     const isNeeded = endIndex > 0 && endIndex !== this.#aloneAtIndex;
     if (isNeeded && loop.clock.now() >= this.#dueAtMs) {
       await this.#check(endIndex);
       this.#dueAtMs = loop.clock.now() + Math.min(this.#pauseMs, intervalMs);
-      this.#pauseMs = Math.min(2 * this.#pauseMs, MAX_PAUSE_MS);
+      const maxPauseMs = Math.max(MAX_PAUSE_MS, UPLOADS_PER_CHECK * segmentPlan.intervalMs);
+      this.#pauseMs = Math.min(2 * this.#pauseMs, maxPauseMs);
     }
     if (this.#fork !== undefined) throw this.#fork;
   }

@@ -100,7 +100,7 @@ export class Uploader {
     const { loop, progress, reports } = this.#parts;
     const { signal } = this.#finishing;
     this.#leading.abort();
-    reports.end("log", "snapshot", "upkeep");
+    reports.end("log", "snapshot", "upkeep", "line");
     await this.#logTask;
     for (let retryMs = LAST_RETRY_MS; !signal.aborted; retryMs = Math.min(2 * retryMs, ROUND_MS)) {
       try {
