@@ -23,9 +23,8 @@ beforeEach(() => {
 });
 
 /** Sets the clock and starts a cluster of one member: empty, or with the data `beginning`. */
-async function startAt(now: number, beginning?: ClusterData) {
+async function startAt(now: number, beginning?: ClusterData, disk = memoryDisk()) {
   vi.setSystemTime(now);
-  const disk = memoryDisk();
   const stores = () => ({ storage: memoryLogStorage(disk), snapshots: memorySnapshotStore(disk) });
   if (beginning !== undefined) {
     await settle(
@@ -49,6 +48,7 @@ async function startAt(now: number, beginning?: ClusterData) {
   const take = async (name: string) => (await locks(node).acquire(name)).token;
   return {
     node,
+    disk,
     /** Acquires a lock and returns its token. */
     take: () => settle(take("first")),
     async backUp(): Promise<ClusterData> {
@@ -72,6 +72,7 @@ async function startAt(now: number, beginning?: ClusterData) {
     },
     /** Sets the clock to `lostAt`, grants 100 locks, and stops. Returns the highest token. */
     async loseAt(lostAt: number): Promise<number> {
+      await settle(node.call.locks.endRestoreWait());
       vi.setSystemTime(lostAt);
       const tokens = await settle(
         Promise.all(Array.from({ length: 100 }, (_, at) => take(`${lostAt}/${at}`))),
@@ -123,6 +124,7 @@ test("tokens grow through 100 restores, each from a backup of the previous one, 
     const { token } = await settle(locks(cluster.node).acquire(`lost ${round}`));
     await settle(cluster.node.close());
     cluster = await startAt(start - (round % 3) * YEAR_MS, backup);
+    await settle(cluster.node.call.locks.endRestoreWait());
     expect((await settle(locks(cluster.node).acquire(`new ${round}`))).token).toBeGreaterThan(
       token,
     );
@@ -143,9 +145,9 @@ test("a lock in the backup is revoked, and passes on after its time to live", as
   });
   expect(await settle(node.call.locks.renew({ ...claim, token }))).toBe(false);
   await pass(2500);
-  expect(await settle(locks(node).tryAcquire("x"))).toBeUndefined();
+  expect(await settle(locks(node).tryAcquire("x", { ttlMs: 3000 }))).toBeUndefined();
   await pass(600);
-  expect(await settle(locks(node).tryAcquire("x"))).toBeDefined();
+  expect(await settle(locks(node).tryAcquire("x", { ttlMs: 3000 }))).toBeDefined();
 });
 
 test("a restore gives holder and waiters their full time again, in their order", async () => {
@@ -179,4 +181,56 @@ test("tokens do not repeat after restores, even if a clock once showed the year 
     expect(token).toBeGreaterThan(highest);
     expect(token).toBeLessThan(8.1e15);
   }
+});
+
+/** Restores a backup in which no lock is held, but one was held with a time to live of 6 s. */
+async function restoredWithoutHolders() {
+  const lost = await startAt(start);
+  const lock = await settle(locks(lost.node).acquire("earlier", { ttlMs: 6000 }));
+  await settle(lock.release());
+  const backup = await lost.backUp();
+  await settle(lost.node.close());
+  return startAt(start, backup);
+}
+
+test.each([
+  { ttlMs: 1000, seconds: 6 },
+  { ttlMs: 9000, seconds: 9 },
+])("locks and jobs with $ttlMs ms wait $seconds s after a restore", async ({ ttlMs, seconds }) => {
+  const api = locks((await restoredWithoutHolders()).node);
+  const onGrant = vi.fn<() => void>();
+  void api.acquire("lock", { ttlMs }).then(onGrant);
+  void api.lead("leader", { ttlMs }).next().then(onGrant);
+  void api.runOnce("job", { ttlMs, dueAt: start }, onGrant);
+  await pass(seconds * 1000 - 500);
+  expect(await settle(api.tryAcquire("other", { ttlMs }))).toBeUndefined();
+  expect(onGrant).toHaveBeenCalledTimes(0);
+  await pass(1000);
+  expect(onGrant).toHaveBeenCalledTimes(3);
+});
+
+test.each(["restart", "second restore"])("the wait survives a %s", async (event) => {
+  const first = await restoredWithoutHolders();
+  const backup = await first.backUp();
+  await settle(first.node.close());
+  const later = start + DAY_MS;
+  const starting =
+    event === "restart" ? startAt(later, undefined, first.disk) : startAt(later, backup);
+  const api = locks((await starting).node);
+  await pass(5000);
+  expect(await settle(api.tryAcquire("x", { ttlMs: 1000 }))).toBeUndefined();
+  await pass(1500);
+  expect(await settle(api.tryAcquire("x", { ttlMs: 1000 }))).toBeDefined();
+});
+
+test("the due times of a frequent job do not pile up during the wait", async () => {
+  const { node } = await restoredWithoutHolders();
+  const times = { dueAt: start, previousDueAt: start - 1000 };
+  expect(await settle(locks(node).runOnce("job", times, () => {}))).toBe(false);
+});
+
+test("an administrator can end the wait", async () => {
+  const { node } = await restoredWithoutHolders();
+  await settle(node.call.locks.endRestoreWait());
+  expect(await settle(locks(node).tryAcquire("x"))).toBeDefined();
 });

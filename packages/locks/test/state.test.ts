@@ -92,7 +92,8 @@ test("expired locks with names that are never used again do not accumulate", asy
     time.now += 500;
     await tokenOf(String(name));
   }
-  expect(size().keys).toBeLessThan(5);
+  const counters = 2;
+  expect(size().keys - counters).toBeLessThan(4);
 });
 
 test("a token is at least the revision, even if the clock shows 1970", async () => {

@@ -40,6 +40,7 @@ afterEach(() => {
 async function write(name: string, text: string) {
   await using node = await start({ state, data: at(name), archive: at("archive") });
   const revision = await node.call.notes.add(text);
+  await node.call.locks.endRestoreWait();
   const { token, release } = await locks(node).acquire(text);
   await release();
   const { clusterId = "", commitIndex: index } = node.raft.currentStatus();

@@ -29,6 +29,7 @@ import {
 import * as jobs from "./jobs.ts";
 import * as queries from "./queries.ts";
 import * as queue from "./queue.ts";
+import { endRestoreWait } from "./restore-wait.ts";
 import { MAX_TOKEN_FLOOR, raiseTokens } from "./tokens.ts";
 
 /**
@@ -57,6 +58,8 @@ type PublicDefinition<T extends Definition["tables"]> = Definition<
     revoke: (tables: WritableTables<T>, input: queue.RevokeInput, context: Context) => boolean;
     /** Makes all later tokens larger than `above`. Returns the counter of the tokens. */
     raiseTokens: (tables: WritableTables<T>, input: { above: number }, context: Context) => number;
+    /** Lets a restored cluster grant locks now. Call it only if all old holders have stopped. */
+    endRestoreWait: (tables: WritableTables<T>, input: undefined, context: Context) => void;
     /** See `Locks.resetJob`. */
     resetJob: (tables: WritableTables<T>, input: { name: string }, context: Context) => boolean;
   },
@@ -119,9 +122,10 @@ const rules = defineState({
       asOwner(queue.revoke),
     ),
     raiseTokens: checked(tokenFloor, asOwner(raiseTokens)),
+    endRestoreWait: asOwner(endRestoreWait),
     resetJob: checked(exactInput<{ name: string }>({ name: text }), asOwner(jobs.resetJob)),
   },
-  adminCommands: ["revoke", "raiseTokens", "resetJob"],
+  adminCommands: ["revoke", "raiseTokens", "endRestoreWait", "resetJob"],
   onRestore: queue.onRestore,
   queries: {
     hasClaim: queue.hasClaim,

@@ -31,7 +31,8 @@ export const text = textOf(256);
  * the job.
  */
 export const jobName = textOf(240);
-export const ttlMs = schema.wholeNumber({ from: 100, to: 24 * 60 * 60 * 1000 });
+export const MAX_TTL_MS = 86_400_000;
+export const ttlMs = schema.wholeNumber({ from: 100, to: MAX_TTL_MS });
 export const natural = schema.wholeNumber({ from: 0 });
 export const claimName = { name: text, id: text };
 export const claim = { ...claimName, owner: text, ttlMs };

@@ -12,6 +12,7 @@ import { privateTable } from "@quorate/state/internal";
 import { firstClaim, firstLiveClaim, remainingMs } from "./claims.ts";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { acquire, type Grant, queueTables, release } from "./queue.ts";
+import { restoreWaitMs } from "./restore-wait.ts";
 
 /** Due times that did not complete, in ms since 1970. */
 export type IncompleteRun =
@@ -238,6 +239,7 @@ function decideStart(tables: Writable, request: Request, context: Context): Star
   if (input.manualLock === undefined) {
     if (dueAt <= job.latestDueAt || job.countedRuns >= maxRuns) return {};
     if (job.latestRun > 0 && dueAt < job.latestDueAt + minGapMs) return {};
+    if (isOvertakenDuringWait(tables, input)) return {};
     const holdsLock = (run: Run) => firstLiveClaim(tables, lockOfRun(name, run)) !== undefined;
     if (input.noOverlap === true && job.running.some(holdsLock)) {
       // Record the skipped due time. Otherwise a slower node could still start it, or the next
@@ -259,6 +261,8 @@ function grantRun(
   { job, input }: { readonly job: Job; readonly input: RetryInput },
   context: Context,
 ): Started {
+  const retryInMs = restoreWaitMs(tables, input.ttlMs);
+  if (retryInMs > 0) return { retryInMs };
   const claim = { ...input, name: lockOfRun(input.name, input), waits: false };
   const grant = acquire(tables, claim, context);
   if (grant.token === undefined) return grant;
@@ -331,6 +335,16 @@ function awaitsSlowerClock(request: Request): boolean {
   const { job, input } = request;
   const isShortGap = input.previousDueAt - job.latestDueAt <= MAX_AHEAD_MS;
   return input.awaitsPrevious === true && isShortGap && findMissed(request).length > 0;
+}
+
+/**
+ * Returns true if the wait after a restore outlasts the next due time. Such due times would pile
+ * up, and then all start at once. The next run reports them as missed.
+ */
+function isOvertakenDuringWait(tables: Writable, input: StartInput): boolean {
+  const periodMs = input.dueAt - input.previousDueAt;
+  const hasPeriod = input.previousDueAt > 0 && periodMs > 0;
+  return hasPeriod && restoreWaitMs(tables, input.ttlMs) > periodMs;
 }
 
 function mayRetry(run: Run, { maxAttempts = 1 }: JobRules): boolean {

@@ -18,6 +18,7 @@ import {
   storeWaiting,
 } from "./claims.ts";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
+import { beginRestoreWait, noteGrant, restoreWaitMs } from "./restore-wait.ts";
 import { nextToken, skipLostTokens, tokenTables } from "./tokens.ts";
 
 /** The result of `acquire`. It is empty if the claim neither holds the lock nor waits for it. */
@@ -57,6 +58,13 @@ export function acquire(tables: Writable, input: AcquireInput, context: Context)
   const first = firstLiveClaim(tables, input.name);
   if (first === undefined || (first.claim.id === input.id && !first.claim.isRevoked)) {
     const { key, claim } = first ?? newClaim(input, []);
+    const retryInMs = restoreWaitMs(tables, claim.ttlMs);
+    if (retryInMs > 0) {
+      if (!input.waits) return {};
+      storeWaiting(tables, { key, claim });
+      return { retryInMs };
+    }
+    noteGrant(tables, claim.ttlMs);
     const token = claim.token ?? nextToken(tables, context);
     storeRenewed(tables, { key, claim: { ...claim, token } });
     return { token, watchKey: key };
@@ -131,6 +139,7 @@ export function hasClaim({ lockClaims }: Readable, { key, token }: WatchedClaim)
  */
 export function onRestore(tables: Writable, restoredAt: number, context: Context): void {
   skipLostTokens(tables, restoredAt, context);
+  beginRestoreWait(tables);
   for (const [key, claim] of Array.from(tables.lockClaims.entries())) {
     const isRevoked = claim.isRevoked || claim.token !== undefined;
     storeRenewed(tables, { key, claim: { ...claim, isRevoked } });

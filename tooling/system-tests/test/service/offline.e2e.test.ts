@@ -167,7 +167,8 @@ test("a saved snapshot becomes a new cluster with every write acknowledged befor
 async function lockToken(endpoints: string): Promise<number> {
   const program = ["/bin/sh", "-c", "echo $QUORATE_LOCK_TOKEN"];
   return Number.parseInt(
-    (await quorate(["lock", "x", "--endpoints", endpoints, "--", ...program])).stdout,
+    (await quorate(["lock", "x", "--ttl-ms", "5000", "--endpoints", endpoints, "--", ...program]))
+      .stdout,
     10,
   );
 }
