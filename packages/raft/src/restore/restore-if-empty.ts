@@ -12,7 +12,7 @@ import { conditionOf } from "@quorate/contracts/internal";
 import { formatTime, notRestorable } from "../archive/restore/choices.ts";
 import type { ArchivedData } from "../archive/restore/data.ts";
 import { readArchive } from "../archive/restore/read-archive.ts";
-import { ROUND_MS } from "../archive/upload/pause.ts";
+import { DEFAULT_INTERVAL_MS } from "../archive/upload/segment-plan.ts";
 import type { AnyNodeOptions } from "../driver/options.ts";
 import { type LoadedStores, reportDuringStart } from "../driver/recovery.ts";
 import { RestoreTarget } from "./restore-target.ts";
@@ -53,14 +53,14 @@ export async function restoreIfEmpty(
 }
 
 async function restoreLatest(target: RestoreTarget, options: Options): Promise<LoadedStores> {
-  const { archive, clock } = options;
+  const { archive, clock, archiveIntervalMs = DEFAULT_INTERVAL_MS } = options;
   const data = await readArchive(archive, { clock });
   if (data.cluster !== options.cluster) throw otherCluster(data, options);
   target.hasBegun = true;
   const point = `index ${data.last.index} (${formatTime(data.timeMs)})`;
   report(`this node has no data, and restores ${archive.name} up to ${point}`, options);
 
-  await wait(2 * ROUND_MS + WATCH_MARGIN_MS, options);
+  await wait(2 * archiveIntervalMs + WATCH_MARGIN_MS, options);
   await checkHasNotGrown(data, options);
   const restored = await target.write(data, () => checkHasNotGrown(data, options));
   report(`this node has restored ${archive.name} up to ${point}`, options);

@@ -134,9 +134,10 @@ test.each(["watch", "download"])("an archive that grows during the %s is refused
   const content = cluster.objects.get(key) ?? new Uint8Array(0);
   const upload = () => void cluster.objects.set(key, content);
   cluster.objects.delete(key);
-  if (step === "watch") cluster.clock.schedule(cluster.clock.now() + 4000, upload);
+  if (step === "watch") cluster.clock.schedule(cluster.clock.now() + 20_000, upload);
   const storage = step === "watch" ? crashing(cluster, 1) : watched(cluster, upload);
-  expect(await outcomeOf(cluster, { storage })).toBe("QUORATE_NOT_RESTORABLE/growing");
+  const options = { storage, archiveIntervalMs: 10_000 };
+  expect(await outcomeOf(cluster, options)).toBe("QUORATE_NOT_RESTORABLE/growing");
   expect(await outcomeOf(cluster)).toBe("abcd");
 });
 
