@@ -25,7 +25,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "The leader {{ $labels.node_id }} rejects writes"
+          summary: "The leader {{ $labels.node_name }} rejects writes"
           description: A disk or a quota is full, or commits have stalled. Run quorate doctor.
 
       - alert: QuorateStateDiverged
@@ -33,7 +33,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "The state of {{ $labels.node_id }} differs from that of the leader"
+          summary: "The state of {{ $labels.node_name }} differs from that of the leader"
           description: >-
             Run quorate doctor. If all followers report this, the corrupted state is the leader's.
 
@@ -60,7 +60,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.node_id }} has no data and bootstraps no cluster"
+          summary: "{{ $labels.node_name }} has no data and bootstraps no cluster"
           description: Check that its volume is mounted. quorate doctor names the remedy.
 
       - alert: QuorateMembershipCondition
@@ -89,7 +89,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "The disk of {{ $labels.node_id }} is full"
+          summary: "The disk of {{ $labels.node_name }} is full"
           description: Free some space.
 
       - alert: QuorateSlowDisk
@@ -97,7 +97,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node_id }} needs more than 100 ms for an fsync"
+          summary: "{{ $labels.node_name }} needs more than 100 ms for an fsync"
           description: Give the data directory a faster disk, or a disk of its own.
 
       - alert: QuorateSlowWrites
@@ -107,7 +107,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "Writes at {{ $labels.node_id }} take more than 500 ms"
+          summary: "Writes at {{ $labels.node_name }} take more than 500 ms"
           description: Check fsync times, round trips and queue lengths.
 
       - alert: QuorateStateNearQuota
@@ -135,7 +135,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: >-
-            The {{ $labels.use }} certificate of {{ $labels.node_id }} expires in
+            The {{ $labels.use }} certificate of {{ $labels.node_name }} expires in
             {{ $value | humanize }} days
           description: Replace its files. The node loads them without a restart.
 
@@ -144,7 +144,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.node_id }} cannot reach its broker"
+          summary: "{{ $labels.node_name }} cannot reach its broker"
           description: quorate status shows the last error.
 
       - alert: QuorateMessagesDropped
@@ -152,7 +152,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node_id }} drops messages ({{ $labels.reason }})"
+          summary: "{{ $labels.node_name }} drops messages ({{ $labels.reason }})"
           description: Its log names the peer. Check the network to it.
 
       - alert: QuorateLogLinesDropped
@@ -160,7 +160,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node_id }} drops log lines"
+          summary: "{{ $labels.node_name }} drops log lines"
           description: Check the program that reads its standard output.
 
       - alert: QuorateJobFailing
@@ -179,7 +179,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node_id }} cannot use the archive"
+          summary: "{{ $labels.node_name }} cannot use the archive"
           description: The cluster continues. quorate doctor names the cause.
 
       # Followers count too, because a leader without the option archive reports no lag.

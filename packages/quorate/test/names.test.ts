@@ -1,4 +1,4 @@
-// Errors call a node by its name, as its log does, and not by its random id.
+// Errors and metrics call a node by its name, as its log does, and not by its random id.
 
 import { expect, onTestFinished, test } from "vitest";
 import { defineState, start, type StateNode } from "../src/index.ts";
@@ -27,4 +27,12 @@ test("a problem has the name in its text, and the id in its fields", async () =>
 
   const detail = expect.stringContaining("web-1");
   expect(await response.json()).toMatchObject({ detail, node: node.id });
+});
+
+test("a metric has the name of its node beside the id", async () => {
+  await using node = await start({ ...options, admin: 0 });
+
+  const response = await fetch(`${node.adminUrl}/metrics`);
+
+  expect(await response.text()).toContain(`node_id="${node.id}",node_name="web-1"`);
 });

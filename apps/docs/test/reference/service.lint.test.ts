@@ -29,7 +29,8 @@ test("every metric is listed with its type and its labels", async () => {
   expect(blocks.length).toBeGreaterThan(40);
   for (const block of blocks) {
     const [, name, type] = /^# TYPE (\w+) (\w+)/m.exec(block) ?? [];
-    const labels = block.match(/(?<=[{,])(?!raft_cluster=|node_id=|le=)\w+(?==")/g) ?? undefined;
+    const labels =
+      block.match(/(?<=[{,])(?!raft_cluster=|node_id=|node_name=|le=)\w+(?==")/g) ?? undefined;
     const expected = { name, type, ...(labels && { labels: [...new Set(labels)] }) };
     expect(listed).toContainEqual(expect.objectContaining(expected));
   }

@@ -13,7 +13,7 @@ test("the status, the metrics and the commands show how far the archive has come
   const { archive, commitIndex } = await cluster.status("n2");
   expect(archive).toEqual({ name: "s3://shop", archivedIndex: commitIndex, lagMs: 0, gaps: 0 });
   expect((await cluster.get("n2", "/metrics")).text).toContain(
-    `quorate_archived_index{raft_cluster="test",node_id="n2"} ${commitIndex}\n`,
+    `quorate_archived_index{raft_cluster="test",node_id="n2",node_name="n2"} ${commitIndex}\n`,
   );
   const stdout = expect.stringContaining(`archive s3://shop  index ${commitIndex}  lag 0 ms\n`);
   expect(await cluster.cli(["status"])).toMatchObject({ exitCode: 0, stdout });

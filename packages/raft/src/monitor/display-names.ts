@@ -1,4 +1,4 @@
-// The names by which the page, the logs and the commands call nodes with random ids. They are for
+// The names by which the page, logs, metrics and commands call nodes with random ids. They are for
 // people only: no rule of the cluster depends on a name.
 
 import { QuorateError } from "@quorate/contracts";
@@ -89,17 +89,17 @@ export class DisplayNames {
   }
 }
 
-/** Returns the names that a member could have, the most readable first. */
+/**
+ * Returns the names that a member could have, the most readable first. They keep its own name
+ * visible, because after the loss of a volume it shares that name with its predecessor for a while.
+ */
 function possibleNames(id: NodeId, address = ""): readonly string[] {
   const { name } = labelIn(address);
   if (name === undefined) return [id];
   const { peer, http } = decodeAddress(address) ?? {};
-  const names = [name];
-  const peerPort = portSuffixOf(peer);
-  if (peer !== undefined && peerPort !== "") names.push(name + peerPort, peer);
   // Over a broker, a node has no port for its peers.
-  else names.push(name + portSuffixOf(http));
-  return [...new Set([...names, `${name}-${id.slice(0, 4)}`, id])];
+  const port = portSuffixOf(peer) || portSuffixOf(http);
+  return [...new Set([name, name + port, `${name}-${id.slice(0, 4)}`, id])];
 }
 
 /** Returns the end of an address or a URL, such as `:7100`, or an empty string. */

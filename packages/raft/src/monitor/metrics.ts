@@ -46,8 +46,9 @@ export function metricsOf(
  * Adds the metrics of a node to a registry of `@prometheus-io/client` or `prom-client`. `more` adds
  * metrics of your own.
  *
- * The metrics are read at each scrape, and have the labels `raft_cluster` and `node_id`. A registry
- * can take only one node, because it throws if a name is already registered.
+ * The metrics are read at each scrape, and have the labels `raft_cluster`, `node_id` and
+ * `node_name`. A registry can take only one node, because it throws if a name is already
+ * registered.
  */
 export function registerMetrics(
   nodeOrDatabase: MonitoredNode | { readonly node: MonitoredNode },
@@ -79,8 +80,9 @@ function collectors(node: MonitoredNode, more: MetricTable) {
       const found = read();
       const series: readonly Series[] =
         typeof found === "object" && !("counts" in found) ? found : [[{}, found]];
+      const own = { raft_cluster: clusterName, node_id: id, node_name: node.monitor.names.of(id) };
       const values = series.flatMap(([labels, value]) =>
-        samples(name, { raft_cluster: clusterName, node_id: id, ...labels }, value),
+        samples(name, { ...own, ...labels }, value),
       );
       // Use `this.name`, because a registry for OpenMetrics renames its counters.
       return { name: this.name, help, type: this.type, values };
@@ -118,10 +120,10 @@ function by<T>(
   return Array.from(items, ([key, item]) => [{ [label]: key }, read(item)]);
 }
 
-function raftMetrics({ raft }: MonitoredNode): OwnMetrics {
+function raftMetrics({ raft, monitor }: MonitoredNode): OwnMetrics {
   const now = () => raft.currentStatus();
   const byPeer = (read: (peer: NodeStatus["peers"][number]) => Value) => () =>
-    now().peers.map((peer): Series => [{ peer: peer.id }, read(peer)]);
+    now().peers.map((peer): Series => [{ peer: monitor.names.of(peer.id) }, read(peer)]);
   const roles = ["leader", "follower", "learner", "preCandidate", "candidate"];
   const roleOf = ({ id, configuration, role }: NodeStatus) =>
     configuration.learners.includes(id) ? "learner" : role;
@@ -164,7 +166,7 @@ function healthMetrics(node: MonitoredNode): OwnMetrics {
   const { monitor, raft } = node;
   const peerStates = (): readonly Series[] => {
     const peers = healthOf(node).members.filter(({ id }) => id !== raft.currentStatus().id);
-    return peers.map(({ id, state }) => [{ peer: id, state }, 1]);
+    return peers.map(({ id, state }) => [{ peer: monitor.names.of(id), state }, 1]);
   };
   const daysUntil = (timeMs: number) => (timeMs - monitor.wallClock()) / DAY_MS;
   const expiries = () =>
@@ -237,14 +239,18 @@ function archiveMetrics({ raft }: MonitoredNode): OwnMetrics {
 }
 
 function measuredMetrics({ monitor }: MonitoredNode): OwnMetrics {
-  const { measurements: all, traffic, elections, history } = monitor;
+  const { measurements: all, traffic, elections, history, names } = monitor;
   const operations = Object.entries(all.operations);
   const durations = () => by("operation", operations, (each) => each.durationsMs);
   const errors = () =>
     operations.flatMap(([operation, each]) =>
       Array.from(each.errors, ([code, count]): Series => [{ operation, code }, count]),
     );
-  const trips = () => by("peer", traffic.roundTrips, (each) => each.durationsMs);
+  const trips = () =>
+    Array.from(
+      traffic.roundTrips,
+      ([id, each]): Series => [{ peer: names.of(id) }, each.durationsMs],
+    );
   const byReason = (counts: Readonly<Record<string, number>>) => () =>
     by("reason", Object.entries(counts), Number);
   return {

@@ -20,7 +20,7 @@ function namesOf(one: object, other: object): DisplayNames {
 test.each([
   [{ name: "a", peer: "x:1" }, { name: "b", peer: "y:1" }, "a b"],
   [{ name: "a", peer: "x:1" }, { name: "a", peer: "x:2" }, "a:1 a:2"],
-  [{ name: "a", peer: "x:1" }, { name: "a", peer: "y:1" }, "x:1 y:1"],
+  [{ name: "a", peer: "x:1" }, { name: "a", peer: "y:1" }, "a-aaaa a-bbbb"],
   [{ name: "a", peer: "x:1" }, { name: "a", peer: "x:1" }, "a-aaaa a-bbbb"],
   [{ name: "a", http: "http://x:8" }, { name: "a" }, "a:8 a-bbbb"],
   [{ name: second }, {}, `${second}-aaaa ${second}`],

@@ -16,7 +16,7 @@ test("the metrics have the values that the faults and delays of the test cause",
   cluster.report("n1", dropped);
   const after = await scrape(cluster);
   const key = (name: string, labels = "") =>
-    `quorate_${name}{raft_cluster="test",node_id="n1"${labels}}`;
+    `quorate_${name}{raft_cluster="test",node_id="n1",node_name="n1"${labels}}`;
   const value = (name: string, labels?: string) => after.get(key(name, labels)) ?? Number.NaN;
   const growth = (name: string, labels?: string) =>
     value(name, labels) - (before.get(key(name, labels)) ?? 0);
