@@ -13,7 +13,7 @@ import {
   listenAddress,
   type Placement,
   placementOf,
-  printEvent,
+  reportConditions,
   secureRandom,
   transportFor,
   transportMissing,
@@ -25,7 +25,6 @@ import { resolveLimits } from "@quorate/state/internal";
 import { restoreCommand } from "./calls/format/entries.ts";
 import { isIdleEntry } from "./calls/format/idle-entry.ts";
 import { checkStartOptions, nodeOptions, type StartNodeOptions } from "./options.ts";
-import { reportConditionEnds } from "./state/condition-ends.ts";
 import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
 import type { Publish } from "./state/node-parts.ts";
 import { ReplicatedState } from "./state/replicated-state.ts";
@@ -81,14 +80,14 @@ async function assembleNode<S extends State>(given: AnyOptions<S>): Promise<Stat
   const placement = placementOf(options);
   const { clock = systemClock, wallClock = Date.now } = options;
   const { monitor = new NodeMonitor({ clock, wallClock }) } = options;
-  const { onEvent = (event: NodeEvent) => printEvent(monitor.names.inEvent(event)) } = options;
+  const { onEvent = () => {} } = options;
   monitor.names.own = labelOf(options);
   if ("directory" in options.storage) monitor.dataDirectory ??= options.storage.directory;
-  const publish: Publish = (event) => {
+  const publish = (event: NodeEvent): void => {
     monitor.onEvent(event);
     onEvent(event);
   };
-  const machine = newMachine(options, publish);
+  const machine = newMachine(options, publish, monitor.logger);
   // Other nodes may call this node before its `StateNode` exists. Their calls wait.
   const started = Promise.withResolvers<StateNode<S>>();
   const ending = new AbortController();
@@ -138,7 +137,7 @@ async function assembleNode<S extends State>(given: AnyOptions<S>): Promise<Stat
     publish,
   });
   await attachDatabase(stateNode, options);
-  reportConditionEnds(stateNode, onEvent);
+  reportConditions(stateNode, publish);
   started.resolve(stateNode);
   return stateNode;
 }
@@ -174,7 +173,11 @@ function addressBookOf(raft: StateRaft, placement: Placement): AddressBook {
   });
 }
 
-function newMachine<S extends State>(options: AnyOptions<S>, publish: Publish): ReplicatedState {
+function newMachine<S extends State>(
+  options: AnyOptions<S>,
+  publish: Publish,
+  logger: Logger,
+): ReplicatedState {
   const { clock = systemClock, wallClock = Date.now, random = secureRandom, host } = options;
   return new ReplicatedState(options.state, {
     ...host,
@@ -182,19 +185,17 @@ function newMachine<S extends State>(options: AnyOptions<S>, publish: Publish): 
     clock,
     wallClock,
     random,
-    onCommandFailed:
-      options.onCommandFailed ?? ((failure) => logCommandFailure(failure, options.monitor?.logger)),
+    onCommandFailed: options.onCommandFailed ?? ((failure) => logCommandFailure(failure, logger)),
     onCondition: (condition) => publish({ type: "condition", ...condition }),
     onIncident: (incident) => publish({ type: "incident", ...incident }),
   });
 }
 
 /** The default of `onCommandFailed`. It logs the stack, which the command's caller does not get. */
-function logCommandFailure({ path, error }: CommandFailure, logger: Logger | undefined): void {
+function logCommandFailure({ path, error }: CommandFailure, logger: Logger): void {
   const code = "QUORATE_COMMAND_FAILED";
   const message = `${path} threw an error, and has no effect`;
-  if (logger === undefined) console.error(`${code}: ${message}:`, error);
-  else logger.error({ code, path, err: error }, message);
+  logger.error({ code, path, err: error }, `${code}: ${message}`);
 }
 
 async function startHere<S extends State>(

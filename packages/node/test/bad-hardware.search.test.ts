@@ -107,6 +107,7 @@ test("slow links are named, and a follower still serves linearizable reads", asy
   const read = cluster.node(follower).read.counters.get("hits", { timeoutMs: 20_000 });
   expect(await cluster.settle(read)).toBe(1);
   expect(cluster.conditionsOf(cluster.leader)).toContain(`QUORATE_SLOW/link ${follower}`);
+  await cluster.clock.run(20_000);
   expect(cluster.warningsOf(cluster.leader)).toContain(`QUORATE_SLOW/link ${follower}`);
 });
 
@@ -134,11 +135,12 @@ test("an event loop that stalls repeatedly is named until that ends", async () =
   expect(cluster.conditionsOf("a")).toContain("QUORATE_SLOW/eventLoop a");
   await cluster.clock.run(10_000);
   expect(cluster.conditionsOf("a")).toEqual([]);
-  expect(cluster.warningsOf("a")).toContain("QUORATE_SLOW/eventLoop a");
+  expect(cluster.warningsOf("a"), "it was too brief for the log").toEqual([]);
 });
 
-test("a slow disk causes a warning when it begins, at most once a minute", async () => {
+test("a disk that is slow again and again causes one warning, on its own node", async () => {
   const cluster = await SlowCluster.start();
+  cluster.node("c").monitor.probeLoop();
   const warningsAfter = async (writeMs: number, writes: number) => {
     cluster.writeMs.set("c", writeMs);
     for (let count = 0; count < writes; count += 1) {
@@ -148,10 +150,27 @@ test("a slow disk causes a warning when it begins, at most once a minute", async
     return cluster.warningsOf("c");
   };
   const warning = "QUORATE_SLOW/disk c";
-  expect(await warningsAfter(400, 6)).toEqual([warning]);
-  await warningsAfter(0, 10);
-  expect(await warningsAfter(400, 6), "it returns within a minute").toEqual([warning]);
-  expect(await warningsAfter(400, 110), "it lasts").toEqual([warning, warning]);
+  expect(await warningsAfter(400, 30)).toEqual([warning]);
+  await warningsAfter(0, 70);
+  expect(await warningsAfter(400, 30), "it returns soon").toEqual([warning]);
+  await warningsAfter(0, 320);
+  expect(await warningsAfter(400, 30), "it had ended").toEqual([warning, warning]);
+  expect(cluster.warningsOf("a")).toEqual([]);
+});
+
+test("writes that wait for a starved CPU are not blamed on the disk", async () => {
+  const cluster = await SlowCluster.start();
+  cluster.node("a").monitor.probeLoop();
+  cluster.writeMs.set("a", 5);
+  for (let count = 0; count < 40; count += 1) {
+    const written = cluster.node("a").call.counters.add(hit);
+    await cluster.clock.run(2);
+    await cluster.clock.jump(120);
+    await cluster.settle(written);
+    await cluster.clock.run(1000);
+  }
+  expect(cluster.conditionsOf("a")).toEqual(["QUORATE_SLOW/eventLoop a"]);
+  expect(cluster.warningsOf("a")).toEqual(["QUORATE_SLOW/eventLoop a"]);
 });
 
 test("a leader with a slow disk hands over, and its priority does not bring it back", async () => {

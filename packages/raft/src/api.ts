@@ -110,8 +110,17 @@ export type NodeEvent =
   /** The log's disk is nearly full, or has space again. While it is full, commands are rejected. */
   | { readonly type: "spaceChanged"; readonly isDiskLow: boolean }
   | ConditionEvent
-  /** The health no longer lists this code. A bare `RaftNode` and `events()` lack this event. */
-  | { readonly type: "conditionEnded"; readonly code: string }
+  /** A peer has announced that it stops, as in a deploy. */
+  | { readonly type: "peerStopping"; readonly peer: NodeId }
+  /** A condition whose beginning was an event has left the health. Requires a monitor. */
+  | {
+      readonly type: "conditionEnded";
+      readonly code: string;
+      readonly reason?: string | undefined;
+      readonly peer?: NodeId | undefined;
+      /** How the condition has ended. */
+      readonly detail?: string;
+    }
   | IncidentEvent
   | NodeFailed;
 

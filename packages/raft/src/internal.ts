@@ -8,7 +8,7 @@ export {
   transportSchema,
 } from "./driver/arguments.ts";
 export { checkCoreOptions } from "./driver/core-options.ts";
-export { Broadcast, printEvent } from "./driver/events.ts";
+export { Broadcast } from "./driver/events.ts";
 export { decodeJson, encodeJson } from "./driver/json.ts";
 export type { Input } from "./driver/loop.ts";
 export {
@@ -52,9 +52,11 @@ export {
   transportMissing,
   usesBroker,
 } from "./members/peers/placement.ts";
+export { reportConditions } from "./monitor/condition-events.ts";
 export { DisplayNames } from "./monitor/display-names.ts";
 export { electionReasons } from "./monitor/elections.ts";
 export { describeProgress } from "./monitor/health.ts";
+export { formatLogLine, type LogLine } from "./monitor/log-line.ts";
 export { measure, Operation } from "./monitor/measurements.ts";
 export type { Readings } from "./monitor/monitor.ts";
 export { sourceOf } from "./snapshots/source.ts";

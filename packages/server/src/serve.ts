@@ -244,9 +244,8 @@ function recordCertificates<S extends State>(
   if (tls !== undefined) node.monitor.certificates.set(use, credentialsOf(tls).loaded);
 }
 
-function defectLogger(logger: Logger | undefined): (error: unknown) => void {
+function defectLogger(logger: Logger): (error: unknown) => void {
   const code = "QUORATE_INTERNAL";
   const message = "a request has failed with an unexpected exception";
-  if (logger === undefined) return (error) => console.error(`${code}: ${message}:`, error);
-  return (err) => logger.error({ code, err }, message);
+  return (err) => logger.error({ code, err }, `${code}: ${message}`);
 }

@@ -27,6 +27,13 @@ import { openResponse } from "../cluster/requests.ts";
 const TIMEOUT_MS = 5000;
 const RECENT_MS = 600_000;
 const MAX_RECENT_EVENTS = 10;
+/** These events raise no alarm, but they explain a fault. */
+const EXPLAINING_EVENTS = new Set([
+  "steppedDown",
+  "peerDisconnected",
+  "peerUnreachable",
+  "loopStalled",
+]);
 
 export function addDoctorCommand(cli: Cli): void {
   addClusterOptions(cli.program.command("doctor"))
@@ -93,14 +100,14 @@ function linesOf(event: ServiceEvent): readonly string[] {
   return [line, `      To do: ${event.hint}`];
 }
 
-/** Returns the latest elections, warnings and errors, and the ends of conditions. */
+/** Returns the latest elections, warnings and errors, and the events that explain them. */
 function recentEventsOf(
   { dispute, view }: ClusterHealth,
   events: readonly ServiceEvent[],
 ): readonly ServiceEvent[] {
   const isNotable = (event: ServiceEvent): boolean => {
     if (event.type === "electionCompleted") return event.node === event.leaderId;
-    if (event.type === "conditionEnded") return true;
+    if (EXPLAINING_EVENTS.has(event.type)) return true;
     // The remedy in this event could make the operator empty the wrong directory.
     const isMismatch = "code" in event && event.code === "QUORATE_CLUSTER_MISMATCH";
     if (isMismatch && dispute !== undefined) return false;

@@ -1,20 +1,16 @@
-// The log of a node: one line for each event, as JSON for programs or as text for people.
+// The service's value for the option `logger`: JSON for programs, or text for people.
 
-import type { RecordedEvent } from "@quorate/raft";
+import type { Logger as NodeLogger } from "@quorate/contracts";
+import { formatLogLine, type LogLine } from "@quorate/raft/internal";
 import { type DestinationStream, type Logger, pino } from "pino";
 import type { Config } from "../config/types.ts";
 
-type Line = Readonly<Record<"level" | "time" | "cluster" | "msg", string>> & {
-  /** Absent until a node with a random id has loaded its store. */
-  readonly node?: string;
+type Line = Omit<LogLine, "text"> & {
+  readonly cluster: string;
+  readonly msg: string;
   readonly text?: string;
-  readonly hint?: string;
-  readonly repeats?: number;
-  readonly stack?: string;
+  readonly err?: { readonly stack?: string } | null;
 };
-
-/** The ANSI colour of each level. */
-const colours: Readonly<Record<string, number>> = { debug: 90, info: 32, warn: 33, error: 31 };
 
 /**
  * Returns a logger that writes JSON lines. If the configuration has no `id`, each line gets the
@@ -38,29 +34,25 @@ export function createLogger(
   );
 }
 
-/** Logs an event. Its type becomes the message, and its sentence and facts become fields. */
-export function logEvent(logger: Logger, event: RecordedEvent): void {
-  const { type, level, sequence: _sequence, timeMs: _timeMs, ...details } = event;
-  logger[level](details, type);
+/** Returns the option `logger`. The type of an event becomes `msg`, and its sentence `text`. */
+export function nodeLoggerOf(logger: Logger): NodeLogger {
+  type Fields = { readonly event?: string; readonly node?: string };
+  const at = (level: keyof NodeLogger) => (fields: Fields, text: string) => {
+    const { event = "failure", node: _node, ...details } = fields;
+    logger[level]({ ...details, text }, event);
+  };
+  return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
 }
 
-/** Converts a JSON line of the logger to text: local time, level, node, and sentence or fields. */
+/** Converts a JSON line of the logger to text. A line without a sentence shows its fields. */
 export function prettyLine(json: string, usesColor: boolean): string {
   // `createLogger` has written this line.
   const line = JSON.parse(json) as Line;
-  const { level, time, cluster: _cluster, node = "-", msg, text, ...details } = line;
-  const { hint, repeats, stack } = details;
-  // A sentence contains the other facts already.
-  const shown = text === undefined ? details : { repeats, hint, stack };
-  const fields = Object.entries<unknown>(shown)
-    .filter(([, value]) => value !== undefined)
-    .map(([name, value]) => `${name}=${fieldText(value)}`);
-  // Remote hosts choose some of this text. It must not start a line or control the terminal.
-  const message = [text ?? msg, ...fields].join(" ").replaceAll(/\p{Cc}+/gu, " ");
-  const label = level.toUpperCase().padEnd(5);
-  const shownLabel = usesColor ? `\u001b[${colours[level]}m${label}\u001b[39m` : label;
-  const localTime = new Date(time).toTimeString().slice(0, 8) + time.slice(19, 23);
-  return `${localTime} ${shownLabel} ${node}  ${message}\n`;
+  const { level, time, cluster: _cluster, node, msg, hint, repeats, ...details } = line;
+  const fields = Object.entries(details).map(([name, value]) => `${name}=${fieldText(value)}`);
+  const text = line.text ?? [msg, ...fields].join(" ");
+  const stack = line.text === undefined ? undefined : (line.stack ?? line.err?.stack);
+  return `${formatLogLine({ time, level, node, text, hint, repeats, stack }, usesColor)}\n`;
 }
 
 function fieldText(value: unknown): string {

@@ -16,7 +16,7 @@ import { composeStores, composeTransport } from "./compose.ts";
 import { DatabaseFolder } from "../offline/storages.ts";
 import { offeredRows } from "../config/library-options.ts";
 import type { CheckedConfig, Config, Member } from "../config/types.ts";
-import { createLogger, logEvent } from "./log.ts";
+import { createLogger, nodeLoggerOf } from "./log.ts";
 import { makeStoreFilesPrivate } from "./private-files.ts";
 import { type RunningService, type ServiceDefinition, startService } from "./start-service.ts";
 
@@ -57,7 +57,6 @@ export async function startServer<S extends State>(
   monitor.dataDirectory = config.data;
   const logger = createLogger(config, destination, () => monitor.names.logFields().node);
   monitor.history.subscribe((event) => {
-    logEvent(logger, event);
     if (isInUse(event)) destination.onWaiting?.();
   });
   for (const warning of warnings) logger.warn(warning);
@@ -83,6 +82,7 @@ export async function startServer<S extends State>(
       access: config.access,
       onAudit: (record) => audit.info(record, "audit"),
       monitor,
+      logger: nodeLoggerOf(logger),
       metrics: destination.metrics ?? {},
       onDefect: (err) => logger.error({ err }, "defect"),
       onEvent: (event) => {

@@ -1,17 +1,18 @@
 // Which events of a node the service logs, and how.
 
 import { type NodeEvent, NodeMonitor } from "@quorate/raft";
+import { withLogging } from "@quorate/raft/internal";
 import { expect, test } from "vitest";
-import { createLogger, logEvent, prettyLine } from "../../src/service/log.ts";
+import { createLogger, nodeLoggerOf, prettyLine } from "../../src/service/log.ts";
 
 function logged(...events: NodeEvent[]): string[] {
   const lines: string[] = [];
   const logger = createLogger(
-    { cluster: "c", id: "n1", log: { level: "warn", format: "json" } },
+    { cluster: "c", id: "n1", log: { level: "info", format: "json" } },
     { write: (line) => lines.push(line) },
   );
   const monitor = new NodeMonitor({ id: "n1" });
-  monitor.history.subscribe((event) => logEvent(logger, event));
+  withLogging({ monitor, logger: nodeLoggerOf(logger) });
   for (const event of events) monitor.onEvent(event);
   return lines;
 }
@@ -44,14 +45,12 @@ test("an event is one line of text, and is logged again only after a change", ()
     code: "X",
     detail: "two\n\u001blines",
   } as const;
-  const line = expect.stringMatching(
-    /^[\d:.]{12} WARN {2}n1 {2}cannot reach n2: two lines \(X\)\n$/,
-  );
+  const line = expect.stringMatching(/^\S{23}Z INFO {2}n1 {2}X: cannot reach n2: two lines\n$/);
   expect(
     logged(down, down, { type: "peerConnected", peer: "n2" }, down).map((json) =>
       prettyLine(json, false),
     ),
-  ).toEqual([line, line]);
+  ).toEqual([line, expect.stringContaining("connected to n2"), line]);
 });
 
 test("a line without a sentence shows its fields", () => {
@@ -63,7 +62,7 @@ test("a line without a sentence shows its fields", () => {
     http: "h:1",
     data: "a b",
   });
-  expect(prettyLine(json, true).slice(13)).toBe(
+  expect(prettyLine(json, true).slice(25)).toBe(
     '\u001b[32mINFO \u001b[39m n1  ready http=h:1 data="a b"\n',
   );
 });

@@ -1,4 +1,4 @@
-// The defaults of `onError` and `onIncomplete`. They write to the node's logger, or else print.
+// The defaults of `onError` and `onIncomplete`. A node writes to its log, and a client prints.
 
 import { messageOf } from "@quorate/contracts";
 import type { InternalCaller } from "../caller.ts";

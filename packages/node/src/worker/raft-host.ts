@@ -128,6 +128,8 @@ export class RaftHost {
         if (type === "failed") this.#stopTimers();
       },
     });
+    // The application's thread reports the conditions, because it also has those of the state.
+    reporter.afterTurn = undefined;
     const { electionTimeoutMs, heartbeatMs } = reporter.timing;
     const watchdog = new Watchdog({
       raft,

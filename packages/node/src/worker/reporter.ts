@@ -32,6 +32,7 @@ export class Reporter extends NodeMonitor {
     super({ clock, wallClock });
     this.#channel = channel;
     this.#clock = clock;
+    this.probeLoop();
   }
 
   override onEvent(event: NodeEvent): void {

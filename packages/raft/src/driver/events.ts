@@ -1,8 +1,6 @@
-// Delivers events to `for await` loops, and prints the serious ones if there is no listener.
+// Delivers events to `for await` loops.
 
-import { fullCodeOf } from "@quorate/contracts";
-import { remedyOf } from "@quorate/contracts/internal";
-import type { Condition, ConditionEvent, NodeEvent } from "../api.ts";
+import type { ConditionEvent } from "../api.ts";
 
 /** The number of values that wait for one reader. Beyond it, the oldest values are dropped. */
 const MAX_BUFFERED = 10_000;
@@ -78,31 +76,4 @@ export function endlessLog(nodeId: string): ConditionEvent {
 /** Returns the hint as a sentence. The hints of the error catalogue already have a full stop. */
 export function toDo(hint: string): string {
   return hint.endsWith(".") ? `To do: ${hint}` : `To do: ${hint}.`;
-}
-
-/** The default of `onEvent`. A node must not stop, or fill its disk, without any output. */
-export function printEvent(event: NodeEvent): void {
-  if (event.type === "condition" || event.type === "incident") printCondition(event);
-  if (event.type === "conditionEnded") console.warn(`${event.code} has ended on this node.`);
-  if (event.type === "brokerUnreachable" || event.type === "brokerDisconnected") {
-    printCondition(event);
-  }
-  // After a deploy, peers dial a reused address for a while, and expect its previous owner.
-  if (event.type === "peerRejected" && fullCodeOf(event) !== "QUORATE_NODE_MISMATCH/peer") {
-    printCondition({ ...event, detail: `rejected ${event.peer}: ${event.detail}` });
-  }
-  if (event.type === "removed") {
-    const fact = `This node was removed from the cluster as of index ${event.index}.`;
-    console.warn(`${fact} ${toDo("stop it, or add it again")}`);
-  }
-  if (event.type === "failed") {
-    const { detail, hint, stack = "" } = event;
-    console.error(`${fullCodeOf(event)}: the node has stopped: ${detail}. ${toDo(hint)}\n${stack}`);
-  }
-}
-
-function printCondition(condition: Condition): void {
-  const fact = `${fullCodeOf(condition)}: ${condition.detail}`;
-  const hint = remedyOf(condition);
-  console.warn(hint === undefined ? fact : `${fact}. ${toDo(hint)}`);
 }

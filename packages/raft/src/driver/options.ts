@@ -150,7 +150,7 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
     readonly isIdleEntry?: (entry: Entry) => boolean;
     /**
      * Receives every event, including the events of the start, for which `events()` comes too late.
-     * It must not throw, and the node waits while it runs. Default: prints failures and conditions.
+     * It must not throw, and the node waits while it runs. Default: prints warnings and errors.
      */
     readonly onEvent?: (event: NodeEvent) => void;
     /** Receives the events and errors, such as `pino()`. The node then prints nothing itself. */

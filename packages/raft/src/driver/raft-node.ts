@@ -46,12 +46,12 @@ import type { Leaving } from "../members/announcements/announcement.ts";
 import { secureRandom } from "../members/identity/random-id.ts";
 import { Members } from "../members/members.ts";
 import { checkDiscovery } from "../members/peers/placement.ts";
+import { reportConditions } from "../monitor/condition-events.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
-import { SlownessEvents } from "../monitor/slowness-events.ts";
 import { restoreIfEmpty } from "../restore/restore-if-empty.ts";
 import { checkCall, checkConstruction, optionsOf } from "./arguments.ts";
 import { PendingChanges } from "./changes.ts";
-import { Broadcast, endlessLog, printEvent } from "./events.ts";
+import { Broadcast, endlessLog } from "./events.ts";
 import { ForwardedChanges } from "./forwarded-changes.ts";
 import { ForwardedProposals } from "./forwarded-proposals.ts";
 import { LogWork } from "./log-work.ts";
@@ -108,7 +108,6 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   readonly #statuses = new StatusFeed(() => this.currentStatus());
   readonly #operations: Measurements["operations"] | undefined;
   readonly #writes: Operation | undefined;
-  readonly #slowness: SlownessEvents | undefined;
   #nextExpiryMs = 0;
   #isExpiryPlanned = false;
   #state: NodeStatus["state"] = "running";
@@ -176,7 +175,6 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#perform(this.#raft.ready(now), now);
 
     this.#expireCalls(now);
-    this.#slowness?.check(now);
     this.#options.monitor?.afterTurn?.(now);
     const snapshotsDueMs = this.#snapshots?.tick(now) ?? Number.POSITIVE_INFINITY;
     this.#turns.scheduleAt(Math.min(this.#nextDeadline(), snapshotsDueMs));
@@ -659,14 +657,12 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       const queues = { proposals: this.#proposals, reads: this.#reads };
       this.#operations = monitor.attach(this.#raft.options.timing, queues);
       this.#writes = options.measuresProposals === false ? undefined : this.#operations.write;
-      const status = () => this.currentStatus();
-      this.#slowness = new SlownessEvents({ monitor, status, publish: loop.publish });
     }
   }
 
   #newLoop(): Loop {
     const { storage, transport, monitor } = this.#options;
-    const { onEvent = printEvent, clock = systemClock } = this.#options;
+    const { onEvent, clock = systemClock } = this.#options;
     return {
       raft: this.#raft,
       clock,
@@ -680,7 +676,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       scheduleTurn: () => this.#turns.scheduleTurn(),
       publish: (event) => {
         monitor?.onEvent(event);
-        onEvent(event);
+        onEvent?.(event);
         this.#events.publish(event);
         if (event.type === "condition") this.#statuses.onChange();
       },
@@ -724,7 +720,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
 
   async #join(): Promise<void> {
     const { clusterName, nodeId, incarnation } = this.#identity;
-    const { storage, transport } = this.#options;
+    const { storage, transport, monitor } = this.#options;
     this.#members.start(this.#loop.clock.now());
     await transport.start({
       identity: { clusterName, nodeId, incarnation },
@@ -739,6 +735,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       this.#loop.publish(endlessLog(nodeId));
     }
     this.#archive?.start();
+    if (monitor !== undefined) reportConditions({ raft: this, monitor }, this.#loop.publish);
     this.#turns.scheduleTurn();
   }
 

@@ -19,7 +19,6 @@ import { copyOfMember, storeOutdated, writesLost } from "../errors.ts";
 import { clusterIdInMetadata, type Metadata, parseMetadata } from "../members/identity/metadata.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
-import { printEvent } from "./events.ts";
 import type { AnyNodeOptions } from "./options.ts";
 import { outlastEarlierPromise } from "./vote-promise.ts";
 
@@ -82,10 +81,10 @@ function loadWhenFree<Content>(
 }
 
 export function reportDuringStart(incident: Incident, options: AnyNodeOptions): void {
-  const { monitor, onEvent = printEvent } = options;
+  const { monitor, onEvent } = options;
   const event = { type: "incident", ...incident } as const;
   monitor?.onEvent(event);
-  onEvent(event);
+  onEvent?.(event);
 }
 
 type Loaded = {

@@ -4,7 +4,6 @@
 import { QuorateError } from "@quorate/contracts";
 import { copyError, replaceIds } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
-import type { NodeEvent } from "../api.ts";
 import { decodeAddress, type Label, labelIn } from "../members/peers/addresses.ts";
 
 /** Events still mention a node for a while after its removal. */
@@ -44,14 +43,6 @@ export class DisplayNames {
   /** Returns a text with names in place of the random ids. */
   inText(text: string): string {
     return replaceIds(text, (id) => this.of(id));
-  }
-
-  /** Returns an event with names in its description and its remedy, for printing. */
-  inEvent(event: NodeEvent): NodeEvent {
-    const { type } = event;
-    if (type !== "condition" && type !== "incident" && type !== "failed") return event;
-    const { detail, hint } = event;
-    return { ...event, detail: this.inText(detail), ...(hint && { hint: this.inText(hint) }) };
   }
 
   /** Returns an error of Quorate with names in its message and its hint. Its details keep ids. */

@@ -75,6 +75,11 @@ export class EventHistory {
     return "EventHistory";
   }
 
+  /** @internal */
+  get lastSequence(): number {
+    return this.#events.at(-1)?.sequence ?? 0;
+  }
+
   /** Returns the stored events after the event with this `sequence`, oldest first. */
   after(sequence = 0): readonly RecordedEvent[] {
     return this.#events.filter((event) => event.sequence > sequence);
@@ -104,9 +109,11 @@ export class EventHistory {
     const repeats =
       sampling === "always" ? 0 : this.#sample(event, timeMs, sampling === "minutely");
     if (repeats === undefined) return;
-    const sequence = (this.#events.at(-1)?.sequence ?? 0) + 1;
+    const sequence = this.lastSequence + 1;
     const text = this.#withNames(describe(event)).replaceAll(/\p{Cc}+/gu, " ");
-    const first = { ...withRemedy(event), sequence, timeMs, level, text };
+    const hint = hintOf(event, level);
+    const remedy = hint === undefined ? {} : { hint: this.#withNames(hint) };
+    const first = { ...event, ...remedy, sequence, timeMs, level, text };
     const recorded = repeats > 0 ? { ...first, repeats } : first;
     this.#events.push(recorded);
     if (this.#events.length > KEPT_EVENTS) this.#events.shift();
@@ -134,8 +141,9 @@ export class EventHistory {
   }
 }
 
-/** Most conditions and incidents leave their hint to the catalogue, which their readers lack. */
-function withRemedy(event: MonitoredEvent): MonitoredEvent {
-  if (event.type !== "condition" && event.type !== "incident") return event;
-  return { ...event, hint: remedyOf(event) };
+/** Most warnings leave their hint to the catalogue, which their readers lack. */
+function hintOf(event: MonitoredEvent, level: EventLevel): string | undefined {
+  const needsPerson = level === "warn" || level === "error";
+  if (!needsPerson || event.type === "conditionEnded") return undefined;
+  return "code" in event ? remedyOf(event) : undefined;
 }

@@ -1,4 +1,7 @@
 // The level, the sampling and the description of every type of event.
+//
+// `warn` and `error` mean that a person is needed. A deploy closes connections and changes the
+// leader, so those events are `info`. A fault that lasts becomes a condition: condition-events.ts.
 
 import { fullCodeOf } from "@quorate/contracts";
 import type { NodeEvent } from "../api.ts";
@@ -41,7 +44,8 @@ const rejections = {
 const vote = ({ preVote, term }: { preVote: boolean; term: number }) =>
   `${preVote ? "pre-" : ""}vote for term ${term}`;
 const detail = (event: { detail: string }) => event.detail;
-const coded = (event: { code: string; detail: string }) => `${event.detail} (${fullCodeOf(event)})`;
+const coded = (event: { code: string; detail: string }, text = event.detail) =>
+  `${fullCodeOf(event)}: ${text}`;
 const list = (ids: readonly string[]) => ids.join(", ") || "none";
 
 const kinds: {
@@ -91,7 +95,7 @@ const kinds: {
   },
   electionCompleted: { level: "info", sampling: "always", describe: describeElection },
   steppedDown: {
-    level: "warn",
+    level: "info",
     sampling: "always",
     describe: (event) => `stopped leading term ${event.term}: ${event.detail}`,
   },
@@ -101,7 +105,7 @@ const kinds: {
     describe: (event) => `transfers its leadership to ${event.to}`,
   },
   transferAborted: {
-    level: "warn",
+    level: "info",
     sampling: "minutely",
     describe: (event) => `${event.to} did not take over the leadership in time`,
   },
@@ -120,7 +124,9 @@ const kinds: {
     level: "error",
     sampling: "always",
     describe: (event) =>
-      "detail" in event ? event.detail : `was removed from the cluster at index ${event.index}`,
+      "detail" in event
+        ? event.detail
+        : `was removed from the cluster at index ${event.index}. Stop it, or add it again`,
   },
   incarnationChanged: {
     level: "warn",
@@ -145,7 +151,7 @@ const kinds: {
     describe: (event) => `ignored a ${event.messageType} from ${event.from}: ${event.reason}`,
   },
   peerBehindLog: {
-    level: "warn",
+    level: "info",
     sampling: "once",
     describe: (event) =>
       `${event.peer} needs a snapshot: the log no longer has entry ${event.nextIndex}`,
@@ -171,7 +177,7 @@ const kinds: {
     describe: (event) => (event.isDiskLow ? "the disk is full" : "the disk has space again"),
   },
   loopStalled: {
-    level: "warn",
+    level: "debug",
     sampling: "minutely",
     describe: (event) => `the process did not run for ${event.stalledMs} ms`,
   },
@@ -180,20 +186,25 @@ const kinds: {
     sampling: "always",
     describe: (event) => `connected to ${event.peer}`,
   },
+  peerStopping: {
+    level: "info",
+    sampling: "always",
+    describe: (event) => `${event.peer} is shutting down`,
+  },
   peerDisconnected: {
-    level: "warn",
+    level: "info",
     sampling: "once",
-    describe: (event) => aboutPeer(event.peer, coded(event)),
+    describe: (event) => coded(event, aboutPeer(event.peer, event.detail)),
   },
   peerUnreachable: {
-    level: "warn",
+    level: "info",
     sampling: "once",
-    describe: (event) => aboutPeer(event.peer, coded(event)),
+    describe: (event) => coded(event, aboutPeer(event.peer, event.detail)),
   },
   peerRejected: {
     level: "warn",
     sampling: "once",
-    describe: (event) => `rejected ${event.peer} from ${event.from}: ${coded(event)}`,
+    describe: (event) => coded(event, `rejected ${event.peer} from ${event.from}: ${event.detail}`),
   },
   brokerConnected: {
     level: "info",
@@ -203,17 +214,17 @@ const kinds: {
   brokerDisconnected: {
     level: "warn",
     sampling: "once",
-    describe: (event) => `lost the connection to the broker ${event.broker}: ${coded(event)}`,
+    describe: coded,
   },
   brokerUnreachable: {
     level: "warn",
     sampling: "once",
-    describe: (event) => `cannot reach the broker ${event.broker}: ${coded(event)}`,
+    describe: coded,
   },
   garbageReceived: {
-    level: "warn",
+    level: "info",
     sampling: "minutely",
-    describe: (event) => `discarded data from ${event.from}: ${coded(event)}`,
+    describe: (event) => coded(event, `discarded data from ${event.from}: ${event.detail}`),
   },
   messagesDropped: {
     level: "warn",
@@ -227,31 +238,45 @@ const kinds: {
     describe: (event) => `the peer certificate expires ${new Date(event.validUntilMs).toJSON()}`,
   },
   condition: { level: "warn", sampling: "always", describe: coded },
-  conditionEnded: {
-    level: "info",
-    sampling: "always",
-    describe: (event) => `${event.code} has ended on this node`,
-  },
+  // With a lower level, a log of warnings would show the beginning, but never the end.
+  conditionEnded: { level: "warn", sampling: "always", describe: describeEnd },
   incident: { level: "warn", sampling: "always", describe: coded },
   failed: {
     level: "error",
     sampling: "always",
-    describe: (event) => `the node has stopped: ${coded(event)}`,
+    describe: (event) => coded(event, `the node has stopped: ${event.detail}`),
   },
   joining: { level: "info", sampling: "always", describe: detail },
   joined: { level: "info", sampling: "always", describe: detail },
 };
 
 /** Returns the kind of an event. Transports of other authors may emit types that are not listed. */
-export function kindOf({ type }: MonitoredEvent): Kind<MonitoredEvent> {
+export function kindOf(event: MonitoredEvent): Kind<MonitoredEvent> {
+  const { type } = event;
   // The cast is safe, because `describe` is only called with an event of this type.
   const kind = kinds[type] as Kind<MonitoredEvent> | undefined;
-  return kind ?? { level: "debug", sampling: "minutely", describe: () => type };
+  if (kind === undefined) return { level: "debug", sampling: "minutely", describe: () => type };
+  // On a starved CPU, any work blocks the thread.
+  if (type === "incident" && event.code === "QUORATE_SLOW") {
+    return { ...kind, sampling: "minutely" };
+  }
+  return isUsualInDeploys(event) ? { ...kind, level: "info" } : kind;
+}
+
+function isUsualInDeploys(event: MonitoredEvent): boolean {
+  if (event.type === "messagesDropped") return event.reason === "queueFull";
+  // Peers dial a reused address for a while, and expect its previous owner.
+  return event.type === "peerRejected" && fullCodeOf(event) === "QUORATE_NODE_MISMATCH/peer";
 }
 
 /** Returns the error of a connection as a sentence that names the peer once. */
 export function aboutPeer(peer: string, error: string): string {
   return error.startsWith(`${peer} `) ? error : `cannot reach ${peer}: ${error}`;
+}
+
+function describeEnd(event: Extract<NodeEvent, { type: "conditionEnded" }>): string {
+  const fact = `${fullCodeOf(event)} has ended on this node`;
+  return event.detail === undefined ? fact : `${fact}: ${event.detail}`;
 }
 
 function describeVote(event: Extract<NodeEvent, { type: "voteReceived" }>): string {

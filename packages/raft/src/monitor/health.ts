@@ -55,29 +55,42 @@ export function healthOf<More = unknown>(
   const node = nodeOf(nodeOrDatabase);
   checkArgument(nodeSchema, "node", node);
   const status = node.raft.currentStatus();
+  const { voters, outgoing = voters } = status.configuration;
+  const members = healthOfMembers(status, node.monitor);
+  const conditions = conditionsOf(node, status, members);
+  // Without a machine, nothing is inferred for `More`.
+  const health = { members, conditions, ...(node.machine?.diagnostics.health() as More) };
+  if (status.role !== "leader") return { ...health, tolerates: undefined };
+  // During a change of voters, both the old and the new voters need a majority.
+  const spare = Math.min(spareVoters(voters, members), spareVoters(outgoing, members));
+  return { ...health, tolerates: Math.max(0, spare) };
+}
+
+export function healthOfMembers(status: NodeStatus, monitor: NodeMonitor): readonly MemberHealth[] {
   const { voters, learners, outgoing = voters } = status.configuration;
   const ids = new Set([...voters, ...outgoing, ...learners]);
-  const members = Array.from(ids, (id) => memberHealth(id, status, node.monitor));
-  const diagnostics = node.machine?.diagnostics;
+  return Array.from(ids, (id) => memberHealth(id, status, monitor));
+}
+
+/** Returns the conditions of a node, including those of the given members. */
+export function conditionsOf(
+  { monitor, machine }: MonitoredNode,
+  status: NodeStatus,
+  members: readonly MemberHealth[],
+): readonly Condition[] {
   const derived = [
-    ...nodeConditions(node.monitor, status),
-    ...(diagnostics?.conditions(status.id) ?? []),
-    ...connectionConditions(node.monitor, status.id),
+    ...nodeConditions(monitor, status),
+    ...(machine?.diagnostics.conditions(status.id) ?? []),
+    ...connectionConditions(monitor, status.id),
     ...members.flatMap((member) => memberConditions(member, status)),
-    ...slowConditions(status, node.monitor),
+    ...slowConditions(status, monitor),
   ];
   // The transport reports an expiring certificate too, with a limit of its own.
   const isRepeated = ({ code }: Condition): boolean =>
     EXPIRY_CODES.includes(code) &&
     derived.some((condition) => EXPIRY_CODES.includes(condition.code));
-  const kept = node.monitor.keptConditions.all().filter((condition) => !isRepeated(condition));
-  const conditions = [...derived, ...kept];
-  // Without a machine, nothing is inferred for `More`.
-  const health = { members, conditions, ...(diagnostics?.health() as More) };
-  if (status.role !== "leader") return { ...health, tolerates: undefined };
-  // During a change of voters, both the old and the new voters need a majority.
-  const spare = Math.min(spareVoters(voters, members), spareVoters(outgoing, members));
-  return { ...health, tolerates: Math.max(0, spare) };
+  const kept = monitor.keptConditions.all().filter((condition) => !isRepeated(condition));
+  return [...derived, ...kept];
 }
 
 /** Returns a condition during which writes fail. */
@@ -128,7 +141,7 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
   return { ...known, state: isBehind ? "behind" : "ok" };
 }
 
-function memberConditions(member: MemberHealth, status: NodeStatus): readonly Condition[] {
+export function memberConditions(member: MemberHealth, status: NodeStatus): readonly Condition[] {
   const { id: peer, state, lastError, lastContactMs, matchIndex } = member;
   if (lastError?.current === true) {
     const { code, reason, detail } = lastError;

@@ -1,4 +1,4 @@
-// Applies the option `logger`. The lines come from the history of the monitor, which gives each
+// Writes the log of every node. The lines come from the history of the monitor, which gives each
 // event a level, a sentence and a remedy, and skips duplicates.
 
 import { type Clock, type Logger, systemClock } from "@quorate/contracts";
@@ -13,19 +13,25 @@ type LoggingOptions = {
   readonly wallClock?: () => number;
 };
 
-/** Returns options with which a node writes its events to `logger`, and prints none of them. */
+/** A monitor may serve a second start, whose events must not appear twice. */
+const logged = new WeakSet<NodeMonitor>();
+
+/**
+ * Returns options with which a node writes its events to `logger`, or else to the console. With
+ * `onEvent` alone, the events go only there.
+ */
 export function withLogging<Options extends LoggingOptions>(options: Options): Options {
   const { logger, onEvent = () => {}, clock = systemClock, wallClock = Date.now } = options;
-  if (logger === undefined) return options;
+  if (logger === undefined && options.onEvent !== undefined) return options;
   const { monitor = new NodeMonitor({ clock, wallClock }) } = options;
-  // A monitor may serve a second start, whose events must not appear twice.
-  if (monitor.logger === undefined) {
+  if (!logged.has(monitor)) {
+    logged.add(monitor);
     monitor.history.subscribe((event) => {
       const { type, level, text, sequence: _sequence, timeMs: _timeMs, ...fields } = event;
-      monitor.logger?.[level]({ event: type, ...monitor.names.logFields(), ...fields }, text);
+      monitor.logger[level]({ event: type, ...monitor.names.logFields(), ...fields }, text);
     });
   }
-  monitor.logger = guarded(logger);
+  if (logger !== undefined) monitor.logger = guarded(logger);
   // The options may be inherited, and a spread alone would drop those.
   return Object.setPrototypeOf({ ...options, monitor, onEvent }, options);
 }

@@ -1,8 +1,8 @@
 // Observes one node for its operators. Start reading here.
 //
 // The node reports each event, message and disk write to its monitor. The monitor only records
-// them: it has no timers, and it never influences Raft. Health and metrics are computed from these
-// records when they are requested.
+// them, and never influences Raft. Health and metrics are computed from these records when they are
+// requested.
 //
 //   event-history.ts, event-kinds.ts     the recent events, with their levels and descriptions
 //   measurements.ts, traffic.ts          counters and histograms of operations, and of IO
@@ -10,7 +10,9 @@
 //   metrics.ts                           all measurements in the form for Prometheus
 //   health.ts                            the current conditions, and the state of each node
 //   kept-conditions.ts                   the conditions that only their events reveal
-//   slowness.ts, slowness-events.ts      slow disks, links and event loops
+//   condition-events.ts                  the beginning and the end of each condition
+//   logging.ts, log-line.ts              the log, and its lines as text
+//   slowness.ts, loop-probe.ts           slow disks, links and event loops
 //   display-names.ts                     the host names and versions of the nodes
 //   elections.ts                         the summary of an election
 
@@ -27,6 +29,8 @@ import { EventHistory } from "./event-history.ts";
 import type { ServerEvent } from "./event-kinds.ts";
 import { KeptConditions } from "./kept-conditions.ts";
 import { Links } from "./links.ts";
+import { consoleLogger } from "./log-line.ts";
+import { LoopProbe } from "./loop-probe.ts";
 import { Measurements } from "./measurements.ts";
 import { Traffic } from "./traffic.ts";
 
@@ -79,11 +83,14 @@ export class NodeMonitor {
    */
   dataDirectory: string | undefined;
   /**
-   * The option `logger` of the node, for its server and its jobs.
+   * The option `logger` of the node or its default, also for its server and its jobs.
    *
    * @internal
    */
-  logger: Logger | undefined;
+  logger: Logger = consoleLogger(() => ({
+    time: new Date(this.wallClock()).toJSON(),
+    node: this.names.logFields().node,
+  }));
   /**
    * Receives each write that the program makes through this node, in the context of its caller.
    * Returns a promise with the same result. A server replaces it.
@@ -113,6 +120,7 @@ export class NodeMonitor {
   #calls: Calls | undefined;
   readonly #commits = new CommitTimes();
   readonly #clock: Clock;
+  #loopProbe: LoopProbe | undefined;
   #leaderlessSinceMs: number | undefined;
   #isFirstCommit = false;
 
@@ -131,6 +139,17 @@ export class NodeMonitor {
     this.#leaderlessSinceMs = clock.now();
     this.measurements = new Measurements(clock);
     this.elections = new Elections(id, clock.now());
+    // In a simulation, further timers would change the course of every seed.
+    if (clock === systemClock) this.probeLoop();
+  }
+
+  /**
+   * Lets the monitor set timers while writes are slow, to find out whether the disk is the cause.
+   *
+   * @internal
+   */
+  probeLoop(): void {
+    this.#loopProbe = new LoopProbe(this.#clock);
   }
 
   /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
@@ -288,6 +307,7 @@ export class NodeMonitor {
     if (write === undefined) return;
     this.#commits.onWrite(write.entries.at(-1)?.index, nowMs);
     this.traffic.onWrite(write, nowMs);
+    this.#loopProbe?.onWrite();
   }
 
   /**
@@ -297,7 +317,7 @@ export class NodeMonitor {
    */
   onInput(input: Input): void {
     if (input.type === "persisted") {
-      this.traffic.onPersisted(input.sequence, this.#clock.now());
+      this.#onPersisted(input.sequence);
     } else if (input.type === "message") {
       this.links.onReceived(input.message.from);
       this.elections.onReceived(input.message, input.now);
@@ -322,6 +342,14 @@ export class NodeMonitor {
     Object.assign(this.#commits, commits);
     Object.assign(this.elections, elections);
     this.names.ownId = this.elections.id;
+  }
+
+  #onPersisted(sequence: number): void {
+    const writeMs = this.traffic.onPersisted(sequence, this.#clock.now());
+    if (this.#loopProbe === undefined) return;
+    this.#loopProbe.onPersisted(writeMs >= this.timing.heartbeatMs);
+    this.traffic.isLoopLate = this.#loopProbe.isLoopLate;
+    if (this.traffic.writes.length > 0) this.#loopProbe.onWrite();
   }
 
   #onCommit(event: Extract<NodeEvent, { type: "commitAdvanced" }>, nowMs: number): void {

@@ -6,29 +6,48 @@ import type { NodeMonitor } from "./monitor.ts";
 
 /** Yields the conditions of speed that this node measures, or that its followers report. */
 export function* slowConditions(status: NodeStatus, monitor: NodeMonitor): Generator<Condition> {
-  const { id, leaderId, electionBackoffMs } = status;
-  const { heartbeatMs, electionTimeoutMs } = monitor.timing;
-  const [minTimeoutMs] = electionTimeoutMs;
-  for (const { id: member, slowWriteMs = 0 } of [status, ...status.peers]) {
-    if (slowWriteMs < 2 * heartbeatMs) continue;
-    const detail = `the disk of ${member} is slow: many writes take ${slowWriteMs} ms or more`;
-    const condition = { code: "QUORATE_SLOW", reason: "disk", detail };
-    yield member === id ? condition : { ...condition, peer: member };
+  const { id, leaderId, electionBackoffMs, slowWriteMs = 0 } = status;
+  const { isLoopLate } = monitor.traffic;
+  const hasSlowWrites = slowWriteMs >= 2 * monitor.timing.heartbeatMs;
+  if (hasSlowWrites && !isLoopLate) {
+    const detail = `the disk of ${id} is slow: many writes take ${slowWriteMs} ms or more`;
+    yield { code: "QUORATE_SLOW", reason: "disk", detail };
   }
-  for (const { id: peer } of status.peers) {
+  const stallMs = monitor.measurements.repeatedStallMs();
+  if (stallMs > 0 || (hasSlowWrites && isLoopLate)) {
+    const symptom =
+      stallMs > 0
+        ? `it stalls repeatedly for ${stallMs} ms or more`
+        : `it makes many writes take ${slowWriteMs} ms or more`;
+    const detail = `the event loop of ${id} is slow: ${symptom}`;
+    yield { code: "QUORATE_SLOW", reason: "eventLoop", detail };
+  } else {
+    // A slow event loop would make every link look slow.
+    yield* slowLinks(status, monitor);
+  }
+  yield* slowFollowers(status, monitor);
+  if (leaderId === undefined && electionBackoffMs > 0) {
+    const detail = `votes are slow: ${id} has extended its timeout by ${electionBackoffMs} ms`;
+    yield { code: "QUORATE_SLOW", reason: "election", detail };
+  }
+}
+
+function* slowLinks({ peers }: NodeStatus, monitor: NodeMonitor): Generator<Condition> {
+  const [minTimeoutMs] = monitor.timing.electionTimeoutMs;
+  for (const { id: peer } of peers) {
     const roundTripMs = Math.round(monitor.traffic.lastingRoundTripMs(peer));
     if (roundTripMs < minTimeoutMs) continue;
     const detail = `the link to ${peer} is slow: each round trip takes ${roundTripMs} ms or more`;
     yield { code: "QUORATE_SLOW", reason: "link", detail, peer };
   }
-  const stallMs = monitor.measurements.repeatedStallMs();
-  if (stallMs > 0) {
-    const symptom = `it stalls repeatedly for ${stallMs} ms or more`;
-    const detail = `the event loop of ${id} is slow: ${symptom}`;
-    yield { code: "QUORATE_SLOW", reason: "eventLoop", detail };
-  }
-  if (leaderId === undefined && electionBackoffMs > 0) {
-    const detail = `votes are slow: ${id} has extended its timeout by ${electionBackoffMs} ms`;
-    yield { code: "QUORATE_SLOW", reason: "election", detail };
+}
+
+/** A follower reports only the duration of its writes, and not the cause. */
+function* slowFollowers({ peers }: NodeStatus, monitor: NodeMonitor): Generator<Condition> {
+  for (const { id: peer, slowWriteMs = 0 } of peers) {
+    if (slowWriteMs < 2 * monitor.timing.heartbeatMs) continue;
+    const detail = `${peer} is slow: many of its writes take ${slowWriteMs} ms or more`;
+    const hint = "See the conditions of that node, which tell its disk from its CPU.";
+    yield { code: "QUORATE_SLOW", reason: "disk", detail, hint, peer };
   }
 }

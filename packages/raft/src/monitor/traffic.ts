@@ -29,6 +29,8 @@ export class Traffic {
   readonly batchBytes: Histogram = newHistogram(SIZES_BYTES);
   /** The disk writes in progress, oldest first. */
   readonly writes: { readonly sequence: number; readonly startMs: number }[] = [];
+  /** See `LoopProbe`. */
+  isLoopLate = false;
 
   /** Returns the shortest of the latest round trips to a peer; 0 if too few were measured. */
   lastingRoundTripMs(peer: NodeId): number {
@@ -44,11 +46,13 @@ export class Traffic {
     addTo(this.batchBytes, sizeBytes);
   }
 
-  onPersisted(sequence: number, nowMs: number): void {
+  /** Returns the duration of the write. */
+  onPersisted(sequence: number, nowMs: number): number {
     // The end of a write implies the end of all earlier writes.
     const endedCount = this.writes.findIndex((write) => write.sequence === sequence) + 1;
     const { startMs = nowMs } = this.writes.splice(0, endedCount).at(-1) ?? {};
     addTo(this.syncsMs, nowMs - startMs);
+    return nowMs - startMs;
   }
 
   /** The next term numbers its heartbeats from the start, so stop timing the current ones. */

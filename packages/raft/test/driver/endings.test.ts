@@ -124,7 +124,7 @@ describe("a node without a listener prints what must not go unnoticed", () => {
       storage: Object.assign(cluster.storage("n1"), { supports: { durable: true } }),
     });
     expect(warn.mock.calls).toEqual([
-      [expect.stringMatching(/^QUORATE_NO_SNAPSHOTS: n1 keeps its whole log.*snapshots/)],
+      [expect.stringMatching(/ QUORATE_NO_SNAPSHOTS: n1 keeps its whole log.*snapshots/)],
     ]);
   });
 
@@ -137,7 +137,7 @@ describe("a node without a listener prints what must not go unnoticed", () => {
     await cluster.clock.run(5);
     await failed;
     expect(error.mock.calls).toEqual([
-      [expect.stringMatching(/^QUORATE_APPLY_FAILED: .*cannot read bad[^]*endings\.test\.ts/)],
+      [expect.stringMatching(/ QUORATE_APPLY_FAILED: .*cannot read bad[^]*endings\.test\.ts/)],
     ]);
   });
 });

@@ -50,7 +50,7 @@ test("a node that was removed while it was down learns of it after its start, an
 });
 
 test("a node without a listener prints that it was removed", async () => {
-  const printed = vi.spyOn(console, "warn").mockReturnValue();
+  const printed = vi.spyOn(console, "error").mockReturnValue();
   await removing();
   cluster.network.heal();
   await cluster.clock.run(2_000);

@@ -199,15 +199,18 @@ export class AnnouncementExchange {
   }
 
   #onPeer(peer: Peer, received: ReceivedAnnouncement, nowMs: number): void {
-    const { identity, notebook, contacts } = this.#dependencies;
+    const { loop, identity, notebook, contacts } = this.#dependencies;
     const { nodeId, incarnation, announcement } = received;
     const { history, initialVoters } = announcement;
-    const isFirst = !contacts.of(nodeId).some((each) => each.incarnation === incarnation);
+    const earlier = contacts.of(nodeId).find((each) => each.incarnation === incarnation);
     const contact = contacts.record(received, nowMs);
     if (contact === undefined) return;
     identity.onContact(contact);
+    if (announcement.leaving === "cluster" && earlier?.announcement.leaving !== "cluster") {
+      loop.publish({ type: "peerStopping", peer: nodeId });
+    }
     const hasReplied = Number.isFinite(contact.repliedAtMs);
-    if (isFirst && !hasReplied) peer.announcementTimer.sendNow(nowMs);
+    if (earlier === undefined && !hasReplied) peer.announcementTimer.sendNow(nowMs);
     // Only a reply shows that the sender is at the address in use, and an empty node needs recent
     // replies. It requests at most one a second. Otherwise two empty nodes would exchange
     // announcements without a pause.

@@ -1,0 +1,169 @@
+// Reports when a condition begins and when it ends. The health shows only the present, so without
+// these events the log would not show that a node was down last night.
+//
+// Some parts of a node report a beginning themselves. All conditions appear in the health, so this
+// file compares the events with the health, and no part can forget a beginning or an end.
+
+import type { NodeId } from "@quorate/core";
+import type { Condition, NodeEvent, NodeStatus } from "../api.ts";
+import { conditionsOf, healthOfMembers, type MemberHealth, memberConditions } from "./health.ts";
+import type { MonitoredNode } from "./monitored-node.ts";
+
+const CHECK_EVERY_MS = 1000;
+/** A peer that has announced its stop has this long to return, so a deploy raises no alarm. */
+const RESTART_MS = 25_000;
+
+/** A condition begins when it was present for `beginMs`, and ends when it was absent for `endMs`. */
+const delays = {
+  own: { beginMs: 10_000, endMs: 0 },
+  // A new leader needs a moment to find that a peer is still silent.
+  silentPeer: { beginMs: 5000, endMs: 2000 },
+  laggingPeer: { beginMs: 30_000, endMs: 5000 },
+  // Slowness comes and goes with the load, and would otherwise fill the log.
+  slow: { beginMs: 20_000, endMs: 300_000 },
+};
+
+/** A condition in the health. Its `key` stays the same while its wording changes. */
+type Finding = {
+  readonly key: string;
+  readonly kind: keyof typeof delays;
+  readonly condition: Condition;
+};
+
+type Episode = {
+  readonly kind: Finding["kind"];
+  presentMs: number;
+  seenAtMs: number;
+  reported?: Condition;
+};
+
+type Publish = (event: NodeEvent) => void;
+
+/** Checks the health after the turns of a node. It replaces an earlier call for that monitor. */
+export function reportConditions(node: MonitoredNode, publish: Publish): void {
+  const events = new ConditionEvents(node, publish);
+  node.monitor.afterTurn = (nowMs) => events.check(nowMs);
+}
+
+class ConditionEvents {
+  readonly #node: MonitoredNode;
+  readonly #publish: Publish;
+  readonly #episodes = new Map<string, Episode>();
+  readonly #restartDeadlinesMs = new Map<NodeId | undefined, number>();
+  #lastSequence = 0;
+  #checkedAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(node: MonitoredNode, publish: Publish) {
+    this.#node = node;
+    this.#publish = publish;
+  }
+
+  check(nowMs: number): void {
+    if (nowMs - this.#checkedAtMs < CHECK_EVERY_MS) return;
+    // After a pause of this process all peers look silent, so the pause must not count.
+    const elapsedMs = Math.min(nowMs - this.#checkedAtMs, 2 * CHECK_EVERY_MS);
+    this.#checkedAtMs = nowMs;
+    const { raft, monitor } = this.#node;
+    const status = raft.currentStatus();
+    if (status.state !== "running") return;
+    const members = healthOfMembers(status, monitor);
+
+    this.#readEvents(nowMs);
+    for (const finding of findingsOf(this.#node, status, members)) {
+      this.#onPresent(finding, { nowMs, elapsedMs });
+    }
+    this.#endAbsent(status, members, nowMs);
+    // Skip the events of this check.
+    this.#lastSequence = monitor.history.lastSequence;
+  }
+
+  #readEvents(nowMs: number): void {
+    for (const event of this.#node.monitor.history.after(this.#lastSequence)) {
+      const { type } = event;
+      if (type === "peerStopping") this.#restartDeadlinesMs.set(event.peer, nowMs + RESTART_MS);
+      if (type === "condition" || type === "brokerDisconnected" || type === "brokerUnreachable") {
+        const episode = { kind: "own", presentMs: 0, seenAtMs: -Infinity } as const;
+        this.#episodes.set(event.code, { ...episode, reported: event });
+      }
+    }
+    for (const [peer, deadlineMs] of this.#restartDeadlinesMs) {
+      if (nowMs >= deadlineMs) this.#restartDeadlinesMs.delete(peer);
+    }
+  }
+
+  #onPresent(
+    { key, kind, condition }: Finding,
+    { nowMs, elapsedMs }: Record<"nowMs" | "elapsedMs", number>,
+  ): void {
+    const episode = this.#episodes.get(key) ?? { kind, presentMs: 0, seenAtMs: nowMs };
+    this.#episodes.set(key, episode);
+    if (episode.seenAtMs < nowMs) episode.presentMs += elapsedMs;
+    episode.seenAtMs = nowMs;
+    if (episode.reported !== undefined || episode.presentMs < delays[kind].beginMs) return;
+    if (isReportedElsewhere(condition) || this.#restartDeadlinesMs.has(condition.peer)) return;
+    episode.reported = condition;
+    this.#publish({ type: "condition", ...condition });
+  }
+
+  #endAbsent(status: NodeStatus, members: readonly MemberHealth[], nowMs: number): void {
+    const hasExpired = this.#episodes.get("QUORATE_CERTIFICATE_EXPIRED")?.seenAtMs === nowMs;
+    for (const [key, episode] of this.#episodes) {
+      const { kind, reported } = episode;
+      // Otherwise the expiry of a certificate would be logged like its renewal.
+      if (key === "QUORATE_CERTIFICATE_EXPIRING" && hasExpired) continue;
+      // A leader that has lost its majority no longer lists its peers, but they are still down.
+      const isOfPeer = kind === "silentPeer" || kind === "laggingPeer";
+      if (isOfPeer && status.leaderId === undefined) episode.seenAtMs = nowMs;
+      if (nowMs - episode.seenAtMs <= delays[kind].endMs) continue;
+      this.#episodes.delete(key);
+      if (reported !== undefined) this.#publish(endOf(kind, reported, members));
+    }
+  }
+}
+
+function* findingsOf(
+  node: MonitoredNode,
+  status: NodeStatus,
+  members: readonly MemberHealth[],
+): Generator<Finding> {
+  const itself = members.filter(({ id }) => id === status.id);
+  for (const condition of conditionsOf(node, status, itself)) {
+    const { code, reason, peer } = condition;
+    if (code === "QUORATE_SLOW") yield { key: `${reason} ${peer}`, kind: "slow", condition };
+    else yield { key: code, kind: "own", condition };
+  }
+  // `QUORATE_NOT_BOOTSTRAPPED` already names the peers for which an empty node waits.
+  if (status.clusterId === undefined) return;
+  for (const member of members.filter(({ id }) => id !== status.id)) {
+    const kind = member.state === "silent" ? "silentPeer" : "laggingPeer";
+    for (const condition of memberConditions(member, status)) {
+      yield { key: `${kind} ${member.id}`, kind, condition };
+    }
+  }
+}
+
+function isReportedElsewhere({ code, reason, peer }: Condition): boolean {
+  // Only the peer itself can tell its disk from its CPU.
+  if (code === "QUORATE_SLOW") return reason === "disk" && peer !== undefined;
+  // members/conditions reports a missing leader together with its cause.
+  return code === "QUORATE_NO_LEADER";
+}
+
+function endOf(
+  kind: Finding["kind"],
+  { code, reason, peer }: Condition,
+  members: readonly MemberHealth[],
+): NodeEvent {
+  if (kind === "own") return { type: "conditionEnded", code };
+  const state = members.find(({ id }) => id === peer)?.state ?? "removed";
+  const details = {
+    ok: `${peer} responds and is up to date`,
+    behind: `${peer} responds`,
+    replaced: `${peer} responds with another disk`,
+    silent: `${peer} no longer responds`,
+    unknown: `the connection to ${peer} has no error`,
+    removed: `${peer} is no longer a member`,
+  };
+  const detail = kind === "slow" ? `last seen ${delays.slow.endMs / 1000} s ago` : details[state];
+  return { type: "conditionEnded", code, reason, peer, detail };
+}

@@ -1,0 +1,46 @@
+// The text that a node without `logger` and `onEvent` prints.
+
+import { expect, test, vi } from "vitest";
+import { type NodeEvent, NodeMonitor } from "../../src/index.ts";
+import { withLogging } from "../../src/monitor/logging.ts";
+
+const id = "aaaa000000000001";
+const rejected = { type: "peerRejected", peer: "b", from: "10.0.0.2:1", detail: "no" } as const;
+
+function printed(...events: NodeEvent[]): string {
+  using warn = vi.spyOn(console, "warn").mockReturnValue();
+  const monitor = new NodeMonitor({ wallClock: () => 0 });
+  monitor.setNodeId(id);
+  monitor.names.own = { name: "web-1" };
+  withLogging({ monitor });
+  for (const event of events) monitor.onEvent(event);
+  return warn.mock.calls.join("\n");
+}
+
+test.each([`stop ${id}`, `stop ${id}.`])("a line has its time, names and the hint %j", (hint) => {
+  expect(printed({ type: "condition", code: "QUORATE_BUSY", detail: `${id} is busy`, hint })).toBe(
+    "1970-01-01T00:00:00.000Z WARN  web-1  QUORATE_BUSY: web-1 is busy. To do: stop web-1.",
+  );
+});
+
+test.each<[NodeEvent, string]>([
+  [{ ...rejected, code: "QUORATE_TLS_FAILED", reason: "secretMismatch" }, "Give all nodes"],
+  [{ type: "condition", code: "QUORATE_CERTIFICATE_EXPIRING", detail: "soon" }, "Replace the"],
+  [{ type: "incident", code: "QUORATE_PAGE_REPAIRED", detail: "page 2" }, "Check the disk"],
+])("%j is printed with the remedy of its code", (event, remedy) => {
+  expect(printed(event)).toContain(`. To do: ${remedy}`);
+});
+
+test.each<NodeEvent>([
+  { ...rejected, code: "QUORATE_NODE_MISMATCH", reason: "peer" },
+  { type: "peerDisconnected", peer: "b", code: "QUORATE_PEER_UNREACHABLE", detail: "closed" },
+  { type: "messagesDropped", peer: "b", lane: "append", count: 1, reason: "queueFull" },
+  { type: "loopStalled", stalledMs: 200 },
+])("$type is not printed, because a deploy causes it too", (event) => {
+  expect(printed(event)).toBe("");
+});
+
+test("a thread that is blocked twice in a minute is printed once", () => {
+  const blocked = { type: "incident", code: "QUORATE_SLOW", detail: "blocked" } as const;
+  expect(printed(blocked, blocked).split("\n")).toHaveLength(1);
+});
