@@ -28,6 +28,10 @@ export class FaultyStore {
     return this.#archive(async (effect) => effect?.());
   }
 
+  get objectCount(): number {
+    return this.#objects.size;
+  }
+
   seenBy(host: Caller): Archive {
     return this.#archive((effect = () => {}) => this.#request(host, effect));
   }

@@ -39,7 +39,7 @@ class Line {
     const store = new FaultyStore(random.fork());
     const archiveRetentionMs = random.pick([4000, 12_000, 1e9]);
     this.#site = { world: new World(), random, store, archiveRetentionMs };
-    this.#site.world.settleAfterEveryEvent(200);
+    this.#site.world.settleAfterEveryEvent(100);
   }
 
   async liveAndLose(): Promise<void> {
@@ -50,7 +50,8 @@ class Line {
     const data = this.#lives.length > 0 ? await this.#read(moment?.atMs) : undefined;
     const inherited = data === undefined ? "" : await textOf(data);
     const life = await this.#start(data);
-    await this.#run(random.between(0, random.pick([1200, 20_000])));
+    if (random.chance(0.4)) await this.#runUntilUploads(1 + random.integer(2));
+    else await this.#run(random.between(0, 20_000));
     life.process.kill();
     await this.#checkMoments();
     await this.#run(OUTAGE_MS);
@@ -127,6 +128,13 @@ class Line {
     while (!start.isOver) await this.#run(1);
     await starting;
     return life;
+  }
+
+  /** The first uploads of a successor have only a part of its inherited state. */
+  async #runUntilUploads(count: number): Promise<void> {
+    const { store } = this.#site;
+    const target = store.objectCount + count;
+    while (store.objectCount < target) await this.#run(0.5);
   }
 
   #run(ms: number): Promise<void> {

@@ -24,10 +24,18 @@ export async function excerptOf(
 ): Promise<Excerpt> {
   const baseIndex = snapshots.findLast(({ index }) => index <= firstIndex)?.index ?? 0;
   const objects: Listed[] = snapshots.filter(({ index }) => index >= baseIndex);
+  let hasPassedRange = false;
   for await (const segment of segmentsFrom(scope.archive, clusterId, baseIndex)) {
-    objects.push(segment);
-    // The first segment beyond the range tells a lost object from the end of a period.
-    if (segment.firstIndex > lastIndex) break;
+    if (segment.firstIndex <= lastIndex) {
+      objects.push(segment);
+    } else if (!hasPassedRange) {
+      hasPassedRange = true;
+      // This segment tells a lost object from the end of a period.
+      objects.push(segment);
+      // Keys sort by their last index, so a long segment that closes a gap may still follow.
+      const [period] = periodsOf(objects);
+      if (period !== undefined && period.last.index >= lastIndex) break;
+    }
   }
   // A second history stops the snapshots, so it shows in the tail even if it began earlier.
   const fork = findFork([...snapshots, ...objects, ...tail]);
