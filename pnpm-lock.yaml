@@ -1510,6 +1510,9 @@ importers:
 
   tooling/bench:
     devDependencies:
+      '@quorate/archive-directory':
+        specifier: workspace:^
+        version: link:../../packages/archive-directory
       '@quorate/cli':
         specifier: workspace:^
         version: link:../../packages/cli
@@ -1540,6 +1543,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../../packages/raft
       '@quorate/repo':
         specifier: workspace:^
         version: link:../repo

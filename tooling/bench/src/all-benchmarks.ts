@@ -41,6 +41,7 @@ export async function loadBenchmarks({
     import("./benchmarks/archive-large.ts").then((file) => [
       file.largeArchiveBenchmark(databaseMiB),
     ]),
+    import("./benchmarks/archive-week.ts").then((file) => file.weekBenchmarks()),
     import("./benchmarks/service.ts").then((file) => file.serviceBenchmarks()),
     import("./benchmarks/locks.ts").then((file) => file.lockBenchmarks),
     import("./benchmarks/deploys.ts").then((file) => [file.deployBenchmark]),

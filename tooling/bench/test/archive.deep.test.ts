@@ -4,6 +4,7 @@ import { skipWithoutS3Server } from "@quorate/testkit/s3-server";
 import { beforeEach, expect, test } from "vitest";
 import { archiveBenchmarks } from "../src/benchmarks/archive.ts";
 import { largeArchiveBenchmark } from "../src/benchmarks/archive-large.ts";
+import { weekBenchmarks } from "../src/benchmarks/archive-week.ts";
 import { measure } from "../src/measure.ts";
 
 const briefly = { runs: 1, sampleMs: 10 };
@@ -19,4 +20,9 @@ test.each(["archive-service", "archive-sqlite"])("%s measures a lag", async (wan
 test("a database passes all steps for large archives", async () => {
   const series = await measure([largeArchiveBenchmark(10, { usesSources: true })], briefly);
   expect(series.map(({ name }) => name)).toContain("archive-large-restore-file-peak");
+});
+
+test("the archives of a day and of a week restore their rows", async () => {
+  const series = await measure(weekBenchmarks({ usesSources: true }), briefly);
+  expect(series.map(({ name }) => name)).toContain("archive-week-at-listings");
 });

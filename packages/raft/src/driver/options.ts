@@ -143,7 +143,7 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
      */
     readonly restoreCommands?: () => readonly Uint8Array[];
     /**
-     * Returns true for an entry whose upload may wait for the next other entry.
+     * Returns true for a command without a write. Its upload may wait for the next other entry.
      *
      * @internal
      */

@@ -1,5 +1,8 @@
 // The helpers that the tests of other packages use. This entry point is not published.
 
+export { keyOf } from "../../src/archive/format/keys.ts";
+export { putObject } from "../../src/archive/format/object.ts";
+export { encodeSegment } from "../../src/archive/format/segment.ts";
 export {
   addressOf,
   Fleet,

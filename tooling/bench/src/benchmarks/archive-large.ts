@@ -96,8 +96,8 @@ async function loseAllDisks(cluster: Deployment): Promise<void> {
   for (const { id } of cluster.members) rmSync(join(cluster.folder.path, id), { recursive: true });
 }
 
-/** Runs the command `quorate`. */
-async function peakMiBOf(args: readonly string[], usesSources: boolean): Promise<number> {
+/** Runs the command `quorate`, and returns its peak of resident memory. */
+export async function peakMiBOf(args: readonly string[], usesSources: boolean): Promise<number> {
   const program = usesSources ? ["--conditions=quorate-source", "src/bin.ts"] : ["dist/bin.js"];
   const cwd = join(root, "packages/cli");
   const output = await run([process.execPath, "--import", PRINT_PEAK, ...program, ...args], {

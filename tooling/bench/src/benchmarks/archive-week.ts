@@ -1,0 +1,73 @@
+// Restores about 2,000 rows from a day and from a week of one write a second: the end, and a point
+// in the middle by its index and by its time. The value is the highest peak of resident memory.
+import assert from "node:assert";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { temporaryFolder } from "@quorate/testkit/clean-up";
+import type { Benchmark, Sample } from "../measure.ts";
+import { serveObjects } from "../systems/computed-s3.ts";
+import {
+  type Cycle,
+  CYCLE_SEGMENTS,
+  longArchive,
+  recordCycle,
+  timeMsOf,
+} from "../systems/long-archive.ts";
+import { peakMiBOf } from "./archive-large.ts";
+
+/** Each point is this far behind a snapshot, so that all restores download the same amount. */
+const RESTORED_SEGMENTS = 2000;
+
+export function weekBenchmarks({ usesSources = false } = {}): readonly Benchmark[] {
+  let recording: Promise<Cycle> | undefined;
+  const ofDays = (days: number): Omit<Benchmark, "name"> => ({
+    group: "archive-week",
+    unit: "MiB",
+    isLong: true,
+    async open() {
+      recording ??= recordCycle();
+      const cycle = await recording;
+      return (_, isWarmUp) => (isWarmUp ? Number.NaN : measureRestores(cycle, days, usesSources));
+    },
+  });
+  return [
+    { ...ofDays(1), name: "archive-day" },
+    { ...ofDays(7), name: "archive-week", comparedTo: "archive-day" },
+  ];
+}
+
+async function measureRestores(cycle: Cycle, days: number, usesSources: boolean): Promise<Sample> {
+  using folder = temporaryFolder("bench");
+  const objects = longArchive(cycle, indexAfter(days));
+  const middleIndex = indexAfter(days / 2);
+  const points = {
+    latest: [],
+    index: ["--index", String(middleIndex)],
+    at: ["--at", new Date(timeMsOf(middleIndex) + 500).toJSON()],
+  };
+  const details: Record<string, readonly [number, string]> = {};
+  let value = 0;
+  for (const [name, flags] of Object.entries(points)) {
+    await using s3 = await serveObjects(objects);
+    const file = join(folder.path, `${name}.db`);
+    const peakMiB = await peakMiBOf(["restore", s3.url, ...flags, "--to", file], usesSources);
+    checkRows(file);
+    details[`${name}-peak`] = [peakMiB, "MiB"];
+    details[`${name}-listings`] = [s3.requests.listings, "requests"];
+    details[`${name}-downloads`] = [s3.requests.downloads, "requests"];
+    value = Math.max(value, peakMiB);
+  }
+  return { value, details };
+}
+
+function indexAfter(days: number): number {
+  const cycles = Math.round((days * 86_400) / CYCLE_SEGMENTS);
+  return cycles * CYCLE_SEGMENTS + RESTORED_SEGMENTS;
+}
+
+function checkRows(file: string): void {
+  using database = new DatabaseSync(file, { readOnly: true });
+  const { length } = database.prepare("select 1 from orders").all();
+  // A few entries belong to the start of the node, and have no row.
+  assert(length > 0.99 * RESTORED_SEGMENTS && length <= RESTORED_SEGMENTS, `${length} rows`);
+}
