@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { codeOf } from "@quorate/contracts";
 import { readArchive, writeNewCluster } from "@quorate/raft";
+import { openDatabase } from "@quorate/sqlite";
 import { sqlite } from "@quorate/storage-sqlite";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { locks, start } from "quorate";
@@ -35,7 +36,7 @@ it("returns a database to the root of a volume, and does not import its file aga
 
   const volume = temporaryDirectory();
   mkdirSync(join(volume, "lost+found"));
-  const restored = await open({ ...options, data: volume });
+  const restored = await openDatabase({ ...options, data: volume });
   await restored.execute(FILL);
   expect(await locks(restored.node).tryAcquire("x", { ttlMs: 600_000 })).toBeUndefined();
   await restored.close();

@@ -24,7 +24,7 @@ export function beginRestoreWait({ lockCounters }: Writable): void {
   lockCounters.set(RESTORE, 0, { ttlMs: MAX_TTL_MS + 1 });
 }
 
-export function endRestoreWait({ lockCounters }: Writable): void {
+export function endRestoreWait({ lockCounters }: Writable, _input: undefined): void {
   lockCounters.delete(RESTORE);
 }
 
