@@ -42,6 +42,9 @@ const RETAINED_ENTRIES = 50_000;
  * `QUORATE_RUNTIME_UNSUPPORTED` if Node, SQLite or the file system cannot replicate a database, and
  * otherwise like `start`.
  *
+ * It also resolves if an empty node waits because its archive has a cluster or cannot be listed.
+ * Statements then time out with `QUORATE_NO_LEADER`, which names that cause.
+ *
  * @example
  * await using db = await openDatabase();
  * await db.migrate(["create table orders (id integer primary key, item text)"]);

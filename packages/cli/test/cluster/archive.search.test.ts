@@ -81,6 +81,9 @@ test("doctor says what to do if empty nodes have found the archive of their clus
 
   const { stdout } = await cluster.cli(["doctor"]);
   expect(stdout).toMatch(/^Cause: .*archive[^]*To do: .*restore/);
+  expect(await cluster.get("n1", "/readyz")).toMatchObject({ status: 503 });
+  await cluster.kill("n3");
+  expect((await cluster.cli(["doctor"])).stdout).toMatch(/^Cause: n1 .*already has a cluster/);
 });
 
 test("doctor names a node without the option, even before it leads", async () => {
