@@ -135,18 +135,20 @@ async function openIn<S extends State>(
   if (options.storage === undefined) node.monitor.dataDirectory = data;
   const isAlone = placementOf(options).type === "alone" && peersOf(node).length === 0;
   const mayWaitLong = !isAlone || (await Promise.race([opened, waitsForArchive(node)]));
-  if (mayWaitLong !== true) {
+  if (mayWaitLong === true) {
+    opened.catch((error: unknown) => reportFailedStart(node, error));
+  } else {
     // No step depends on another node, so a wrong file or a corrupted page fails the start itself.
     await opened;
-  } else {
-    opened.catch((error: unknown) => {
-      // A program that awaits nothing of the database would otherwise stop without any output.
-      if (error === node.signal.reason && isQuorateError(error)) {
-        node.reportIncident(conditionOf(error));
-      }
-    });
   }
   return database;
+}
+
+/** A program that awaits nothing of the database would otherwise stop without any output. */
+function reportFailedStart(node: DatabaseNode, error: unknown): void {
+  if (error === node.signal.reason && isQuorateError(error)) {
+    node.reportIncident(conditionOf(error));
+  }
 }
 
 /**

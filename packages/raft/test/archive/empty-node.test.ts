@@ -70,7 +70,7 @@ test("a used archive is reported instead of a bootstrapUntil that has passed", a
 });
 
 test.each([
-  { listing: "finds a cluster", before: () => {} },
+  { listing: "finds a cluster", before: () => Promise.resolve() },
   { listing: "hangs", before: () => new Promise<void>(() => {}) },
 ])("one voter holds all back if its next listing $listing", async ({ before }) => {
   const cluster = new ArchivedCluster(3);
