@@ -69,6 +69,10 @@ test("the image names a version for each package that it installs", () => {
   expect(packages?.filter((name) => !name.includes("VERSION}"))).toEqual([]);
 });
 
+test("systemd restarts a node that a signal has ended with exit code 0", () => {
+  expect(read("systemd/quorate@.service")).toMatch(/^Restart=always$/m);
+});
+
 test.runIf(process.platform === "linux")(
   "systemd accepts the units without a warning, and rates their exposure below 2 of 10",
   async () => {
