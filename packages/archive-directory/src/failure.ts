@@ -14,7 +14,7 @@ const remedies: Readonly<Record<string, string>> = {
   EACCES: grantAccess,
   EPERM: grantAccess,
   ERR_ACCESS_DENIED: "add the directory to --allow-fs-read and --allow-fs-write",
-  EROFS: "mount the directory for writing",
+  EROFS: "mount the directory for writing; under systemd, add it to ReadWritePaths of the unit",
   ENOSPC: freeSpace,
   EDQUOT: freeSpace,
   ENOTDIR: moveFile,

@@ -60,7 +60,8 @@ export async function putFile({ root, key, chunks, signal }: Upload): Promise<vo
 
 async function makeRoot(root: string): Promise<void> {
   await checkMounted(root);
-  const firstMade = await mkdir(join(root, UNFINISHED_FOLDER), PRIVATE_FOLDERS);
+  const unfinished = join(root, UNFINISHED_FOLDER);
+  const firstMade = await mkdir(unfinished, PRIVATE_FOLDERS).catch(throwRealCause);
   if (firstMade !== undefined) await syncFolders({ from: root, upTo: dirname(firstMade) });
 }
 
@@ -80,10 +81,21 @@ async function removeAbandoned(newFile: string): Promise<void> {
 async function publish(move: { root: string; temporary: string; path: string }): Promise<void> {
   const folder = dirname(move.path);
   await checkMounted(move.root);
-  await mkdir(folder, PRIVATE_FOLDERS);
+  await mkdir(folder, PRIVATE_FOLDERS).catch(throwRealCause);
   await rename(move.temporary, move.path);
   // This includes folders that existed, because their creator may have crashed before its sync.
   await syncFolders({ from: folder, upTo: move.root });
+}
+
+/** Node reports EROFS, EDQUOT and EIO of a recursive `mkdir` as ENOENT. A plain one names them. */
+async function throwRealCause(error: NodeJS.ErrnoException): Promise<never> {
+  if (error.code === "ENOENT" && error.path !== undefined) {
+    await mkdir(error.path, PRIVATE_FOLDERS.mode).catch((cause: unknown) => {
+      // For a broken symbolic link, ENOENT is right.
+      if (codeOf(cause) !== "EEXIST") throw cause;
+    });
+  }
+  throw error;
 }
 
 /** Makes the new names in a folder and in its parents durable, `upTo` included. */

@@ -5,9 +5,10 @@
 // If all disks are lost and an empty cluster bootstraps, its backups must not replace the good
 // backups.
 
-import { mkdir, readdir, rm } from "node:fs/promises";
+import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { verifySnapshotFile } from "@quorate/server/snapshot-file/internal";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { renameDurably } from "./output-file.ts";
 
 /**
@@ -36,7 +37,7 @@ export async function backUp(
   retention: Retention,
   save: (file: string) => Promise<unknown>,
 ): Promise<Backup> {
-  await mkdir(directory, { recursive: true, mode: 0o700 });
+  await nodeFileSystem.makeDirectory(directory);
   const unverified = join(directory, `${crypto.randomUUID()}.partial`);
   try {
     await save(unverified);

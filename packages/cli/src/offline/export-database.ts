@@ -1,9 +1,10 @@
 // The part of `restore --to`: writes the database of a cluster as an ordinary SQLite file.
 
 import { lstatSync } from "node:fs";
-import { mkdir, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { createScratch, renameDurably } from "../files/output-file.ts";
 import type { Source } from "./source.ts";
 import { importSqlite } from "./sqlite-package.ts";
@@ -13,7 +14,7 @@ import { importSqlite } from "./sqlite-package.ts";
  * leaves no file behind.
  */
 export async function exportDatabase(file: string, source: Source): Promise<number> {
-  await mkdir(dirname(file), { recursive: true, mode: 0o700 });
+  await nodeFileSystem.makeDirectory(dirname(file));
   await using scratch = await createScratch(`${file}.partial-`);
   const partial = join(scratch.path, "database");
   const sizeBytes = await writePages(partial, source);

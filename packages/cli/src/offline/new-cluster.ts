@@ -16,6 +16,7 @@ import {
   writeNewCluster,
 } from "@quorate/raft";
 import { DisplayNames } from "@quorate/raft/internal";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
 import {
   DatabaseFolder,
   type StorageType,
@@ -141,7 +142,7 @@ async function build(into: string, work: (scratch: string) => Promise<Built>): P
   const directory = resolve(into);
   await rejectUsed(directory);
   await rejectMountPoint(directory);
-  await mkdir(dirname(directory), { recursive: true, mode: 0o700 });
+  await nodeFileSystem.makeDirectory(dirname(directory));
   await using scratch = await createScratch(`${directory}.partial-`);
   const built = await work(scratch.path);
   await renameDurably(join(scratch.path, "new"), directory);

@@ -1,9 +1,10 @@
 // Creates a folder with the certificates of a cluster: an authority, and a certificate for each
 // node and client. A repeated run adds the missing files.
 
-import { existsSync, mkdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { certificateIdentity } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { nameHint, namePattern } from "../config/values.ts";
 import {
   createAuthority,
@@ -59,7 +60,7 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
   rejectInvalidNames([cluster, ...nodeIds, ...clientNames]);
   rejectSharedFiles(directory, ["ca", "ca-next", ...nodeIds, ...clientNames.map(clientFileName)]);
 
-  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  await nodeFileSystem.makeDirectory(directory);
   const caFiles = filesOf(directory, "ca");
   const existingAuthority = readAuthority(caFiles);
   const isNewAuthority = existingAuthority === undefined;

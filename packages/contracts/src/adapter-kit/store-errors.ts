@@ -37,7 +37,9 @@ const remedies: Readonly<Record<string, string>> = {
   EDQUOT: "Raise the disk quota of the node's user or free space, then restart the node.",
   EACCES: grantPermission,
   EPERM: grantPermission,
-  EROFS: "Mount the file system writable, or choose a directory on another file system.",
+  EROFS:
+    "Mount the file system writable, or choose a directory on another file system. " +
+    "Under systemd, add the directory to ReadWritePaths of the unit.",
   ENOTDIR: "Choose another directory: a part of this path is a file.",
   EISDIR: "Remove or rename the directory that has the name of this file.",
   EMFILE: "Raise the limit of open files (ulimit -n), then restart the node.",

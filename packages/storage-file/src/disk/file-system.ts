@@ -272,8 +272,8 @@ function writeDirectly({ fd }: FileHandle, bytes: Uint8Array, position: number):
 }
 
 async function makeDirectory(path: string): Promise<void> {
-  const firstMade =
-    (await mkdir(path, { recursive: true, mode: PRIVATE_DIRECTORY_PERMISSIONS })) ?? path;
+  const options = { recursive: true, mode: PRIVATE_DIRECTORY_PERMISSIONS } as const;
+  const firstMade = (await mkdir(path, options).catch(throwRealCause)) ?? path;
   // Until its parent is synced, a loss of power can remove a new directory with all its files. Sync
   // the parent even if the directory existed: its creator may have crashed before that sync.
   for (
@@ -288,6 +288,17 @@ async function makeDirectory(path: string): Promise<void> {
       }
     });
   }
+}
+
+/** Node reports EROFS, EDQUOT and EIO of a recursive `mkdir` as ENOENT. A plain one names them. */
+async function throwRealCause(error: NodeJS.ErrnoException): Promise<never> {
+  if (error.code === "ENOENT" && error.path !== undefined) {
+    await mkdir(error.path, PRIVATE_DIRECTORY_PERMISSIONS).catch((cause: unknown) => {
+      // For a broken symbolic link, ENOENT is right.
+      if (codeOf(cause) !== "EEXIST") throw cause;
+    });
+  }
+  throw error;
 }
 
 async function syncDirectory(path: string): Promise<void> {

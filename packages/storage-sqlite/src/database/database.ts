@@ -4,7 +4,7 @@
 // No other code in this process may open and close the database file. Closing any descriptor of a
 // file releases all of the process's locks on it, so a second node could then use the database.
 
-import { closeSync, fsyncSync, mkdirSync, openSync, statSync } from "node:fs";
+import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
 import { crc32 } from "node:zlib";
@@ -221,20 +221,21 @@ function makePrivateFile(file: string): void {
 
 /** Creates the directory durably, so that a loss of power does not remove it. */
 function makeDirectory(directory: string): void {
-  const firstMade = mkdirSync(directory, { recursive: true, mode: 0o700 }) ?? directory;
+  const parent = dirname(directory);
+  // Node reports EROFS, EDQUOT and EIO of a recursive `mkdir` as ENOENT.
+  if (parent !== directory && !existsSync(parent)) makeDirectory(parent);
+  try {
+    mkdirSync(directory, 0o700);
+  } catch (error) {
+    if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() !== true) throw error;
+  }
   // Sync the parent even if the directory existed: its creator may have crashed before that sync.
-  for (
-    let made = directory;
-    made.length >= firstMade.length && made !== dirname(made);
-    made = dirname(made)
-  ) {
-    try {
-      withFile(dirname(made), fsyncSync);
-    } catch (error) {
-      // Ignore a parent that is not readable, or whose file system does not support a sync.
-      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) {
-        throw error;
-      }
+  try {
+    withFile(parent, fsyncSync);
+  } catch (error) {
+    // Ignore a parent that is not readable, or whose file system does not support a sync.
+    if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) {
+      throw error;
     }
   }
 }
