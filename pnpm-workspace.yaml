@@ -71,7 +71,6 @@ catalog:
   yaml: 2.9.1
   ajv: 8.20.0
   "@prometheus-io/client": 0.16.1
-  dockerfile-utils: 0.16.3
   dns-packet: 5.6.1
   "@types/dns-packet": 5.6.5
   github-slugger: 2.0.0

@@ -26,11 +26,37 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The tests use micromamba to install an S3 server, and the tools of Compose and Kubernetes.
+      # The tests use micromamba to install an S3 server.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
       - run: .ci/run
+
+  # The guides for images, Compose and Kubernetes, on the runner's Docker.
+  deploy:
+    name: Docker, Compose, Kubernetes
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    env:
+      QUORATE_TEST_DOCKER_HOST: unix:///var/run/docker.sock
+      QUORATE_TEST_KUBECONFIG: /tmp/kind.kubeconfig
+      QUORATE_TEST_LOAD_IMAGE: kind load docker-image
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
+          package-manager-cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - uses: helm/kind-action@v1
+        with:
+          install_only: true
+      - run: kind create cluster --kubeconfig "$QUORATE_TEST_KUBECONFIG" --wait 5m
+      - run: npx -y pnpm@12.21.0 test:deploy
 
   # The README's two commands, as a newcomer runs them on a Mac.
   macos:
