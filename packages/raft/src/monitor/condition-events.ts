@@ -13,7 +13,7 @@ const CHECK_EVERY_MS = 1000;
 /** A peer that has announced its stop has this long to return, so a deploy raises no alarm. */
 const RESTART_MS = 25_000;
 
-/** A condition begins when it was present for `beginMs`, and ends when it was absent for `endMs`. */
+/** A condition begins after `beginMs` in the health, and ends after an absence of `endMs`. */
 const delays = {
   own: { beginMs: 10_000, endMs: 0 },
   // A new leader needs a moment to find that a peer is still silent.

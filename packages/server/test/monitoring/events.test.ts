@@ -88,7 +88,7 @@ test("a recurring event is recorded once a minute with its repeats, and a flood 
     { count: 7 },
     { repeats: 999 },
   ]);
-  expect(events.filter(({ text }) => text.endsWith("a b (X)"))).toHaveLength(65);
+  expect(events.filter(({ text }) => /^X: .*a b$/.test(text))).toHaveLength(65);
   expect(cluster.service("n1").node.monitor.links.peers.size).toBe(256);
 });
 

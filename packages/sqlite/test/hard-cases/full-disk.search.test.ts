@@ -47,7 +47,8 @@ it("waits for space to open a received database, and then continues", async () =
 
   const code = "QUORATE_STORAGE_FULL";
   expect(follower.engine.isWaitingForSpace).toBe(true);
-  expect(cluster.problems.at(-1)).toMatchObject({ type: "condition", code });
+  const condition = { type: "condition", code, member: follower.node.id };
+  expect(cluster.problems).toContainEqual(expect.objectContaining(condition));
   write.mockRestore();
   const rows = await cluster.settle(follower.sql`select item from orders`);
   expect(rows).toEqual([{ item: "tea" }]);
