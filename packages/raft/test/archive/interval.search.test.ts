@@ -61,6 +61,7 @@ test("entries are uploaded before they outgrow the limit of the log", async () =
     await cluster.clock.settle(cluster.node("n1").propose(new Uint8Array(70_000).fill(97)));
     await cluster.clock.run(1000);
   }
+  await cluster.stop("n1");
 
   expect(cluster.reports).toEqual([]);
 });

@@ -39,8 +39,9 @@ export async function recordCycle() {
 
   const archive = join(folder.path, "archive");
   await using db = await openDatabase({ ...options, archive });
-  for (let row = 0; row < CYCLE_SEGMENTS; row += 1)
+  for (let row = 0; row < CYCLE_SEGMENTS; row += 1) {
     await db.sql`insert into orders values (${row})`;
+  }
   await db.close();
 
   const data = await readArchive(directoryArchive(archive));
