@@ -156,7 +156,7 @@ export function checkDiscovery({ peers }: PlacementOptions, transport: Transport
   });
 }
 
-/** Throws `QUORATE_OPTIONS_INVALID` if a node has the option `restoreIfEmpty`, but cannot use it. */
+/** Throws `QUORATE_OPTIONS_INVALID` if a node has `restoreIfEmpty`, but cannot use it. */
 export function checkRestoreIfEmpty(
   placement: Placement,
   options: { readonly restoreIfEmpty?: boolean | undefined; readonly archive?: unknown },
