@@ -132,9 +132,13 @@ class Line {
 
   /** The first uploads of a successor have only a part of its inherited state. */
   async #runUntilUploads(count: number): Promise<void> {
-    const { store } = this.#site;
+    const { store, world } = this.#site;
+    const deadlineMs = world.nowMs + 300_000;
     const target = store.objectCount + count;
-    while (store.objectCount < target) await this.#run(0.5);
+    while (store.objectCount < target) {
+      assert.ok(world.nowMs < deadlineMs, "a new cluster uploads nothing");
+      await this.#run(5);
+    }
   }
 
   #run(ms: number): Promise<void> {
