@@ -67,6 +67,17 @@ test("a cluster that is lost during its first uploads loses no inherited write",
   expect(await cluster.restore()).toBe("abcdefg");
 });
 
+test("the first upload of a successor does not depend on a listing of the whole line", async () => {
+  const cluster = await archived("a");
+  cluster.before = (_, key) => {
+    if (key === "") throw new Error("connection reset");
+  };
+
+  await nextLife(cluster, "b");
+
+  expect(await cluster.restore()).toBe("ab");
+});
+
 test("a node that has joined a restored cluster knows its parent", async () => {
   const cluster = await new ArchivedCluster(2).startAll();
   await cluster.write("a");

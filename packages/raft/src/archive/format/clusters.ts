@@ -22,10 +22,14 @@ export type Cluster = {
 /** Yields the id of each cluster that has an object. */
 export async function* clusterIdsIn(archive: Archive): AsyncIterable<string> {
   for await (const clusterId of foldersIn(archive)) {
-    const snapshot = await firstIn(archive, { clusterId, folder: "snapshots" });
-    const object = snapshot ?? (await firstIn(archive, { clusterId, folder: "log" }));
-    if (object !== undefined) yield clusterId;
+    if (await hasObjects(archive, clusterId)) yield clusterId;
   }
+}
+
+export async function hasObjects(archive: Archive, clusterId: string): Promise<boolean> {
+  const snapshot = await firstIn(archive, { clusterId, folder: "snapshots" });
+  const object = snapshot ?? (await firstIn(archive, { clusterId, folder: "log" }));
+  return object !== undefined;
 }
 
 /** Returns the clusters that have an object, in the order of their last writes. */

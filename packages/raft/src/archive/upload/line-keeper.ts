@@ -3,7 +3,7 @@
 
 import { type Archive, QuorateError } from "@quorate/contracts";
 import type { Loop } from "../../driver/loop.ts";
-import { type Cluster, clustersIn } from "../format/clusters.ts";
+import { type Cluster, clustersIn, hasObjects } from "../format/clusters.ts";
 import { descentKeyOf } from "../format/descents.ts";
 import { describeForks, findCluster, forksOf, headsOf, lineTo } from "../format/line.ts";
 import { putNote } from "../format/object.ts";
@@ -47,17 +47,10 @@ export class LineKeeper {
    */
   async enter(archive: Archive): Promise<void> {
     const { source, loop } = this.#parts;
-    const clusters = await clustersIn(archive);
-    const ownIds = [source.clusterId, loop.descent()?.parentId];
-    const isRelated = ({ clusterId, descent }: Cluster) =>
-      ownIds.includes(clusterId) || descent?.parentId === source.clusterId;
-    const latest = clusters.at(-1);
-    if (latest !== undefined && !clusters.some(isRelated)) {
-      const message =
-        `the archive ${archive.name} belongs to cluster ${latest.clusterId}, ` +
-        `which cluster ${source.clusterId} does not continue, so nothing is uploaded`;
-      throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "foreign", message });
-    }
+    const parentId = loop.descent()?.parentId;
+    // A long line takes many listings, and each failure among them would delay the first upload.
+    const hasParent = parentId !== undefined && (await hasObjects(archive, parentId));
+    if (!hasParent) await checkIsNotForeign(archive, source.clusterId);
     await this.#putDescent(archive);
   }
 
@@ -107,6 +100,17 @@ export class LineKeeper {
     if (descent === undefined) return;
     await putNote(archive, descentKeyOf(source.clusterId, descent), descent);
   }
+}
+
+async function checkIsNotForeign(archive: Archive, ownId: string): Promise<void> {
+  const clusters = await clustersIn(archive);
+  const ids = clusters.flatMap(({ clusterId, descent }) => [clusterId, descent?.parentId]);
+  const latest = clusters.at(-1);
+  if (latest === undefined || ids.includes(ownId)) return;
+  const message =
+    `the archive ${archive.name} belongs to cluster ${latest.clusterId}, ` +
+    `which cluster ${ownId} does not continue, so nothing is uploaded`;
+  throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "foreign", message });
 }
 
 function forked(message: string): QuorateError {
