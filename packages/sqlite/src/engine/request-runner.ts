@@ -23,8 +23,10 @@ export type RunnerSettings = Hooks & {
   readonly onSqlError: (code: string) => void;
 };
 
-const ENDED_BY_CALLER = "its caller has ended it";
-const UNDONE = "the leader has discarded its uncommitted writes";
+// The lock keeps the losses of thousands of transactions. A closure for each would double their
+// memory.
+const endedByCaller: Loss = () => transactionLost("its caller has ended it");
+const undone: Loss = () => transactionLost("the leader has discarded its uncommitted writes");
 
 export class RequestRunner {
   readonly lock: WriteLock;
@@ -128,8 +130,8 @@ export class RequestRunner {
       return this.#change(request, this.lock.use(ticket, elapsedMs));
     } finally {
       // A call runs a second time only after an undo.
-      const reason = type === "rollback" ? ENDED_BY_CALLER : UNDONE;
-      if (type !== "import") this.#release(ticket.id, () => transactionLost(reason));
+      const loss = type === "rollback" ? endedByCaller : undone;
+      if (type !== "import") this.#release(ticket.id, loss);
     }
   }
 
