@@ -45,6 +45,7 @@ export async function loadBenchmarks({
     import("./benchmarks/service.ts").then((file) => file.serviceBenchmarks()),
     import("./benchmarks/locks.ts").then((file) => file.lockBenchmarks),
     import("./benchmarks/deploys.ts").then((file) => [file.deployBenchmark]),
+    import("./benchmarks/soak.ts").then((file) => [file.soakBenchmark()]),
   ]);
   return files.flatMap((file) => {
     if (file.status === "fulfilled") return file.value;

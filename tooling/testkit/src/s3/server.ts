@@ -39,6 +39,8 @@ export class S3Server implements AsyncDisposable {
   /** The number of requests that `isAway` has ended. */
   droppedRequests = 0;
   readonly #folder = temporaryFolder("s3");
+  /** Has a file for each object. */
+  readonly directory: string = join(this.#folder.path, "buckets");
   readonly #socketPath = join(this.#folder.path, "socket");
   readonly #rclone: Started;
   readonly #gateway = createServer((incoming, response) => {
@@ -47,7 +49,7 @@ export class S3Server implements AsyncDisposable {
   #previousTurn: Promise<unknown> = Promise.resolve();
 
   constructor(rclone: string) {
-    const buckets = join(this.#folder.path, "buckets");
+    const buckets = this.directory;
     mkdirSync(join(buckets, BUCKET), { recursive: true });
     const flags = [
       `--addr=unix://${this.#socketPath}`,

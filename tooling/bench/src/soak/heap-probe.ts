@@ -1,0 +1,45 @@
+// Measures the heaps of a node. `--require` loads this file into Raft's worker too, because only a
+// thread itself can collect its garbage.
+// oxlint-disable unicorn/require-post-message-target-origin -- only a window has an origin
+import assert from "node:assert";
+import { once } from "node:events";
+import { getHeapSpaceStatistics, writeHeapSnapshot } from "node:v8";
+import { BroadcastChannel, isMainThread } from "node:worker_threads";
+
+type Heap = Readonly<Record<"dataBytes" | "codeBytes" | "externalBytes" | "handles", number>>;
+
+const channel = new BroadcastChannel("heap-probe");
+channel.unref();
+if (isMainThread) {
+  process.on("SIGUSR2", () => {
+    channel.postMessage("snapshot");
+    writeHeapSnapshot();
+  });
+} else {
+  channel.addEventListener("message", ({ data }) => {
+    if (data === "snapshot") writeHeapSnapshot();
+    if (data === "measure") channel.postMessage(measureOwnHeap());
+  });
+}
+
+/** Returns what both threads keep after a full garbage collection. */
+export async function measureHeaps(): Promise<Record<"main" | "worker", Heap>> {
+  channel.postMessage("measure");
+  const [response] = await once(channel, "message", { signal: AbortSignal.timeout(120_000) });
+  return { main: measureOwnHeap(), worker: response.data };
+}
+
+function measureOwnHeap(): Heap {
+  assert(globalThis.gc !== undefined, "start Node with --expose-gc");
+  globalThis.gc();
+  let dataBytes = 0;
+  let codeBytes = 0;
+  for (const { space_name: name, space_used_size: usedBytes } of getHeapSpaceStatistics()) {
+    // V8 optimises a rarely called function late, which would look like a leak. The trusted spaces
+    // hold bytecode, and the tables of optimised code.
+    if (/code|trusted/.test(name)) codeBytes += usedBytes;
+    else dataBytes += usedBytes;
+  }
+  const externalBytes = process.memoryUsage().external;
+  return { dataBytes, codeBytes, externalBytes, handles: process.getActiveResourcesInfo().length };
+}
