@@ -30,7 +30,8 @@ spec:
               image: quorate
               args: [backup, /backups, --keep, "24", --keep-daily, "14"]
               env:
-                - { name: QUORATE_ENDPOINTS, value: "https://quorate.quorate.svc:8101" }
+                - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+                - { name: QUORATE_ENDPOINTS, value: "https://quorate.$(NAMESPACE).svc:8101" }
                 - { name: QUORATE_CA_FILE, value: ca.pem }
                 - { name: QUORATE_TOKEN_FILE, value: backup.token }
               resources:

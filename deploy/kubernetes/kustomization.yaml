@@ -1,9 +1,8 @@
 # docs/deploy/kubernetes.md of Quorate has the commands that create the missing files.
-# If you change the namespace, also change the addresses in cluster.json and backup.yaml.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: quorate
-resources: [namespace.yaml, nodes.yaml, backup.yaml]
+resources: [namespace.yaml, addresses.yaml, nodes.yaml, backup.yaml]
 
 images:
   # Build ../Dockerfile, push the image, and set newName to its name.

@@ -1,22 +1,3 @@
-# The DNS name in "peers" of cluster.json. It lists pods that are not ready too, because the nodes
-# must find each other before they can become ready.
-apiVersion: v1
-kind: Service
-metadata: { name: members }
-spec:
-  clusterIP: None
-  publishNotReadyAddresses: true
-  selector: { app.kubernetes.io/name: quorate }
-  ports: [{ name: peer, port: 7101 }, { name: https, port: 8101 }, { name: client, port: 8201 }]
----
-# The address for clients. A follower redirects them to the DNS name of the leader's pod.
-apiVersion: v1
-kind: Service
-metadata: { name: quorate }
-spec:
-  selector: { app.kubernetes.io/name: quorate }
-  ports: [{ name: https, port: 8101 }, { name: client, port: 8201 }]
----
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: { name: quorate }
@@ -58,6 +39,21 @@ spec:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
                 matchLabels: { app.kubernetes.io/name: quorate }
+      # A pod without its own Service must not join: if it became the leader, redirects would fail.
+      initContainers:
+        - name: has-service-in-addresses-yaml
+          image: quorate
+          command: [getent, hosts, "$(POD).$(NAMESPACE).svc"]
+          env:
+            - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+          resources:
+            requests: { cpu: 10m, memory: 64Mi }
+            limits: { memory: 64Mi }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
       containers:
         - name: quorate
           image: quorate
@@ -65,11 +61,12 @@ spec:
           # QUORATE_ARCHIVE and its credentials.
           envFrom: [{ secretRef: { name: quorate-archive, optional: true } }]
           env:
-            # Redirect clients to the DNS name of the pod. The certificate has that name, but not
+            # Redirect clients to the Service of the pod. The certificate has that name, but not
             # the pod's IP address.
             - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
-            - { name: QUORATE_ADVERTISE_HTTP, value: "https://$(POD).members.quorate.svc:8101" }
-            - { name: QUORATE_ADVERTISE_CLIENT, value: "$(POD).members.quorate.svc:8201" }
+            - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+            - { name: QUORATE_ADVERTISE_HTTP, value: "https://$(POD).$(NAMESPACE).svc:8101" }
+            - { name: QUORATE_ADVERTISE_CLIENT, value: "$(POD).$(NAMESPACE).svc:8201" }
           ports:
             - { name: peer, containerPort: 7101 }
             - { name: https, containerPort: 8101 }
@@ -89,6 +86,8 @@ spec:
             httpGet: { path: "/readyz?writes=optional", port: https, scheme: HTTPS }
             periodSeconds: 2
             timeoutSeconds: 2
+          # Requests still arrive until the Service for clients has dropped this pod.
+          lifecycle: { preStop: { exec: { command: [sleep, "5"] } } }
           # There is no CPU limit, because a throttled leader misses heartbeats.
           resources:
             requests: { cpu: 500m, memory: 2Gi }

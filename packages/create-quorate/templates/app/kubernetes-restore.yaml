@@ -1,0 +1,25 @@
+# A pod in which you restore the volume of the first node, while no node runs: see the README.
+apiVersion: v1
+kind: Pod
+metadata: { name: seats-restore }
+spec:
+  restartPolicy: Never
+  terminationGracePeriodSeconds: 1
+  automountServiceAccountToken: false
+  securityContext:
+    runAsNonRoot: true
+    fsGroup: 1000
+    fsGroupChangePolicy: OnRootMismatch
+    seccompProfile: { type: RuntimeDefault }
+  containers:
+    - name: restore
+      # Use the image of kubernetes.yaml.
+      image: seats:0.1.0
+      command: [sleep, infinity]
+      envFrom: [{ secretRef: { name: seats } }]
+      securityContext:
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities: { drop: [ALL] }
+      volumeMounts: [{ name: data, mountPath: /data }]
+  volumes: [{ name: data, persistentVolumeClaim: { claimName: data-seats-0 } }]
