@@ -1,0 +1,136 @@
+// Follows the service's guides on a real Kubernetes, in another namespace, while a client writes.
+import { expect, test } from "vitest";
+import { startBucket } from "../../src/deploy-files/bucket.ts";
+import {
+  isolateKubernetes,
+  loadImage,
+  lowerRequests,
+  scale,
+  startClientPod,
+  volumeOf,
+} from "../../src/deploy-files/kubernetes.ts";
+import { allowFirstStart, copyProject } from "../../src/deploy-files/projects.ts";
+import { step } from "../../src/deploy-files/steps.ts";
+import { Writer } from "../../src/deploy-files/writer.ts";
+
+type Site = Awaited<ReturnType<typeof prepare>>;
+
+const guide = "docs/deploy/kubernetes.md";
+const backupGuide = "docs/operate/backup.md";
+const image = "registry.example/quorate:0.1.0";
+
+test("the service loses no write in a rolling restart, with lost volumes, or in a restore", async () => {
+  const site = await prepare();
+  const { shell, follow } = site;
+  allowFirstStart(shell, "cluster.json");
+  await follow(step(guide, "apply -k .\nkubectl -n quorate rollout status"));
+  const writer = await startWriter(site);
+  const addresses = await advertisedAddresses(site, writer);
+
+  const bucket = await startBucket(shell);
+  shell.write("archive.env", bucket.envFile);
+  await follow(step(guide, "create secret"));
+  for (const pod of ["quorate-0", "quorate-1", "quorate-2"]) {
+    await writer.progress();
+    const volume = await volumeOf(shell, pod);
+    await follow(step(guide, "delete pvc", { "quorate-1": pod }));
+    expect(await volumeOf(shell, pod)).not.toBe(volume);
+  }
+  expect(await writer.lost()).toEqual([]);
+  // Otherwise a cached DNS response would send redirected clients to a pod that is gone.
+  expect(await advertisedAddresses(site, writer)).toEqual(addresses);
+
+  await expect.poll(() => check(site)).toMatch(/index \d+ +lag 0 ms/);
+  await follow(step(backupGuide, "apply -f restore.yaml"));
+  await follow(step(backupGuide, "exec restore"));
+  await startRestored(site);
+  await writer.progress();
+  expect(await writer.lost()).toEqual([]);
+});
+
+test("the service starts after a correction, shrinks, restores an hourly backup, and grows", async () => {
+  const site = await prepare();
+  const { shell, follow } = site;
+  await shell.run("kubectl apply --warnings-as-errors -k .");
+  await expect.poll(() => shell.run("kubectl logs quorate-0")).toContain("bootstrapUntil");
+  allowFirstStart(shell, "cluster.json");
+  await follow(step(guide, "delete pod -l"));
+  const writer = await startWriter(site);
+  await writer.pause();
+
+  // A pod does not start without its Service. Afterwards, it leaves a claim with the old cluster.
+  await shell.run("kubectl delete service/quorate-3; kubectl scale sts/quorate --replicas 4");
+  await expect.poll(() => shell.run("kubectl get pod quorate-3")).toMatch(/Init:(Error|Crash)/);
+  await shell.run("kubectl apply -f addresses.yaml");
+  await scale(shell, "quorate", 4);
+  await scale(shell, "quorate", 3);
+
+  await shell.run(`
+    kubectl create job backup --from cronjob/quorate-backup
+    kubectl wait --for condition=Complete job/backup --timeout 5m`);
+  await follow(step(backupGuide, "apply -f restore.yaml", { apply: "apply --warnings-as-errors" }));
+  const latest = await shell.run("kubectl exec restore -- ls /backups | grep snapshot$ | tail -1");
+  const fromFile = {
+    "quorate archive list s3://shop/production": "ls /backups",
+    "s3://shop/production": `/backups/${latest.trim()}`,
+  };
+  await follow(step(backupGuide, "exec restore", fromFile));
+  await startRestored(site);
+
+  await writer.progress();
+  shell.replace("nodes.yaml", "replicas: 3", "replicas: 5");
+  shell.replace("cluster.json", '"voters": 3', '"voters": 5');
+  await follow(step(guide, "apply -k .\nkubectl -n quorate rollout restart"));
+  expect(await check(site)).toContain("5 voters");
+  expect(await writer.lost()).toEqual([]);
+});
+
+/** Follows the guide up to the start, except for `bootstrapUntil`. */
+async function prepare() {
+  const { shell: deploy, namespace } = await isolateKubernetes(await copyProject("service"));
+  const shell = deploy.in("kubernetes");
+  const renamed = (script: string) =>
+    script.replaceAll(/(?<=-n )quorate|quorate(?=\.svc)/g, namespace);
+  await deploy.run(step(guide, "docker build", { [`docker push ${image}`]: "" }));
+  await loadImage(deploy, image);
+  await deploy.run(renamed(step(guide, "tls init")));
+  shell.replace("kustomization.yaml", "namespace: quorate", `namespace: ${namespace}`);
+  // The rule for separate machines cannot hold on one machine, but the server can validate it.
+  await shell.run("kubectl apply --dry-run=server --warnings-as-errors -f nodes.yaml");
+  shell.replace("nodes.yaml", /^ {6}affinity:\n(?: {8}.*\n)+/m, "");
+  lowerRequests(shell, "nodes.yaml");
+  return { shell, namespace, follow: (script: string) => shell.run(renamed(script)) };
+}
+
+async function startWriter({ shell, namespace }: Site): Promise<Writer> {
+  const writer = new Writer(shell, {
+    kind: "service",
+    node: await startClientPod(shell, image),
+    urls: [`https://quorate.${namespace}.svc:8101`],
+    token: shell.read("app.token"),
+    ca: shell.read("tls/ca.pem"),
+  });
+  await writer.progress();
+  return writer;
+}
+
+function check({ follow }: Site): Promise<string> {
+  return follow(step(guide, "members wait"));
+}
+
+async function startRestored(site: Site): Promise<void> {
+  await site.follow(step(backupGuide, "for claim in"));
+  await site.follow(step(backupGuide, "--replicas 1"));
+  expect(await check(site)).toContain("3 voters");
+}
+
+/** Resolves with the IP addresses to which a client can be redirected. */
+async function advertisedAddresses({ shell }: Site, writer: Writer): Promise<Set<string>> {
+  const { text } = await writer.request("/v1/status");
+  const members: readonly { readonly http: string | null }[] = JSON.parse(text).members;
+  const hosts = members.flatMap(({ http }) => URL.parse(http ?? "")?.hostname ?? []);
+  const lines = await shell.run(`kubectl exec client -- getent hosts ${hosts.join(" ")}`);
+  const addresses = new Set(lines.match(/^\S+/gm));
+  expect(addresses.size).toBe(3);
+  return addresses;
+}
