@@ -89,11 +89,12 @@ async function publish(move: { root: string; temporary: string; path: string }):
 
 /** Node reports EROFS, EDQUOT and EIO of a recursive `mkdir` as ENOENT. A plain one names them. */
 async function throwRealCause(error: NodeJS.ErrnoException): Promise<never> {
-  if (error.code === "ENOENT" && error.path !== undefined) {
-    await mkdir(error.path, PRIVATE_FOLDERS.mode).catch((cause: unknown) => {
-      // For a broken symbolic link, ENOENT is right.
-      if (codeOf(cause) !== "EEXIST") throw cause;
-    });
+  if (error.code !== "ENOENT" || error.path === undefined) throw error;
+  try {
+    await mkdir(error.path, PRIVATE_FOLDERS.mode);
+  } catch (cause) {
+    // For a broken symbolic link, ENOENT is right.
+    if (codeOf(cause) !== "EEXIST") throw cause;
   }
   throw error;
 }

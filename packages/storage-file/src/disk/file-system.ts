@@ -292,11 +292,12 @@ async function makeDirectory(path: string): Promise<void> {
 
 /** Node reports EROFS, EDQUOT and EIO of a recursive `mkdir` as ENOENT. A plain one names them. */
 async function throwRealCause(error: NodeJS.ErrnoException): Promise<never> {
-  if (error.code === "ENOENT" && error.path !== undefined) {
-    await mkdir(error.path, PRIVATE_DIRECTORY_PERMISSIONS).catch((cause: unknown) => {
-      // For a broken symbolic link, ENOENT is right.
-      if (codeOf(cause) !== "EEXIST") throw cause;
-    });
+  if (error.code !== "ENOENT" || error.path === undefined) throw error;
+  try {
+    await mkdir(error.path, PRIVATE_DIRECTORY_PERMISSIONS);
+  } catch (cause) {
+    // For a broken symbolic link, ENOENT is right.
+    if (codeOf(cause) !== "EEXIST") throw cause;
   }
   throw error;
 }

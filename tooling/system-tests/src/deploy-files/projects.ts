@@ -1,7 +1,7 @@
 // The folders that users deploy: a copy of `deploy`, and the generated applications. They get the
 // packages of the working tree, as docs/own-project.md describes.
 import { cpSync, existsSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { onTestFinished } from "vitest";
