@@ -17,7 +17,8 @@ x-node: &node
       - --eval
       - fetch("http://127.0.0.1:8080/readyz").then(({ ok }) => ok || process.exit(1))
     interval: 5s
-    start_period: 30s
+    # A node that has lost its volume copies all data first. `up --wait` fails after this time.
+    start_period: 5m
   # After SIGTERM, a node hands over its leadership and its vote.
   stop_grace_period: 20s
   restart: unless-stopped

@@ -10,7 +10,10 @@ export function isolateCompose(parent: Shell): Shell {
   shell.replace("compose.yaml", /"127\.0\.0\.1:\d+:/g, '"127.0.0.1::');
   onTestFinished(async ({ task }) => {
     if (task.result?.state === "fail") console.log(await shell.run("docker compose logs -n 40"));
-    await shell.run("docker compose --profile '*' down --volumes --rmi local --timeout 0");
+    await shell.run("docker compose --profile '*' down --volumes --timeout 0");
+    // `down --rmi` removes the images at the same time, which can fail if they share layers.
+    await shell.run(`
+      docker images --format '{{.Repository}}' "$COMPOSE_PROJECT_NAME-*" | xargs -r docker rmi`);
   });
   return shell;
 }

@@ -27,7 +27,7 @@ describe.skipIf(obstacle)(`a read-only disk is named as the cause${skipped(obsta
 
   test.each([".", "new/shop"])("by an archive in %s", async (folder) => {
     const archive = directoryArchive(join(point, folder));
-    await expect(archive.put("key", Readable.from([]), {})).rejects.toMatchObject({
+    await expect(archive.put("key", Readable.from([]), { sizeBytes: 0 })).rejects.toMatchObject({
       message: expect.stringContaining("EROFS"),
       hint: expect.stringContaining("ReadWritePaths"),
     });
