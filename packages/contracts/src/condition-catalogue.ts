@@ -92,7 +92,9 @@ export const incidentCatalogue: Readonly<Record<string, ErrorDescription>> = {
   },
   QUORATE_RESTORE_AT_START: {
     title: "A node without data restores its archive",
-    hint: "If the node should have had data, check its volume. Writes after that point are lost.",
+    hint:
+      "If the node should have had data, check its volume. Writes after that point are lost. " +
+      "Locks and jobs wait for their old holders, or until locks.endRestoreWait is called.",
   },
   QUORATE_CLOSE_HOOK_FAILED: {
     title: "A hook of beforeClose failed",

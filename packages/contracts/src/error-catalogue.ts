@@ -321,6 +321,11 @@ const descriptions = {
         "The archive belongs to another cluster",
         "Give these nodes a new prefix. If they should have the archive's data, restore it.",
       ),
+      replaced: permanent(
+        "A restored cluster has replaced this cluster",
+        "If that cluster is right, stop these nodes, move their data aside, and restore. " +
+          "Otherwise stop it, and move the folder with its id out of the archive.",
+      ),
       forked: permanent(
         "Two clusters in the archive have writes that the other lacks",
         "Stop the wrong cluster, and move the folder with its id out of the archive. " +

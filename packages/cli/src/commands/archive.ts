@@ -96,7 +96,8 @@ function describeCluster(archived: ArchivedCluster): string {
   ]);
   return [
     `Cluster ${cluster} with the id ${clusterId}: ${size}\n`,
-    descent ? `Restored from index ${descent.index} of cluster ${descent.sourceId}.\n` : "",
+    // A SQLite file has no index.
+    descent?.index ? `Restored from index ${descent.index} of cluster ${descent.sourceId}.\n` : "",
     tableText(["FROM", "TO", "INDEXES"], rows),
     periods.length > 1 ? "The gaps between these periods cannot be restored.\n" : "",
     ...problems.map((problem) => `Problem: ${problem}\n`),

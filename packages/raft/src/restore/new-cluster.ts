@@ -214,8 +214,7 @@ export async function fillStores(
   return { index, term };
 }
 
-function descentFrom({ clusterId, last: { index } }: ClusterData): Descent | undefined {
-  if (index === 0) return undefined;
+function descentFrom({ clusterId, last: { index } }: ClusterData): Descent {
   return {
     parentId: clusterId,
     parentEndIndex: index,

@@ -109,7 +109,7 @@ test("a parent that grows is a fork: both report it, and no ancestor expires", a
   await switchTo(cluster, child.disk);
   await cluster.write("cde", 10_000);
 
-  expect(cluster.reports).toEqual(Array(2).fill("n1 QUORATE_ARCHIVE_FAILED/forked"));
+  expect(cluster.reports.filter((report) => report.endsWith("/forked"))).toHaveLength(2);
   await expect(cluster.restore()).rejects.toMatchObject(fork);
   expect(await cluster.restore({ clusterId: parent.id })).toBe("ax");
   expect(await cluster.restore({ clusterId: child.id })).toBe("abcde");
@@ -182,4 +182,54 @@ test("a time that two lives claim is ambiguous", async () => {
   await cluster.write("yz");
 
   await expect(cluster.restore({ at })).rejects.toThrow("before or after a restore");
+});
+
+test("a parent that only starts and stops makes no fork, and reports its successor", async () => {
+  const cluster = await archived("a");
+  const disk = cluster.disks.get("n1");
+  await nextLife(cluster, "b");
+
+  await switchTo(cluster, disk);
+  await cluster.clock.run(3000);
+  await cluster.stop("n1");
+
+  expect(cluster.reports).toEqual(["n1 QUORATE_ARCHIVE_FAILED/replaced"]);
+  expect(await cluster.restore()).toBe("ab");
+});
+
+test("a line stays one line without a cluster in its middle", async () => {
+  const cluster = await archived("a");
+  await nextLife(cluster, "b");
+  const { clusterId = "" } = cluster.node("n1");
+  const at = cluster.now;
+  await nextLife(cluster, "c");
+
+  for (const key of cluster.keys("log")) if (key.startsWith(clusterId)) cluster.objects.delete(key);
+
+  expect(await cluster.restore()).toBe("abc");
+  await expect(cluster.restore({ at })).rejects.toMatchObject({ details: { reason: "outside" } });
+});
+
+test("a drill under another name neither uploads nor deletes", async () => {
+  const cluster = await archived("a", 7000);
+  await cluster.loseAndRestore({}, { cluster: "drill" });
+  const keys = [...cluster.objects.keys()];
+
+  await cluster.start("n1", { cluster: "drill" });
+  await cluster.write("xyz", 5000);
+
+  expect(cluster.reports).toEqual(["n1 QUORATE_ARCHIVE_FAILED/foreign"]);
+  expect([...cluster.objects.keys()]).toEqual(keys);
+});
+
+test("a cluster from a file uploads its writes, so no restore silently omits them", async () => {
+  const cluster = await archived("a");
+  const unknown = { parentId: "none", parentEndIndex: 0, sourceId: "none" };
+  await cluster.loseAndRestore({}, { descent: { ...unknown, index: 0, restoredAtMs: 0 } });
+
+  await cluster.startAll();
+  await cluster.write("b");
+
+  await expect(cluster.restore()).rejects.toMatchObject(fork);
+  expect(await cluster.restore({ clusterId: cluster.node("n1").clusterId })).toBe("ab");
 });

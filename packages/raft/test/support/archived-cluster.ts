@@ -4,6 +4,7 @@ import { type Archive, fullCodeOf } from "@quorate/contracts";
 import { memoryArchive, memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { onTestFinished } from "vitest";
 import {
+  type ArchivedData,
   listArchive,
   readArchive,
   type ReadArchiveOptions,
@@ -114,10 +115,14 @@ export class ArchivedCluster extends TestCluster {
   }
 
   /** Replaces all disks, and restores the archive on n1, which does not start yet. */
-  async loseAndRestore(options: ReadArchiveOptions = {}): Promise<void> {
+  async loseAndRestore(
+    options: ReadArchiveOptions = {},
+    changes: Partial<ArchivedData> = {},
+  ): Promise<void> {
     await this.clock.settle(this.close());
     for (const id of this.ids) this.disks.set(id, memoryDisk());
-    const data = await readArchive(this.archive, { clock: this.clock, ...options });
+    const archived = await readArchive(this.archive, { clock: this.clock, ...options });
+    const data = { ...archived, ...changes };
     const stores = {
       storage: this.storage("n1"),
       snapshots: memorySnapshotStore(this.disks.get("n1")),

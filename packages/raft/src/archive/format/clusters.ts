@@ -9,6 +9,8 @@ import { addToRuns, segmentsFrom } from "./runs.ts";
 export type Cluster = {
   readonly clusterId: string;
   readonly descent: Descent | undefined;
+  /** The descent that names the nearest ancestor with objects: usually `descent` itself. */
+  readonly link: Descent | undefined;
   /** Ascending by index. */
   readonly snapshots: readonly Listed[];
   /** The runs from the latest snapshot on: see runs.ts. */
@@ -19,17 +21,21 @@ export type Cluster = {
   readonly endIndex: number;
 };
 
+type Unlinked = Omit<Cluster, "link">;
+
 /** Yields the id of each cluster that has an object. */
 export async function* clusterIdsIn(archive: Archive): AsyncIterable<string> {
   for await (const clusterId of foldersIn(archive)) {
-    if (await hasObjects(archive, clusterId)) yield clusterId;
+    if ((await anyObjectOf(archive, clusterId)) !== undefined) yield clusterId;
   }
 }
 
-export async function hasObjects(archive: Archive, clusterId: string): Promise<boolean> {
+export async function anyObjectOf(
+  archive: Archive,
+  clusterId: string,
+): Promise<Listed | undefined> {
   const snapshot = await firstIn(archive, { clusterId, folder: "snapshots" });
-  const object = snapshot ?? (await firstIn(archive, { clusterId, folder: "log" }));
-  return object !== undefined;
+  return snapshot ?? firstIn(archive, { clusterId, folder: "log" });
 }
 
 /** Returns the clusters that have an object, in the order of their last writes. */
@@ -38,20 +44,38 @@ export async function clustersIn(archive: Archive): Promise<readonly Cluster[]> 
   for await (const folder of foldersIn(archive)) folders.push(folder);
   // A descent is uploaded before its cluster's objects, so each of those folders has it by now.
   const descents = await descentsIn(archive);
-  const clusters: Cluster[] = [];
+  const clusters: Unlinked[] = [];
   // A server that lists by time instead of by key can hide a successor from `foldersIn`.
   for (const clusterId of new Set([...folders, ...descents.keys()])) {
     const cluster = await readCluster(archive, clusterId, descents.get(clusterId));
     if (cluster !== undefined) clusters.push(cluster);
   }
-  return clusters.toSorted((one, other) => one.last.lastMs - other.last.lastMs);
+  clusters.sort((one, other) => one.last.lastMs - other.last.lastMs);
+  return clusters.map((cluster) => withLink(cluster, clusters, descents));
+}
+
+/** An operator ends a fork by removing a cluster. That must not split the rest of its line. */
+function withLink(
+  cluster: Unlinked,
+  all: readonly Unlinked[],
+  descents: ReadonlyMap<string, Descent>,
+): Cluster {
+  const unused = new Map(descents);
+  let link = cluster.descent;
+  while (link !== undefined) {
+    const { parentId } = link;
+    if (all.some(({ clusterId }) => clusterId === parentId)) break;
+    link = unused.get(parentId);
+    unused.delete(parentId);
+  }
+  return { ...cluster, link };
 }
 
 async function readCluster(
   archive: Archive,
   clusterId: string,
   descent: Descent | undefined,
-): Promise<Cluster | undefined> {
+): Promise<Unlinked | undefined> {
   const snapshots = await listFolder(archive, { clusterId, folder: "snapshots", index: 0 });
   const tail: Listed[] = [];
   for await (const segment of segmentsFrom(archive, clusterId, snapshots.at(-1)?.index ?? 0)) {

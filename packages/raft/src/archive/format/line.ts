@@ -16,25 +16,25 @@ export function findCluster(
 /** Returns a cluster and its ancestors, oldest first. */
 export function lineTo(head: Cluster, clusters: readonly Cluster[]): readonly Cluster[] {
   const others = clusters.filter((cluster) => cluster !== head);
-  const parent = findCluster(others, head.descent?.parentId);
+  const parent = findCluster(others, head.link?.parentId);
   return parent === undefined ? [head] : [...lineTo(parent, others), head];
 }
 
 /** Returns the clusters that have no successor. */
 export function headsOf(clusters: readonly Cluster[]): readonly Cluster[] {
-  const parentIds = new Set(clusters.map(({ descent }) => descent?.parentId));
+  const parentIds = new Set(clusters.map(({ link }) => link?.parentId));
   return clusters.filter(({ clusterId }) => !parentIds.has(clusterId));
 }
 
 export function forksOf(clusters: readonly Cluster[]): readonly LineFork[] {
   const forks: LineFork[] = [];
-  for (const { clusterId, descent } of clusters) {
-    const parent = findCluster(clusters, descent?.parentId);
-    if (descent === undefined || parent === undefined) continue;
-    if (parent.endIndex <= descent.parentEndIndex) continue;
+  for (const { clusterId, link } of clusters) {
+    const parent = findCluster(clusters, link?.parentId);
+    if (link === undefined || parent === undefined) continue;
+    if (parent.endIndex <= link.parentEndIndex) continue;
     const problem =
       `cluster ${parent.clusterId} reaches index ${parent.endIndex}, ` +
-      `but cluster ${clusterId} has replaced it at index ${descent.parentEndIndex}`;
+      `but cluster ${clusterId} has replaced it at index ${link.parentEndIndex}`;
     forks.push({ clusterId, problem });
   }
   const [firstId, ...otherIds] = headsOf(clusters).map(({ clusterId }) => clusterId);

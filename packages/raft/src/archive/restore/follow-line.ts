@@ -23,18 +23,18 @@ export async function placeOfIndex(line: Scope, cluster: Cluster, index: number)
 
 /** A time belongs to the cluster that ran then, even if a later restore has undone its writes. */
 export async function placeOfTime(line: Scope, cluster: Cluster, atMs: number): Promise<Place> {
-  const { descent } = cluster;
+  const { descent, link } = cluster;
   const parent = ancestorsOf(line, cluster).at(-1);
-  if (parent !== undefined && descent !== undefined) {
+  if (parent !== undefined && link !== undefined) {
     if (atMs < (await firstTimeOf(line, cluster))) {
       // Between the loss of the parent and its restore, nobody could write.
-      const isInOutage = parent.last.lastMs < atMs && atMs <= descent.restoredAtMs;
-      const isAtEnd = isInOutage && parent.endIndex === descent.parentEndIndex;
+      const isInOutage = parent.last.lastMs < atMs && atMs <= link.restoredAtMs;
+      const isAtEnd = isInOutage && parent.endIndex === link.parentEndIndex;
       return isAtEnd
         ? placeOfIndex(line, parent, parent.endIndex)
         : placeOfTime(line, parent, atMs);
     }
-    if (atMs < descent.restoredAtMs - TOLERATED_SLACK_MS) {
+    if (atMs < link.restoredAtMs - TOLERATED_SLACK_MS) {
       const problem = `a clock was wrong, so ${formatTime(atMs)} may be before or after a restore`;
       throw notRestorable("ambiguousTime", problem, await choicesIn(line));
     }

@@ -3,10 +3,11 @@
 
 import { type Archive, QuorateError } from "@quorate/contracts";
 import type { Loop } from "../../driver/loop.ts";
-import { type Cluster, clustersIn, hasObjects } from "../format/clusters.ts";
-import { descentKeyOf } from "../format/descents.ts";
+import { anyObjectOf, type Cluster, clustersIn } from "../format/clusters.ts";
+import { descentKeyOf, descentsIn } from "../format/descents.ts";
 import { describeForks, findCluster, forksOf, headsOf, lineTo } from "../format/line.ts";
 import { putNote } from "../format/object.ts";
+import { checkOwnership } from "./ownership.ts";
 import { Retention } from "./retention.ts";
 import type { SegmentPlan } from "./segment-plan.ts";
 import type { Source } from "./source.ts";
@@ -15,6 +16,7 @@ type Parts = {
   readonly archive: Archive;
   readonly source: Source;
   readonly loop: Loop;
+  readonly cluster: string;
   readonly retentionMs: number;
   /** The longest time between two snapshots. A short retention needs frequent checks. */
   readonly intervalMs: number;
@@ -34,27 +36,34 @@ export class LineKeeper {
   #dueAtMs = 0;
   /** A cluster without relatives causes no fork while its uploads stay at this index. */
   #aloneAtIndex: number | undefined;
-  #fork: QuorateError | undefined;
+  #conflict: QuorateError | undefined;
 
   constructor(parts: Parts) {
     this.#parts = parts;
     this.#retention = new Retention(parts.archive);
   }
 
-  /**
-   * Must precede the cluster's first object. Rejects if the archive belongs to another line, such
-   * as when a laptop with old data has the URL of production.
-   */
+  /** Must precede the cluster's first object. Rejects if the archive belongs to another line. */
   async enter(archive: Archive): Promise<void> {
-    const { source, loop } = this.#parts;
-    const parentId = loop.descent()?.parentId;
-    // A long line takes many listings, and each failure among them would delay the first upload.
-    const hasParent = parentId !== undefined && (await hasObjects(archive, parentId));
-    if (!hasParent) await checkIsNotForeign(archive, source.clusterId);
+    const { source, loop, cluster } = this.#parts;
+    await checkOwnership(archive, {
+      cluster,
+      clusterId: source.clusterId,
+      descent: loop.descent(),
+    });
     await this.#putDescent(archive);
   }
 
-  /** Rejects for as long as the line has a fork. `endIndex` is 0 until the uploads work. */
+  /** Returns true if this cluster has a successor, so that any upload makes a fork. */
+  async isReplaced(archive: Archive): Promise<boolean> {
+    for (const [clusterId, { parentId }] of await descentsIn(archive)) {
+      if (parentId !== this.#parts.source.clusterId) continue;
+      if ((await anyObjectOf(archive, clusterId)) !== undefined) return true;
+    }
+    return false;
+  }
+
+  /** Rejects while there is a fork or a successor. `endIndex` is 0 until the uploads work. */
   async runIfDue(endIndex: number): Promise<void> {
     const { loop, intervalMs, segmentPlan } = this.#parts;
     const isNeeded = endIndex > 0 && endIndex !== this.#aloneAtIndex;
@@ -64,7 +73,7 @@ export class LineKeeper {
       const maxPauseMs = Math.max(MAX_PAUSE_MS, UPLOADS_PER_CHECK * segmentPlan.intervalMs);
       this.#pauseMs = Math.min(2 * this.#pauseMs, maxPauseMs);
     }
-    if (this.#fork !== undefined) throw this.#fork;
+    if (this.#conflict !== undefined) throw this.#conflict;
   }
 
   async #check(endIndex: number): Promise<void> {
@@ -78,10 +87,8 @@ export class LineKeeper {
       return;
     }
     this.#aloneAtIndex = clusters.length === 1 ? endIndex : undefined;
-    const forks = forksOf(clusters);
-    this.#fork = forks.length > 0 ? forked(describeForks(archive.name, forks)) : undefined;
-    const isOnlyHead = forks.length === 0 && headsOf(clusters).includes(own);
-    if (isOnlyHead) await this.#deleteExpiredAncestors(own, clusters);
+    this.#conflict = conflictOf(archive, own, clusters);
+    if (this.#conflict === undefined) await this.#deleteExpiredAncestors(own, clusters);
   }
 
   async #deleteExpiredAncestors(own: Cluster, clusters: readonly Cluster[]): Promise<void> {
@@ -102,17 +109,20 @@ export class LineKeeper {
   }
 }
 
-async function checkIsNotForeign(archive: Archive, ownId: string): Promise<void> {
-  const clusters = await clustersIn(archive);
-  const ids = clusters.flatMap(({ clusterId, descent }) => [clusterId, descent?.parentId]);
-  const latest = clusters.at(-1);
-  if (latest === undefined || ids.includes(ownId)) return;
+function conflictOf(
+  { name }: Archive,
+  own: Cluster,
+  clusters: readonly Cluster[],
+): QuorateError | undefined {
+  const code = "QUORATE_ARCHIVE_FAILED";
+  const forks = forksOf(clusters);
+  if (forks.length > 0) {
+    return new QuorateError({ code, reason: "forked", message: describeForks(name, forks) });
+  }
+  const [head = own] = headsOf(clusters);
+  if (head === own) return undefined;
   const message =
-    `the archive ${archive.name} belongs to cluster ${latest.clusterId}, ` +
-    `which cluster ${ownId} does not continue, so nothing is uploaded`;
-  throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "foreign", message });
-}
-
-function forked(message: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "forked", message });
+    `cluster ${head.clusterId} has replaced this cluster ${own.clusterId} in the archive ${name}, ` +
+    "so these nodes may serve old data, and their next write makes a fork";
+  return new QuorateError({ code, reason: "replaced", message });
 }

@@ -18,6 +18,7 @@ const URGENT_REASONS = new Set<string | undefined>([
   "corrupt",
   "foreign",
   "forked",
+  "replaced",
 ]);
 const TOLERATED_LAG_MS = 30_000;
 

@@ -123,7 +123,7 @@ export class Source {
     for (const [position, [index, atMs, slackMs]] of [...times.entries()].toReversed()) {
       const previousIndex = times[position - 1]?.[0] ?? baseIndex;
       const covered = entries.slice(previousIndex - baseIndex, index - baseIndex);
-      const keepsSlack = slackMs === 0 || covered.some((entry) => this.#isWrite(entry));
+      const keepsSlack = slackMs === 0 || covered.some((entry) => this.isWrite(entry));
       if (keepsSlack) nextWriteMs = atMs - slackMs;
       narrowed.push([index, atMs, Math.min(slackMs, Math.max(0, atMs - nextWriteMs))]);
     }
@@ -135,7 +135,7 @@ export class Source {
     for (let readIndex = index; readIndex < this.commitIndex; ) {
       const lastIndex = Math.min(this.commitIndex, readIndex + SEGMENT_ENTRIES);
       const entries = await this.read(readIndex + 1, lastIndex);
-      const write = entries.find((entry) => this.#isWrite(entry));
+      const write = entries.find((entry) => this.isWrite(entry));
       if (write !== undefined) {
         const range = { firstIndex: write.index, lastIndex: write.index };
         const [, atMs, slackMs] = required(this.#parts.timeline.between(range)[0]);
@@ -146,7 +146,7 @@ export class Source {
     return Infinity;
   }
 
-  #isWrite(entry: Entry): boolean {
+  isWrite(entry: Entry): boolean {
     return entry.kind === "command" && this.#parts.isIdleEntry?.(entry) !== true;
   }
 

@@ -55,6 +55,8 @@ export class Uploader {
   #stranded: Listed | undefined;
   /** The entries after `#endIndex` up to this index are idle entries, which wait for a write. */
   #idleIndex = 0;
+  /** This entry is worth an upload. While it waits for the interval, no round checks it again. */
+  #dueIndex = 0;
   /** A snapshot waits for the entries up to this index, even if they are idle entries. */
   #snapshotIndex = 0;
 
@@ -176,21 +178,29 @@ export class Uploader {
     return this.#reach(nextIndex);
   }
 
-  /** Returns true if the log has no entry after `endIndex` that is worth an upload of its own. */
+  /**
+   * Returns true if the log has no entry after `endIndex` that is worth an upload of its own. In a
+   * cluster with a successor, only a write is: a mere start or stop must not make a fork.
+   */
   async #isIdleAfter(endIndex: number): Promise<boolean> {
-    const { isIdleEntry } = this.#parts;
+    const { isIdleEntry = () => false } = this.#parts;
     const { source } = this;
-    if (isIdleEntry === undefined || this.#leading.signal.aborted) return false;
+    const isReplaced = async () => endIndex > 0 && this.#line.isReplaced(this.#logArchive);
     if (endIndex + 1 < source.firstIndex || endIndex < this.#snapshotIndex) return false;
+    if (this.#dueIndex > endIndex) return false;
     // Single entries are read, because under load the first of them already decides.
     for (let index = Math.max(endIndex, this.#idleIndex); index < source.commitIndex; ) {
       index += 1;
       const entries = await source.read(index, index);
-      if (!entries.every(isIdleEntry)) return false;
+      const hasWrite = entries.some((entry) => source.isWrite(entry));
+      if (hasWrite || !(entries.every(isIdleEntry) || (await isReplaced()))) {
+        this.#dueIndex = index;
+        return false;
+      }
       this.#idleIndex = index;
       this.#progress?.onIdleUpTo(index);
     }
-    return true;
+    return !this.#leading.signal.aborted || isReplaced();
   }
 
   async #uploadSnapshotIfDue(archive: Archive): Promise<void> {

@@ -1,0 +1,48 @@
+// Keeps a cluster out of the archive of another line. A laptop with old data would otherwise spoil
+// the restore of production, and a drill would count as its successor, and let its objects expire.
+
+import { type Archive, QuorateError, reasonOf } from "@quorate/contracts";
+import type { Descent } from "../../members/identity/descent.ts";
+import { anyObjectOf, clustersIn } from "../format/clusters.ts";
+import type { Listed } from "../format/keys.ts";
+import { readHeader } from "../format/object.ts";
+
+type Newcomer = {
+  readonly cluster: string;
+  readonly clusterId: string;
+  readonly descent: Descent | undefined;
+};
+
+/**
+ * Rejects with `QUORATE_ARCHIVE_FAILED/foreign`, unless the archive is empty, already knows the
+ * newcomer, or the newcomer was restored under the name of the archive's cluster.
+ */
+export async function checkOwnership(archive: Archive, newcomer: Newcomer): Promise<void> {
+  const { cluster, clusterId, descent } = newcomer;
+  // A long line takes many listings, and each failure among them would delay the first upload.
+  const ofParent = descent && (await anyObjectOf(archive, descent.parentId));
+  const object = ofParent ?? (await objectOfStranger(archive, clusterId));
+  if (object === undefined) return;
+  const owner = (await clusterNameIn(archive, object)) ?? cluster;
+  if (descent !== undefined && owner === cluster) return;
+  const message =
+    `the archive ${archive.name} belongs to cluster "${owner}" (${object.clusterId}), ` +
+    `which cluster "${cluster}" (${clusterId}) does not continue, so nothing is uploaded`;
+  throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "foreign", message });
+}
+
+async function objectOfStranger(archive: Archive, ownId: string): Promise<Listed | undefined> {
+  const clusters = await clustersIn(archive);
+  const ids = clusters.flatMap(({ clusterId, descent }) => [clusterId, descent?.parentId]);
+  return ids.includes(ownId) ? undefined : clusters.at(-1)?.last;
+}
+
+/** An old object that is corrupted, or in cold storage, must not stop the uploads for ever. */
+async function clusterNameIn(archive: Archive, { key }: Listed): Promise<string | undefined> {
+  try {
+    return (await readHeader(archive, key)).cluster;
+  } catch (error) {
+    if (reasonOf(error) === "unreachable" || reasonOf(error) === "missing") throw error;
+    return undefined;
+  }
+}
