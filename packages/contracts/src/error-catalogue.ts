@@ -342,7 +342,8 @@ const descriptions = {
       ),
       severalClusters: rejection(
         "The clusters in the archive are not one line",
-        "Choose one by its id, or move the folder with the wrong id out of the archive.",
+        "Choose one with quorate restore --cluster-id, " +
+          "or move the folder with the wrong id out of the archive.",
       ),
       outside: rejection(
         "The point is in no period of the archive",
@@ -350,7 +351,7 @@ const descriptions = {
       ),
       growing: rejection(
         "Another node still writes to the archive",
-        "If this node replaces that node, stop it and start again. Otherwise use another archive.",
+        "To replace the old node, stop it before this one starts. Otherwise use another archive.",
       ),
       unfinished: rejection(
         "The data directory has an unfinished restore",

@@ -105,9 +105,10 @@ function describeCluster(archived: ArchivedCluster): string {
   ].join("");
 }
 
-function describeVerdict({ periods, problems }: ArchivedCluster): string {
+function describeVerdict({ periods, problems, forks }: ArchivedCluster): string {
   const end = periods.at(-1)?.to;
   if (end === undefined) return `Nothing can be restored.\n${PROBLEM_HINT}`;
   if (problems.length > 0) return `Only the listed periods can be restored.\n${PROBLEM_HINT}`;
+  if (forks.length > 0) return "All objects are intact, but the fork needs a decision.\n";
   return `All objects are intact. A restore reaches ${pointText(end)}.\n`;
 }

@@ -117,7 +117,8 @@ function conflictOf(
   const code = "QUORATE_ARCHIVE_FAILED";
   const forks = forksOf(clusters);
   if (forks.length > 0) {
-    return new QuorateError({ code, reason: "forked", message: describeForks(name, forks) });
+    const message = `${describeForks(name, forks)}. This node belongs to cluster ${own.clusterId}`;
+    return new QuorateError({ code, reason: "forked", message });
   }
   const [head = own] = headsOf(clusters);
   if (head === own) return undefined;

@@ -15,6 +15,7 @@ const BROKER_HINT = "check the broker, its permissions, and the connections to i
 const RESTORE_HINT =
   "if its disks are lost, stop the empty nodes, move their data directories aside, and run " +
   "quorate restore ARCHIVE --data DIRECTORY for one node. " +
+  "Without peers, restoreIfEmpty does that. " +
   "For a new cluster, as on a laptop, set another archive or none";
 
 type ReasonAndHint = readonly [reason: string, hint: string | undefined];
