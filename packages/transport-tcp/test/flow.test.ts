@@ -114,7 +114,9 @@ test("a peer that reads nothing delays no other peer, and costs no more than its
   await using stuck = await RawServer.listen("n2");
   stage.tell("n2", stuck.address);
   const limits = { maxMessageBytes: megabyte, appendQueueBytes: megabyte };
-  const [n1, n3] = [await stage.start("n1", { limits }), await stage.start("n3")];
+  // On a busy machine, the silent peer would be disconnected, and its queue dropped.
+  const timeouts = { idleMs: 600_000 };
+  const [n1, n3] = [await stage.start("n1", { limits, timeouts }), await stage.start("n3")];
   const sendBulk = () => {
     for (let count = 0; count < 50; count += 1) n1.transport.send(append("n1", "n2", 20_000));
   };
