@@ -18,7 +18,7 @@ test("a database returns from three lost volumes, and its first life stays resto
   shell.write(".env", shell.read(".env") + bucket.envFile);
   const start = step(readme, "docker run --detach", {
     seats: name,
-    "--publish 127.0.0.1:8080:8080": `--network ${name}`,
+    "-p 127.0.0.1:8080:8080": `--network ${name}`,
   });
   const loseVolume = `docker rm --force ${name}; docker volume rm ${name}`;
   await shell.run(`docker network create ${name}`);
