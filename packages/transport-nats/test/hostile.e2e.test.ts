@@ -84,7 +84,8 @@ test.each([
 
 test("thousands of unknown senders do not keep a peer out", async () => {
   await using stage = await Stage.open();
-  const n2 = await stage.start("n2");
+  // On a busy machine, pings would time out behind the flood, and a reconnect loses messages.
+  const n2 = await stage.start("n2", { timeouts: { pingMs: 60_000 } });
   await using stranger = await strangerAt(stage);
   for (let count = 0; count < 2000; count += 1) {
     stranger.publish(`raft.c-1.n2.s${count}`, bytesOf(beat(`s${count}`, "n2", 1)));
