@@ -268,7 +268,7 @@ function pick<T>(random: Draw, list: readonly T[]): T {
   return item;
 }
 
-function generator(seed: number): Draw {
-  const next = mulberry(seed);
+function generator(start: number): Draw {
+  const next = mulberry(start);
   return (below) => Math.floor(next() * below);
 }

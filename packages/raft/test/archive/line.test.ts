@@ -61,8 +61,8 @@ test("a cluster that is lost during its first uploads loses no inherited write",
   };
   await cluster.startAll();
   await cluster.write("x");
-  const [, { periods = [] } = {}] = await listArchive(cluster.archive);
-  expect(periods[0]?.to.index).toBeLessThan(8);
+  const [, successor] = await listArchive(cluster.archive);
+  expect(successor?.periods[0]?.to.index).toBeLessThan(8);
 
   expect(await cluster.restore()).toBe("abcdefg");
 });
@@ -123,8 +123,9 @@ test("two successors of one parent are a fork, until one folder is moved away", 
   await nextLife(cluster, "bc", { clusterId });
   await expect(cluster.restore()).rejects.toMatchObject(fork);
 
-  for (const key of cluster.objects.keys())
+  for (const key of cluster.objects.keys()) {
     if (key.startsWith(wrongId)) cluster.objects.delete(key);
+  }
   await cluster.clock.run(10_000);
 
   expect(await cluster.restore()).toBe("abc");

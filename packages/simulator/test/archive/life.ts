@@ -91,8 +91,9 @@ export class Life {
 export async function textOf({ source, entries }: ArchivedData): Promise<string> {
   const machine = new Text();
   if (source !== undefined) await machine.restore(source.chunks());
-  for await (const batch of entries())
+  for await (const batch of entries()) {
     machine.apply(batch.filter(({ kind }) => kind === "command"));
+  }
   return machine.query();
 }
 
