@@ -34,7 +34,7 @@ export class Activities implements Disposable {
   }
 }
 
-/** Returns a function that waits for the next result of a watch, which stays open until it fails. */
+/** Returns a function that waits for the next result of one long-lived watch. */
 export function following(open: () => AsyncIterable<unknown>): () => Promise<void> {
   let watch = open()[Symbol.asyncIterator]();
   return async () => {
