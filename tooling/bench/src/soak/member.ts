@@ -39,7 +39,7 @@ const db = await openDatabase({
   archive,
   // With their defaults, these histories would still be filling at the end of the run.
   archiveRetentionMs: 7 * 60_000,
-  snapshots: { everyEntries: 500, retainEntries: 500 },
+  snapshots: { everyEntries: 2000, retainEntries: 1000 },
   stateLimits: { feedBytes: 2 ** 20 },
 });
 const { node } = db;
@@ -57,8 +57,10 @@ const actions = {
     const followTable = following(() => node.watch.notes.get(own.id));
     const followSql = following(() => db.watch`select max(id), sum(unicode(text)) from notes`);
     activities.repeat("command", 1500, () => node.call.notes.put({ key: own.id, text: anyText() }));
-    activities.repeat("statement", 6000, writeWithKey);
-    activities.repeat("transaction", 6000, writeInTransaction);
+    // A database remembers 16,384 commits and 4,096 transactions. With fewer writes, those
+    // histories would still be filling in the second half of the run, and look like a leak.
+    activities.repeat("statement", 300, writeWithKey);
+    activities.repeat("transaction", 800, writeInTransaction);
     activities.repeat("table watch", 1000, followTable);
     activities.repeat("SQL watch", 1000, followSql);
     activities.repeat("new SQL watch", 10_000, () =>
@@ -75,7 +77,7 @@ const actions = {
 };
 
 function writeWithKey(): Promise<unknown> {
-  const values = [randomInt(ROWS), anyText()];
+  const values = [randomInt(ROWS), randomUUID()];
   return db.execute("replace into notes values (?, ?)", values, { idempotencyKey: randomUUID() });
 }
 
