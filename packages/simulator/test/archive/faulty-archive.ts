@@ -15,8 +15,14 @@ export class FaultyStore {
   readonly #random: SeededRandom;
   readonly #faultRate: number;
   readonly #outage: { readonly fromMs: number; readonly toMs: number };
+  readonly #healedAtMs: number;
 
-  constructor(random: SeededRandom) {
+  /**
+   * From `healedAtMs` on, an empty store has no faults, because no cluster bootstraps without it. A
+   * store with objects keeps them: its cluster must serve clients anyway.
+   */
+  constructor(random: SeededRandom, healedAtMs = Infinity) {
+    this.#healedAtMs = healedAtMs;
     this.#random = random;
     this.#faultRate = random.pick([0, 0.02, 0.08]);
     const fromMs = random.between(0, 30_000);
@@ -38,7 +44,13 @@ export class FaultyStore {
 
   #request({ world, process }: Caller, effect: () => void): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
-    if (!process.isAlive || this.#strikes("hung")) return promise;
+    if (!process.isAlive) return promise;
+    if (world.nowMs >= this.#healedAtMs && this.#objects.size === 0) {
+      effect();
+      process.postResult(1, resolve);
+      return promise;
+    }
+    if (this.#strikes("hung")) return promise;
     const delayMs = this.#random.between(1, this.#strikes("slow") ? 4000 : 40);
     const isAway = world.nowMs >= this.#outage.fromMs && world.nowMs < this.#outage.toMs;
     const hasEffect = !isAway && !this.#strikes("failed");

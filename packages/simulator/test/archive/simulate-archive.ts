@@ -14,11 +14,12 @@ import { FaultyStore } from "./faulty-archive.ts";
 /** The simulator puts the applied index in front of each snapshot. */
 const SNAPSHOT_HEADER_BYTES = 8;
 const RESTORES_PER_PERIOD = 6;
+const DURATION_MS = 30_000;
 
 /** Returns how often the rare situations occurred. */
 export async function simulateArchive(seed: number): Promise<Readonly<Record<string, number>>> {
   const random = new SeededRandom(seed);
-  const store = new FaultyStore(random.fork());
+  const store = new FaultyStore(random.fork(), DURATION_MS);
   const archiveRetentionMs = random.pick([3000, 15_000, 1e9]);
   const pinnedBytes = random.pick([2000, 2 ** 28]);
   const states = new Map<number, string>();
@@ -37,7 +38,7 @@ export async function simulateArchive(seed: number): Promise<Readonly<Record<str
   await simulate({
     seed,
     nodes: random.pick([1, 3, 3, 5]),
-    durationMs: 30_000,
+    durationMs: DURATION_MS,
     // Empty nodes do not bootstrap beside their archive. simulate-line.ts restores them.
     mayLoseCluster: false,
     snapshots: { everyEntries: random.pick([20, 150]), retainEntries: 5 },
