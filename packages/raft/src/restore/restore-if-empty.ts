@@ -3,6 +3,7 @@
 
 import {
   type Archive,
+  type Clock,
   fullCodeOf,
   isQuorateError,
   QuorateError,
@@ -12,12 +13,13 @@ import { conditionOf } from "@quorate/contracts/internal";
 import { formatTime, notRestorable } from "../archive/restore/choices.ts";
 import type { ArchivedData } from "../archive/restore/data.ts";
 import { readArchive } from "../archive/restore/read-archive.ts";
+import { pause } from "../archive/upload/pause.ts";
 import { DEFAULT_INTERVAL_MS } from "../archive/upload/segment-plan.ts";
 import type { AnyNodeOptions } from "../driver/options.ts";
 import { type LoadedStores, reportDuringStart } from "../driver/recovery.ts";
 import { RestoreTarget } from "./restore-target.ts";
 
-type Options = AnyNodeOptions & { readonly archive: Archive };
+type Options = AnyNodeOptions & { readonly archive: Archive; readonly clock: Clock };
 
 const FIRST_RETRY_MS = 500;
 const MAX_RETRY_MS = 5000;
@@ -32,13 +34,13 @@ export async function restoreIfEmpty(
   loaded: LoadedStores,
   options: AnyNodeOptions,
 ): Promise<LoadedStores> {
-  const { archive } = options;
+  const { archive, clock = systemClock } = options;
   const target = new RestoreTarget(loaded, options);
   if (archive === undefined || target.hasOwnData) return loaded;
   let reported: string | undefined;
   for (let retryMs = FIRST_RETRY_MS; ; retryMs = Math.min(2 * retryMs, MAX_RETRY_MS)) {
     try {
-      return await restoreLatest(target, { ...options, archive });
+      return await restoreLatest(target, { ...options, archive, clock });
     } catch (error) {
       const code = fullCodeOf(error);
       // An archive that has become empty during a restore is probably not mounted.
@@ -48,7 +50,7 @@ export async function restoreIfEmpty(
       if (code !== reported) reportDuringStart({ ...conditionOf(error), detail }, options);
       reported = code;
     }
-    await wait(retryMs, options);
+    await pause(clock, retryMs);
   }
 }
 
@@ -60,7 +62,7 @@ async function restoreLatest(target: RestoreTarget, options: Options): Promise<L
   const point = `index ${data.last.index} (${formatTime(data.timeMs)})`;
   report(`this node has no data, and restores ${archive.name} up to ${point}`, options);
 
-  await wait(2 * archiveIntervalMs + WATCH_MARGIN_MS, options);
+  await pause(clock, 2 * archiveIntervalMs + WATCH_MARGIN_MS);
   await checkHasNotGrown(data, options);
   const restored = await target.write(data, () => checkHasNotGrown(data, options));
   report(`this node has restored ${archive.name} up to ${point}`, options);
@@ -88,8 +90,4 @@ function otherCluster(data: ArchivedData, { archive, cluster }: Options): Quorat
 
 function report(detail: string, options: Options): void {
   reportDuringStart({ code: "QUORATE_RESTORE_AT_START", detail }, options);
-}
-
-function wait(ms: number, { clock = systemClock }: AnyNodeOptions): Promise<void> {
-  return new Promise((resolve) => void clock.schedule(clock.now() + ms, resolve));
 }

@@ -159,11 +159,12 @@ export class SnapshotWork {
   }
 
   /**
-   * Repeats a compaction that the pin has limited. A node with a full disk applies no more writes,
-   * so no further snapshot would free that space.
+   * Repeats a snapshot or a compaction that the pin has limited. A node with a full disk applies no
+   * more writes, so nothing else would free that space.
    */
   releasePin(): void {
     const { storage, input } = this.#parts;
+    if (this.#isLatestInherited) this.#takeIfDue();
     if (this.#held === undefined) return;
     const { snapshotIndex: index, pinnedIndex } = this.#held;
     const isReleased = storage.isDiskLow === true || this.#pinnedIndex() > pinnedIndex;
@@ -238,6 +239,12 @@ export class SnapshotWork {
     return this.#retryAtMs !== Number.POSITIVE_INFINITY;
   }
 
+  /** True while a restored cluster has only the snapshot from which it was restored. */
+  get #isLatestInherited(): boolean {
+    const { index } = this.#latest;
+    return index > 0 && index <= (this.#parts.descent()?.index ?? 0);
+  }
+
   /** Returns Infinity if the pinned entries are too large. A part of them would close no gap. */
   #indexBeforePin(): number {
     const { raft, storage } = this.#parts;
@@ -255,7 +262,11 @@ export class SnapshotWork {
     const { freeBytes } = this.#parts.storage;
     const isDue =
       entries >= everyEntries || hasOutgrown({ entries, bytes, freeBytes }, this.#latest.sizeBytes);
-    if (isDue) this.take().catch((error: unknown) => this.#onFailed(error));
+    if (!isDue) return;
+    // The archive of a restored cluster begins with the latest snapshot. If a new one replaced it
+    // before its upload, the moments between the two could never be restored.
+    if (this.#isLatestInherited && this.#indexBeforePin() <= this.#latest.index) return;
+    this.take().catch((error: unknown) => this.#onFailed(error));
   }
 
   /** Makes the state of this moment durable. The node continues to work meanwhile. Thesis 5.1. */

@@ -1,5 +1,5 @@
 // Restored clusters continue their parents in one archive, until two of them run side by side.
-import { memoryDisk } from "@quorate/memory";
+import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { listArchive, type ReadArchiveOptions, verifyArchive } from "../../src/index.ts";
 import { ArchivedCluster } from "../support/archived-cluster.ts";
@@ -65,6 +65,41 @@ test("a cluster that is lost during its first uploads loses no inherited write",
   expect(successor?.periods[0]?.to.index).toBeLessThan(8);
 
   expect(await cluster.restore()).toBe("abcdefg");
+});
+
+/** The successor begins with a snapshot, and writes "xyz" while its archive is away. */
+async function withLateFirstUpload(retainBytes: number) {
+  const snapshots = { everyEntries: 2, retainBytes };
+  const cluster = await new ArchivedCluster(1, {
+    archiveRetentionMs: 56_000,
+    snapshots,
+  }).startAll();
+  await cluster.write("abcdefg", 2000);
+  await cluster.loseAndRestore();
+  cluster.isAway = true;
+  await cluster.startAll();
+  await cluster.write("x");
+  const afterX = new Date(cluster.now.getTime() - 1);
+  await cluster.write("yz");
+  cluster.isAway = false;
+  await cluster.clock.run(6000);
+  return { cluster, afterX };
+}
+
+test("the first moments of a successor stay restorable if its first upload is late", async () => {
+  const { cluster, afterX } = await withLateFirstUpload(2 ** 20);
+
+  expect(await cluster.restore({ at: afterX })).toBe("abcdefgx");
+  await cluster.stop("n1");
+  const postponed = await memorySnapshotStore(cluster.disks.get("n1")).load();
+  expect(postponed?.index).toBe(cluster.node("n1").currentStatus().commitIndex);
+});
+
+test("a successor whose log outgrows the pin before its first upload leaves a gap", async () => {
+  const { cluster, afterX } = await withLateFirstUpload(1);
+
+  await expect(cluster.restore({ at: afterX })).rejects.toThrow("inside a gap");
+  expect(await cluster.restore()).toBe("abcdefgxyz");
 });
 
 test("the first upload of a successor does not depend on a listing of the whole line", async () => {

@@ -55,7 +55,8 @@ export async function findTime(excerpt: Excerpt, atMs: number): Promise<number> 
   if (segment === undefined) {
     const loss = period && describeLoss(period);
     if (loss !== undefined) throw notRestorable("damaged", loss, await choicesIn(excerpt));
-    throw await outside(period === periods.at(-1) ? "after the last write in" : "inside a gap of");
+    const isEnd = period === periods.at(-1) && clusterId === excerpt.clusters.at(-1)?.clusterId;
+    throw await outside(isEnd ? "after the last write in" : "inside a gap of");
   }
   const { times } = await readHeader(excerpt.archive, segment.key);
   const [index = 0, timeMs = 0, slackMs = 0] = times.find(([upTo]) => upTo > found.index) ?? [];
