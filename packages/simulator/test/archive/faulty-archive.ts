@@ -12,6 +12,7 @@ type Request = (effect?: () => void) => Promise<void>;
 export class FaultyStore {
   readonly counts = { failed: 0, hung: 0, slow: 0, unanswered: 0, repeated: 0, deleted: 0 };
   readonly #objects = new Map<string, Uint8Array>();
+  readonly #deletedKeys = new Set<string>();
   readonly #random: SeededRandom;
   readonly #faultRate: number;
   readonly #outage: { readonly fromMs: number; readonly toMs: number };
@@ -32,6 +33,15 @@ export class FaultyStore {
   /** The objects without any fault, as a later restore sees them. */
   get healed(): Archive {
     return this.#archive(async (effect) => effect?.());
+  }
+
+  /**
+   * Like `healed`, without the expired objects that a repeated upload has brought back. Until they
+   * expire again, a listing rightly reports that the entries after them are missing.
+   */
+  get withoutRevived(): Archive {
+    const objects = [...this.#objects].filter(([key]) => !this.#deletedKeys.has(key));
+    return this.#archive(async (effect) => effect?.(), new Map(objects));
   }
 
   get objectCount(): number {
@@ -68,8 +78,7 @@ export class FaultyStore {
     return strikes;
   }
 
-  #archive(request: Request): Archive {
-    const objects = this.#objects;
+  #archive(request: Request, objects = this.#objects): Archive {
     const { counts } = this;
     const name = "simulated:";
     return {
@@ -98,6 +107,7 @@ export class FaultyStore {
       delete: (key) =>
         request(() => {
           if (objects.delete(key)) counts.deleted += 1;
+          this.#deletedKeys.add(key);
         }),
     };
   }

@@ -57,10 +57,9 @@ class Line {
     await this.#run(OUTAGE_MS);
 
     const clusters = await listArchive(store.healed);
-    assert.deepEqual(
-      clusters.flatMap(({ problems, forks }) => [...problems, ...forks]),
-      [],
-    );
+    const forks = clusters.flatMap((cluster) => cluster.forks);
+    const unexpired = await listArchive(store.withoutRevived);
+    assert.deepEqual([...forks, ...unexpired.flatMap(({ problems }) => problems)], []);
     const own = clusters.find(({ clusterId }) => clusterId === life.clusterId);
     if (own !== undefined || life.archived.length > 0) {
       this.#lives.push(life);
