@@ -98,6 +98,7 @@ test.each<Moment>([
   service.status = status;
   Object.assign(service, fields);
   expect((await service.request("GET", "/livez")).status).toBe(200);
+  expect((await service.request("GET", "/livez?settings=changed")).status).toBe(200);
   const reply = await service.request("GET", "/readyz");
   expect(reply).toMatchObject({
     status: 503,
@@ -126,6 +127,20 @@ test("a node that has stopped because of an error is not alive", async () => {
   expect((await service.request("GET", "/livez")).status).toBe(503);
   expect((await service.request("GET", "/readyz")).status).toBe(503);
   expect((await service.request("GET", "/v1/status")).status).toBe(200);
+});
+
+test("changed settings ask for a restart only while an empty node waits", async () => {
+  const probe = async (query: string) => (await service.request("GET", `/livez${query}`)).status;
+  const conditions = [{ code: "QUORATE_NOT_BOOTSTRAPPED", detail: "n1 has no data" }];
+  service.status = { conditions };
+  expect(await probe("?settings=changed")).toBe(503);
+  expect(await probe("?settings=same")).toBe(200);
+  expect(await probe("")).toBe(200);
+
+  service.status = { conditions, incomingSnapshot: { index: 9, receivedBytes: 1, sizeBytes: 4 } };
+  expect(await probe("?settings=changed")).toBe(200);
+  service.status = { conditions: [{ code: "QUORATE_NO_LEADER", detail: "n1 has no leader" }] };
+  expect(await probe("?settings=changed")).toBe(200);
 });
 
 test("a reason that is a sentence gets no second full stop", async () => {

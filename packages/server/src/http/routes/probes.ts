@@ -32,9 +32,17 @@ export function probeRoutes(service: Service): Hono {
   app.get(
     "/livez",
     operation({ summary: "Fails only if a restart would help", responses }),
+    validateQuery({
+      settings: optional(
+        v.picklist(["same", "changed"]),
+        "With changed, an empty node that cannot bootstrap or join a cluster fails too.",
+      ),
+    }),
     (c) => {
       const isFailed = service.node.raft.currentStatus().state === "failed";
-      return probeResponse(c, service, isFailed ? [hasFailed] : []);
+      if (isFailed) return probeResponse(c, service, [hasFailed]);
+      const hasChanged = c.req.valid("query").settings === "changed";
+      return probeResponse(c, service, hasChanged ? bootstrapReasons(service) : []);
     },
   );
 
@@ -65,6 +73,14 @@ export function probeRoutes(service: Service): Hono {
 /** Health checks are served without a token, and for any host name. */
 export function isHealthCheck(path: string): boolean {
   return path === "/livez" || path === "/readyz";
+}
+
+/** Returns why an empty node waits. Its restart interrupts no work, and costs no quorum. */
+function bootstrapReasons({ node: { raft } }: Service): readonly string[] {
+  const { conditions, incomingSnapshot } = raft.currentStatus();
+  if (incomingSnapshot !== undefined) return [];
+  const waits = conditions.filter(({ code }) => code === "QUORATE_NOT_BOOTSTRAPPED");
+  return waits.map(({ detail }) => detail);
 }
 
 async function readinessOf(service: Service): Promise<Readiness> {
