@@ -71,15 +71,29 @@ spec:
             - { name: peer, containerPort: 7101 }
             - { name: https, containerPort: 8101 }
             - { name: client, containerPort: 8201 }
-          # Allows five minutes for loading the state.
+          # Allows an hour for loading the state, which a restart would begin again.
           startupProbe:
             httpGet: { path: /livez, port: https, scheme: HTTPS }
             periodSeconds: 2
-            failureThreshold: 150
-          # This probe does not depend on other nodes, so a network partition restarts no pod.
+            failureThreshold: 1800
+          # Restarts a failed node, but none that only lacks a quorum. If the settings have changed,
+          # it also restarts an empty node that waits for a cluster, which then loads them.
           livenessProbe:
-            httpGet: { path: /livez, port: https, scheme: HTTPS }
-            timeoutSeconds: 5
+            exec:
+              command:
+                - node
+                - --eval
+                - |
+                  // Kubernetes creates this file at each start of the container.
+                  const startedAt = fs.statSync("/dev/termination-log").mtime;
+                  const isNewer = (folder) => fs.statSync(folder).mtime > startedAt;
+                  const settings = ["config", "tls", "archive"].some(isNewer) ? "changed" : "same";
+                  const url = `https://127.0.0.1:8101/livez?settings=${settings}`;
+                  // A restart does not help against an expired certificate.
+                  https.get(url, { rejectUnauthorized: false }, ({ statusCode }) => {
+                    process.exit(statusCode === 200 ? 0 : 1);
+                  });
+            timeoutSeconds: 15
           # With writes=optional, a cluster whose state is full stays reachable for reads and
           # deletions.
           readinessProbe:
@@ -100,9 +114,13 @@ spec:
             - { name: data, mountPath: /var/lib/quorate }
             - { name: config, mountPath: /etc/quorate/config }
             - { name: tls, mountPath: /etc/quorate/tls }
+            - { name: archive, mountPath: /etc/quorate/archive }
       volumes:
         - { name: config, configMap: { name: quorate } }
         - { name: tls, secret: { secretName: quorate-tls, defaultMode: 0440 } }
+        # Only for the liveness probe: a volume shows a change, but variables do not.
+        - name: archive
+          secret: { secretName: quorate-archive, optional: true, defaultMode: 0440 }
   volumeClaimTemplates:
     - metadata: { name: data }
       spec:

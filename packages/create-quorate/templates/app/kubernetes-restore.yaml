@@ -6,6 +6,7 @@ spec:
   restartPolicy: Never
   terminationGracePeriodSeconds: 1
   automountServiceAccountToken: false
+  enableServiceLinks: false
   securityContext:
     runAsNonRoot: true
     fsGroup: 1000

@@ -8,6 +8,11 @@ spec:
   selector: { app.kubernetes.io/name: seats }
   ports: [{ name: peer, port: 7100 }]
 ---
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: seats }
+data: { QUORATE_PEERS: "seats-peers:7100" }
+---
 # The address for callers. It lists only nodes that are ready.
 apiVersion: v1
 kind: Service
@@ -42,6 +47,8 @@ spec:
       # After SIGTERM, a node hands over its leadership and its vote.
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
+      # A Service named quorate would add variables that begin with QUORATE_.
+      enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         fsGroup: 1000
@@ -57,10 +64,22 @@ spec:
         - name: seats
           # Replace it with the image in your registry.
           image: seats:0.1.0
-          env: [{ name: QUORATE_PEERS, value: "seats-peers:7100" }]
-          # QUORATE_SECRET and QUORATE_BOOTSTRAP_UNTIL: see the README.
-          envFrom: [{ secretRef: { name: seats } }]
+          # The secret has the variables of .env: see the README.
+          envFrom: [{ secretRef: { name: seats } }, { configMapRef: { name: seats } }]
           ports: [{ name: http, containerPort: 8080 }, { name: peer, containerPort: 7100 }]
+          # Restarts an empty node that waits for a cluster, if its variables have changed. A node
+          # that has data, or is too busy to respond, passes.
+          livenessProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - |
+                  # Kubernetes creates the second file at each start of the container.
+                  [ /settings -nt /dev/termination-log ] || exit 0
+                  url='http://127.0.0.1:8101/livez?settings=changed'
+                  ! timeout 10 node --eval "console.log((await fetch('$url')).status)" | grep 503
+            timeoutSeconds: 60
           readinessProbe:
             httpGet: { path: /readyz, port: http }
             periodSeconds: 2
@@ -75,7 +94,13 @@ spec:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: { drop: [ALL] }
-          volumeMounts: [{ name: data, mountPath: /data }]
+          volumeMounts: [{ name: data, mountPath: /data }, { name: settings, mountPath: /settings }]
+      volumes:
+        # Only for the liveness probe: a volume shows a change, but variables do not.
+        - name: settings
+          projected:
+            sources: [{ secret: { name: seats } }, { configMap: { name: seats } }]
+            defaultMode: 0440
   volumeClaimTemplates:
     - metadata: { name: data }
       spec:

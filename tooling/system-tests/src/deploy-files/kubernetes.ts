@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
-import { onTestFinished } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import type { Shell } from "./shell.ts";
 import { required } from "./variables.ts";
 
@@ -65,6 +65,19 @@ export async function scale(shell: Shell, name: string, replicas: number): Promi
 
 export function volumeOf(shell: Shell, pod: string): Promise<string> {
   return shell.run(`kubectl get pvc/data-${pod} -o jsonpath={.spec.volumeName}`);
+}
+
+/** Resolves when each of the first three pods has logged the text since its last start. */
+export async function untilLogged(shell: Shell, name: string, text: string): Promise<void> {
+  for (const pod of [`${name}-0`, `${name}-1`, `${name}-2`]) {
+    await expect.poll(() => shell.run(`kubectl logs ${pod}`), { interval: 5000 }).toContain(text);
+  }
+}
+
+/** Resolves with the number of restarts of each node's container, such as "0 1 0". */
+export function countRestarts(shell: Shell): Promise<string> {
+  const counts = "{.items[*].status.containerStatuses[0].restartCount}";
+  return shell.run(`kubectl get pods -l app.kubernetes.io/name -o jsonpath='${counts}'`);
 }
 
 function describePods(shell: Shell): Promise<string> {

@@ -2,11 +2,13 @@
 import { expect, test } from "vitest";
 import { startBucket } from "../../src/deploy-files/bucket.ts";
 import {
+  countRestarts,
   isolateKubernetes,
   loadImage,
   lowerRequests,
   scale,
   startClientPod,
+  untilLogged,
   volumeOf,
 } from "../../src/deploy-files/kubernetes.ts";
 import { allowFirstStart, copyProject } from "../../src/deploy-files/projects.ts";
@@ -30,6 +32,7 @@ test("the service loses no write in a rolling restart, with lost volumes, or in 
   const bucket = await startBucket(shell);
   shell.write("archive.env", bucket.envFile);
   await follow(step(guide, "create secret"));
+  await follow(step(guide, "restart statefulset quorate"));
   for (const pod of ["quorate-0", "quorate-1", "quorate-2"]) {
     await writer.progress();
     const volume = await volumeOf(shell, pod);
@@ -52,11 +55,12 @@ test("the service starts after a correction, shrinks, restores an hourly backup,
   const site = await prepare();
   const { shell, follow } = site;
   await shell.run("kubectl apply --warnings-as-errors -k .");
-  await expect.poll(() => shell.run("kubectl logs quorate-0")).toContain("bootstrapUntil");
+  await untilLogged(shell, "quorate", "bootstrapUntil has passed");
   allowFirstStart(shell, "cluster.json");
-  await follow(step(guide, "delete pod -l"));
+  await follow(step(guide, "apply -k .\nkubectl -n quorate rollout status"));
   const writer = await startWriter(site);
   await writer.pause();
+  expect(await countRestarts(shell)).toBe("1 1 1");
 
   // A pod does not start without its Service. Afterwards, it leaves a claim with the old cluster.
   await shell.run("kubectl delete service/quorate-3; kubectl scale sts/quorate --replicas 4");

@@ -2,11 +2,13 @@
 import { expect, test } from "vitest";
 import { startBucket } from "../../src/deploy-files/bucket.ts";
 import {
+  countRestarts,
   isolateKubernetes,
   loadImage,
   lowerRequests,
   scale,
   startClientPod,
+  untilLogged,
   volumeOf,
 } from "../../src/deploy-files/kubernetes.ts";
 import { buildImage, copyProject, readmeOf } from "../../src/deploy-files/projects.ts";
@@ -71,11 +73,11 @@ async function startAfterMistake(kind: "app" | "sqlite") {
 
   await shell.run(step(readme, "openssl rand", { "+ 7_200_000": "- 7_200_000" }));
   await shell.run(step(readme, "create secret", strictly));
-  await expect.poll(() => shell.run("kubectl logs seats-0")).toMatch(/bootstrap_?until/i);
+  await untilLogged(shell, "seats", "has passed");
 
   await shell.run(step(readme, "openssl rand"));
   await shell.run(step(readme, "create secret"));
-  await shell.run(step(readme, "kubectl delete pod -l"));
-  await shell.run("kubectl rollout status statefulset/seats");
+  await shell.run("kubectl rollout status statefulset/seats --timeout 8m");
+  expect(await countRestarts(shell)).toBe("1 1 1");
   return { shell, image };
 }
