@@ -118,8 +118,13 @@ async function startWriter({ shell, namespace }: Site): Promise<Writer> {
   return writer;
 }
 
+/** On a starved machine, the single request of `status` can time out. Other failures count. */
 function check({ follow }: Site): Promise<string> {
-  return follow(step(guide, "members wait"));
+  const script = step(guide, "members wait");
+  return follow(script).catch((error: unknown) => {
+    if (!String(error).includes("aborted due to timeout")) throw error;
+    return follow(script);
+  });
 }
 
 async function startRestored(site: Site): Promise<void> {
