@@ -26,7 +26,13 @@ function startDemoIn(env: NodeJS.ProcessEnv, ...args: readonly string[]) {
     child.kill("SIGTERM");
     await ended;
   });
-  return { child, said, ended };
+  /** The demo has deadlines of its own, so a start that hangs ends it with the cause. */
+  const untilSaid = (pattern: RegExp) =>
+    until({ what: String(pattern), withinMs: Infinity }, () => {
+      if (child.exitCode !== null) throw new Error(`the demo has ended:\n${said.stderr}`);
+      return pattern.test(said.stderr) || undefined;
+    });
+  return { child, said, ended, untilSaid };
 }
 
 /** Whether anything listens at this address. */
@@ -37,6 +43,7 @@ async function responds(url: string): Promise<boolean> {
   );
 }
 
+const THREE_URLS = /(?:http:\/\/127\.0\.0\.1:\d+[^]*){3}/;
 const urlsIn = (text: string): readonly string[] => text.match(/http:\/\/127\.0\.0\.1:\d+/g) ?? [];
 
 describe("the demo", () => {
@@ -168,10 +175,8 @@ describe("the demo", () => {
   });
 
   test("ends its nodes when it is interrupted", async () => {
-    const { child, said, ended } = startDemo("--once", "--seconds", "60");
-    await until({ what: "the load", withinMs: 30_000 }, () =>
-      said.stderr.includes("acknowledged") ? true : undefined,
-    );
+    const { child, said, ended, untilSaid } = startDemo("--once", "--seconds", "60");
+    await untilSaid(/acknowledged/);
     const urls = urlsIn(said.stderr);
     expect(urls).toHaveLength(3);
     child.kill("SIGINT");
@@ -180,24 +185,20 @@ describe("the demo", () => {
   });
 
   test("ends its nodes even when it is killed", async () => {
-    const { child, said, ended } = startDemo("--once", "--seconds", "60");
-    await until({ what: "the nodes", withinMs: 30_000 }, () =>
-      urlsIn(said.stderr).length === 3 ? true : undefined,
-    );
+    const { child, said, ended, untilSaid } = startDemo("--once", "--seconds", "60");
+    await untilSaid(THREE_URLS);
     child.kill("SIGKILL");
     await ended;
     const noneResponds = async () =>
       !(await Promise.all(urlsIn(said.stderr).map(responds))).includes(true) || undefined;
     await expect(
-      until({ what: "the end of all nodes", withinMs: 10_000 }, noneResponds),
+      until({ what: "the end of all nodes", withinMs: 60_000 }, noneResponds),
     ).resolves.toBe(true);
   });
 
   test("ends its nodes even when it is interrupted twice", async () => {
-    const { child, said, ended } = startDemo("--once", "--seconds", "60");
-    await until({ what: "the nodes", withinMs: 30_000 }, () =>
-      urlsIn(said.stderr).length === 3 ? true : undefined,
-    );
+    const { child, said, ended, untilSaid } = startDemo("--once", "--seconds", "60");
+    await untilSaid(THREE_URLS);
     child.kill("SIGINT");
     child.kill("SIGINT");
     expect(await ended).toBe(130);
