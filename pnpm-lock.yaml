@@ -642,6 +642,9 @@ importers:
       '@quorate/sqlite':
         specifier: workspace:^
         version: link:../sqlite
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../storage-file
     devDependencies:
       '@quorate/repo':
         specifier: workspace:^

@@ -1,33 +1,37 @@
 // The state that a database and its statements share, and their calls to the node's thread.
 
-import { MessagePort } from "node:worker_threads";
 import type { Value } from "@quorate/sqlite/internal";
-import { type Channel, sharedChannel } from "./channel.ts";
 import { errorOf } from "./errors.ts";
 import { Functions } from "./functions.ts";
-import type { Methods, Target } from "./protocol.ts";
+import type { NodeHandle } from "./link/node-handle.ts";
+import { RemoteSession } from "./link/remote-session.ts";
+import { nodeFor, release } from "./nodes.ts";
+import type { FunctionTraits, Methods, Target } from "./protocol.ts";
 
 type Logger = (sql: string) => void;
-
-let lastId = 0;
 
 export class Connection {
   readonly functions: Functions = new Functions();
   isOpen = true;
-  isInTransaction = false;
   isUnsafe = false;
   hasSafeIntegers = false;
   openIterators = 0;
-  readonly #channel: Channel = sharedChannel();
-  readonly #id: number;
+  readonly #node: NodeHandle;
+  readonly #session: RemoteSession;
   readonly #logger: Logger | undefined;
 
   constructor(target: Target, logger: Logger | undefined) {
-    lastId += 1;
-    this.#id = lastId;
+    this.#node = nodeFor(target);
+    this.#session = new RemoteSession(this.#node, target);
     this.#logger = logger;
-    const { failure } = this.#channel.call({ type: "open", id: this.#id, target });
-    if (failure !== undefined) throw errorOf(failure);
+    const { failure } = this.#session.open();
+    if (failure === undefined) return;
+    release(this.#node);
+    throw errorOf(failure);
+  }
+
+  get isInTransaction(): boolean {
+    return this.#session.isInTransaction;
   }
 
   /** Blocks until the method has ended in the node's thread. */
@@ -36,18 +40,25 @@ export class Connection {
     ...args: Parameters<Methods[Method]>
   ): Awaited<ReturnType<Methods[Method]>> {
     this.checkOpen();
-    const { value, failure, isInTransaction } = this.#channel.call(
-      { type: "call", id: this.#id, method, args },
-      {
-        onCallback: (callback) => this.functions.respond(callback),
-        transfer: args.filter((arg) => arg instanceof MessagePort),
-      },
+    const { value, failure } = this.#session.call({ method, args }, (callback) =>
+      this.functions.respond(callback),
     );
-    this.isInTransaction = isInTransaction;
     this.functions.endStatement();
     if (failure !== undefined) throw errorOf(failure);
     // The thread has called the same method.
     return value as Awaited<ReturnType<Methods[Method]>>;
+  }
+
+  /** Tells the node, and its successors, that reads may call this function. */
+  announceFunction(name: string, traits: FunctionTraits): void {
+    this.call("addFunction", name, traits);
+    this.#session.functions.set(name, traits);
+  }
+
+  /** Uses a link of its own, so that statements can run meanwhile. */
+  async backup(path: string): Promise<void> {
+    const { failure } = await this.#node.newLink().callOnce({ type: "backup", path });
+    if (failure !== undefined) throw errorOf(failure);
   }
 
   /** Passes each statement to the option `verbose`. */
@@ -59,14 +70,15 @@ export class Connection {
   close(): void {
     if (!this.isOpen) return;
     this.checkNoIterators();
-    if (!this.#channel.hasEnded) this.call("close");
+    this.checkOpen();
+    this.#session.close();
     this.isOpen = false;
-    this.isInTransaction = false;
+    release(this.#node);
   }
 
   checkOpen(): void {
     if (!this.isOpen) throw new TypeError("The database connection is not open");
-    if (this.#channel.isInCall) throw busy();
+    if (this.#node.isInCall) throw busy();
   }
 
   checkMayWrite(): void {

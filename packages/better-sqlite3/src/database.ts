@@ -3,9 +3,9 @@
 
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { MessageChannel } from "node:worker_threads";
 import { Connection } from "./connection.ts";
-import { booleanOption, checkType, errorOf, SqliteError, unsupported } from "./errors.ts";
+import { booleanOption, checkType, unsupported } from "./errors.ts";
+import { realPathOf } from "./file/paths.ts";
 import type { Callable, Definition } from "./functions.ts";
 import type {
   AggregateOptions,
@@ -16,45 +16,42 @@ import type {
   RegistrationOptions,
   SerializeOptions,
 } from "./options.ts";
-import type { Failure, FunctionKind } from "./protocol.ts";
+import { type FunctionKind, PROTOCOL_VERSION } from "./protocol.ts";
 import { Statement } from "./statement.ts";
 import { type Body, type Transaction, transactionOf } from "./transaction.ts";
+import { beginsImmediate } from "./variables.ts";
 
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 /** A connection. Its methods are those of better-sqlite3. */
 export class Database {
-  static readonly SqliteError: typeof SqliteError = SqliteError;
-
   readonly name: string;
-  readonly memory: boolean;
+  readonly memory: boolean = false;
   readonly readonly: boolean;
   readonly #connection: Connection;
 
-  constructor(filename?: string | Buffer, options?: Options) {
-    const bytes = Buffer.isBuffer(filename) ? filename : undefined;
-    const name = Buffer.isBuffer(filename) ? ":memory:" : (filename ?? "");
-    if (typeof name === "number") {
-      throw unsupported("a file descriptor cannot be replicated", "pass the name of the file");
-    }
-    checkType(name, "string", "first");
+  constructor(filename: string, options?: Options) {
     const given = options ?? {};
     checkOptions(given);
-    const path = name.trim();
-    this.name = name;
-    this.memory = path === "" || path === ":memory:";
+    const path = filename.trim();
+    this.name = filename;
     this.readonly = booleanOption(given, "readonly");
-    if (this.readonly && this.memory && bytes === undefined) {
-      throw new TypeError("In-memory/temporary databases cannot be readonly");
-    }
-    if (!this.memory) checkPath(path, "open database");
+    checkPath(path, "open database");
     const target = {
-      source: this.memory ? bytes : resolve(path),
+      protocolVersion: PROTOCOL_VERSION,
+      file: realPathOf(path),
       isReadonly: this.readonly,
       mustExist: booleanOption(given, "fileMustExist") || this.readonly,
       timeoutMs: given.timeout ?? 0,
+      beginsImmediate: beginsImmediate(),
+      listen: process.env["QUORATE_LISTEN"] || undefined,
     };
     this.#connection = new Connection(target, given.verbose?.bind(this));
+  }
+
+  /** @internal */
+  static hasCreated(connection: object): boolean {
+    return #connection in connection;
   }
 
   get open(): boolean {
@@ -156,13 +153,7 @@ export class Database {
     checkIsMain(options);
     const totalPages = Number(this.pragma("page_count", { simple: true }));
     options?.progress?.({ totalPages, remainingPages: totalPages });
-    const { port1, port2 } = new MessageChannel();
-    this.#connection.call("startBackup", resolve(path), port2);
-    const failure = await new Promise<Failure | undefined>((settle) => {
-      port1.once("message", settle);
-      port1.once("close", () => settle(backupInterrupted));
-    });
-    if (failure !== undefined) throw errorOf(failure);
+    await this.#connection.backup(resolve(path));
     return { totalPages, remainingPages: 0 };
   }
 
@@ -207,18 +198,11 @@ export class Database {
     const hasSafeIntegers = options.safeIntegers ?? connection.hasSafeIntegers;
     const isDirectOnly = booleanOption(options, "directOnly");
     connection.checkNoIterators();
-    connection.call("addFunction", name.toLowerCase(), { kind, isDirectOnly });
+    connection.announceFunction(name.toLowerCase(), { kind, isDirectOnly });
     connection.functions.add(name.toLowerCase(), { ...parts, arity, hasSafeIntegers });
     return this;
   }
 }
-
-const backupInterrupted: Failure = {
-  code: "QUORATE_WORKER_FAILED",
-  message: "the thread of the database has ended during the backup",
-  hint: "open a new connection, and repeat the backup",
-  outcome: "none",
-};
 
 function checkOptions(options: Options): void {
   checkType(options, "object", "second");

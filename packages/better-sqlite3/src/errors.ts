@@ -16,6 +16,12 @@ export class SqliteError extends Error {
     Object.defineProperty(this.prototype, "name", { value: "SqliteError", writable: true });
   }
 
+  /** A program knows only this class, but its other files throw that of the original. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    if (this !== SqliteError) return super[Symbol.hasInstance](value);
+    return value instanceof Error && value.name === "SqliteError";
+  }
+
   constructor(message: string, code: string) {
     if (typeof code !== "string") throw new TypeError("Expected second argument to be a string");
     super(message);
@@ -35,6 +41,17 @@ export function errorOf({ code, message, hint, outcome, retryable = false }: Fai
 export function unsupported(message: string, hint: string): Error {
   return errorOf({ code: "QUORATE_SQL_REJECTED", message, hint, outcome: "none" });
 }
+
+export function invalidSetting(message: string, hint: string): Error {
+  return errorOf({ code: "QUORATE_OPTIONS_INVALID", message, hint, outcome: "none" });
+}
+
+export const cannotOpen = {
+  code: "SQLITE_CANTOPEN",
+  message: "unable to open database file",
+  hint: "correct the filename, or create the database without readonly and fileMustExist",
+  outcome: "none",
+} as const;
 
 /** Returns `options[name]`, or false if it is absent. */
 export function booleanOption(options: object, name: string): boolean {

@@ -1,39 +1,53 @@
 // The interface of better-sqlite3 on a replicated database. The node runs in another thread, and
 // each call blocks until that thread responds.
 //
+//   register.ts, constructor.ts                 the preload, and the choice of the original
+//   nodes.ts, variables.ts, unreplicated.ts     which file is replicated, and when its node runs
 //   database.ts, statement.ts, transaction.ts   the interface for applications
-//   options.ts                                  the types of its options
 //   parameters.ts, rows.ts, functions.ts        values, by the rules of better-sqlite3
-//   connection.ts, channel.ts, protocol.ts      the blocking calls
-//   thread/                                     the node's thread. See main.ts first.
+//   connection.ts, link/, protocol.ts           the blocking calls
+//   supervisor/                                 runs the node, or reaches it in another process
+//   thread/                                     the node's thread
+//   file/                                       what lies under the name of the program's file
 
-import { Database as Connection } from "./database.ts";
-import { SqliteError } from "./errors.ts";
+import { createRequire } from "node:module";
+import { constructorWith, type DatabaseConstructor } from "./constructor.ts";
+import type { Database as Connection } from "./database.ts";
+import { invalidSetting, SqliteError } from "./errors.ts";
+import { startAtLoad } from "./nodes.ts";
 import type * as options from "./options.ts";
 import type * as statements from "./statement.ts";
 import type * as transactions from "./transaction.ts";
 
-type Opening = [filename?: string | Buffer, options?: options.Options];
-
-type DatabaseConstructor = {
-  new (...opening: Opening): Connection;
-  (...opening: Opening): Connection;
-  readonly prototype: Connection;
-  readonly SqliteError: typeof SqliteError;
-};
+startAtLoad();
 
 /**
- * Opens a connection, with or without `new`. The first connection to a file starts its node, and
- * blocks until that node has caught up. Throws a `SqliteError` if the node cannot start.
+ * Opens a connection, with or without `new`. The first one blocks until its node has caught up.
+ * Throws a `SqliteError` if the node cannot start.
+ *
+ * `:memory:`, a `Buffer`, and any file beside that of `QUORATE_DATABASE` are not replicated. They
+ * need the package better-sqlite3.
  *
  * @example
  * const db = new Database("shop.db");
  * db.prepare("insert into orders (item) values (?)").run("tea");
  */
-const Database = new Proxy(Connection, {
-  apply: (_class, _this, opening: Opening) => new Connection(...opening),
-}) as DatabaseConstructor;
+const Database: DatabaseConstructor = constructorWith(loadOriginal);
 type Database = Connection;
+
+function loadOriginal(): DatabaseConstructor {
+  try {
+    const original: DatabaseConstructor = createRequire(import.meta.url)("better-sqlite3");
+    // An alias may lead back to this package.
+    if (original !== Database) return original;
+  } catch (error) {
+    if (Object(error).code !== "MODULE_NOT_FOUND") throw error;
+  }
+  throw invalidSetting(
+    "a database that is not replicated, such as :memory:, needs the original driver",
+    "run npm install better-sqlite3@latest",
+  );
+}
 
 /** Programs name the types in this way, because `@types/better-sqlite3` does. */
 // oxlint-disable-next-line typescript/no-namespace

@@ -5,9 +5,9 @@ import type { Untyped } from "./functions.ts";
 
 export type Options = {
   readonly?: boolean | undefined;
-  /** Throws `SQLITE_CANTOPEN` for a missing database, except with peers or `restoreIfEmpty`. */
+  /** Throws `SQLITE_CANTOPEN` for a missing database. */
   fileMustExist?: boolean | undefined;
-  /** The least milliseconds for which a call waits for other nodes. It waits 30 000 in any case. */
+  /** The least milliseconds for which opening waits for other nodes. The minimum is 30 000. */
   timeout?: number | undefined;
   /** Called with each statement before it runs. */
   verbose?: ((sql: string) => void) | undefined;

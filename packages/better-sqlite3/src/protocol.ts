@@ -1,16 +1,31 @@
 // The messages between the application's thread and the node's thread, and how a thread blocks
 // until one arrives.
 
-import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
-import type { Origin, Value } from "@quorate/sqlite/internal";
+import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
+import type { Origin, SavedSession, Value } from "@quorate/sqlite/internal";
 
-/** The arguments of the constructor. */
+/** Raise it with every change of a message: a command and its server may be different releases. */
+export const PROTOCOL_VERSION = 1;
+
+/** The absolute paths of a program's file, and of the directory that holds its database. */
+export type Place = { readonly file: string; readonly directory: string };
+
+/** The arguments of the constructor, and the settings of the process that has called it. */
 export type Target = {
-  /** An absolute path, the bytes of a database, or undefined for an empty private database. */
-  readonly source: string | Uint8Array | undefined;
+  readonly protocolVersion: number;
+  readonly file: string;
   readonly isReadonly: boolean;
   readonly mustExist: boolean;
   readonly timeoutMs: number;
+  readonly beginsImmediate: boolean;
+  /** The value of `QUORATE_LISTEN`, which tells the nodes of one machine apart. */
+  readonly listen: string | undefined;
+};
+
+/** The state with which a connection continues after its node has ended. */
+export type SavedConnection = {
+  readonly session: SavedSession;
+  readonly functions: ReadonlyMap<string, FunctionTraits>;
 };
 
 export type Prepared = {
@@ -49,21 +64,30 @@ export type Methods = {
   expand(sql: string, values: readonly Value[]): string[];
   addFunction(name: string, traits: FunctionTraits): void;
   hasExtension(path: string): boolean;
-  /** Returns at once. Later posts the `Failure` of the backup, or undefined, to `done`. */
-  startBackup(path: string, done: MessagePort): void;
   serialize(): Promise<Uint8Array>;
   close(): Promise<void>;
 };
 
+export type Call = {
+  readonly type: "call";
+  readonly id: number;
+  readonly method: keyof Methods;
+  readonly args: readonly unknown[];
+  /** True if a node has ended without a response to this call. */
+  readonly mayHaveRun: boolean;
+};
+
 export type Request =
-  | { readonly type: "open"; readonly id: number; readonly target: Target }
+  | Call
   | {
-      readonly type: "call";
+      readonly type: "open";
       readonly id: number;
-      readonly method: keyof Methods;
-      readonly args: readonly unknown[];
+      readonly target: Target;
+      readonly saved: SavedConnection | undefined;
     }
-  | { readonly type: "exit" };
+  | { readonly type: "backup"; readonly path: string }
+  /** Gets its response when the file exists if the database does, or after some seconds. */
+  | { readonly type: "settle" };
 
 /** An error as data, because a message would carry only its text. */
 export type Failure = {
@@ -91,18 +115,43 @@ export type Response = {
   readonly type: "response";
   readonly value?: unknown;
   readonly failure?: Failure;
-  readonly isInTransaction: boolean;
+  readonly session?: SavedSession | undefined;
 };
 
-/** One end of the channel. Each counter is raised after a message, and wakes its receiver. */
+/** The last message of a node that stops in order. It has responded to each call that has run. */
+export type Goodbye = { readonly type: "goodbye" };
+
+/** The supervisor's message that a link is of no further use. */
+export type Ending = {
+  readonly type: "ending";
+  readonly failure: Failure;
+  /** True if the node starts again at once, here or elsewhere. A new link will reach it. */
+  readonly isTakeover: boolean;
+};
+
+/** One end of a link. Each counter is raised after a message, and wakes its receiver. */
 export type End = {
   readonly port: MessagePort;
   readonly sent: Int32Array;
   readonly received: Int32Array;
 };
 
-export function send({ port, sent }: End, message: unknown, transfer: MessagePort[] = []): void {
-  port.postMessage(message, transfer);
+export function newEnds(): [End, End] {
+  const { port1, port2 } = new MessageChannel();
+  const forth = newCounter();
+  const back = newCounter();
+  return [
+    { port: port1, sent: forth, received: back },
+    { port: port2, sent: back, received: forth },
+  ];
+}
+
+export function newCounter(): Int32Array {
+  return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+}
+
+export function send({ port, sent }: End, message: unknown): void {
+  port.postMessage(message, []);
   raise(sent);
 }
 
@@ -111,25 +160,32 @@ export function raise(counter: Int32Array): void {
   Atomics.notify(counter, 0);
 }
 
-/** Blocks until a message arrives. `beforeWait` can end the wait by throwing. */
-export function receive({ port, received }: End, beforeWait?: () => void): unknown {
+/** Blocks until a message arrives, or until `otherwise` returns a substitute for it. */
+export function receive({ port, received }: End, otherwise?: () => unknown): unknown {
   for (;;) {
     // If a message arrives after this line, the wait below returns at once.
     const count = Atomics.load(received, 0);
-    const next = receiveMessageOnPort(port);
-    if (next !== undefined) return next.message;
-    beforeWait?.();
+    const message: unknown = receiveMessageOnPort(port)?.message ?? otherwise?.();
+    if (message !== undefined) return message;
     Atomics.wait(received, 0, count);
   }
 }
 
-/** The data from which thread/supervisor.ts starts. */
-export type ThreadData = {
-  readonly end: End;
-  /** The script that loads thread/main.ts. */
-  readonly script: string;
+/** The data from which the node's thread starts. */
+export type NodeData = Place & {
+  /** The option `timeout` of the connection for which the node starts, or 0. */
+  readonly timeoutMs: number;
+};
+
+export type SupervisorData = {
+  readonly node: NodeData;
+  /** If true, the node starts without a link. */
+  readonly isEager: boolean;
   /** Raised when the supervisor runs. */
   readonly started: Int32Array;
-  /** Receives the reason for which the node's thread has ended. */
-  readonly crashes: MessagePort;
+  /** Raised when it ends. */
+  readonly stopped: Int32Array;
 };
+
+/** The supervisor's part of a link. It posts the `Ending` to `endings`. */
+export type NewLink = { readonly end: End; readonly endings: MessagePort };

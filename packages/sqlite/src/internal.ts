@@ -3,7 +3,7 @@
 export { parametersOf } from "./parameter-check.ts";
 export { controlOf, traitsOfPragma } from "./sessions/control.ts";
 export { splitScript } from "./sessions/script.ts";
-export { Session } from "./sessions/session.ts";
+export { type SavedSession, Session } from "./sessions/session.ts";
 export { categoryOf, isQuery } from "./sql/categories.ts";
 export type { Setup } from "./sql/connection.ts";
 export {
@@ -17,3 +17,4 @@ export {
 } from "./sql/statement.ts";
 export { temporaryRoot } from "./sql/temporary-files.ts";
 export { tokensOf } from "./sql/tokens.ts";
+export { hashOfFile, versionOfFile } from "./start/read-without-trace.ts";

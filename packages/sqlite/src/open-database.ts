@@ -88,6 +88,7 @@ async function openIn<S extends State>(
     statementHangMs,
     signal,
     pageLimits,
+    creation,
     data: _data,
     ...ofStart
   } = options;
@@ -116,6 +117,7 @@ async function openIn<S extends State>(
   const { database, opened } = await startDatabase({
     directory,
     from: imported === undefined ? undefined : resolve(imported),
+    creation,
     restoreIfEmpty: options.restoreIfEmpty,
     setup,
     timeoutMs,

@@ -8,6 +8,7 @@ import type { State } from "@quorate/state";
 import type { StartOptions } from "quorate";
 import { startOptions } from "quorate/internal";
 import type { PageLimits } from "./replication/replicated-pages.ts";
+import type { CreationRules } from "./start/origin.ts";
 
 type OwnOptions<S extends State> = {
   /**
@@ -45,6 +46,8 @@ type OwnOptions<S extends State> = {
    * @internal
    */
   readonly pageLimits?: Partial<PageLimits>;
+  /** @internal */
+  readonly creation?: CreationRules;
 };
 
 /** The options of `openDatabase`: its own, and those of `start`. */
@@ -80,7 +83,7 @@ export function checkDatabaseOptions(options: unknown): void {
       ? 'pass { data: directory } or { data: ":memory:" }; the option from imports a SQLite file'
       : "correct this option of openDatabase";
   check(object(ownSchemas), { name: "", value: options, hint });
-  const { pageLimits: _internal, ...given } = Object(options);
+  const { pageLimits: _limits, creation: _creation, ...given } = Object(options);
   const own = Object.entries(ownSchemas).map(([name, each]) => [name, { check: each }] as const);
   const offered = [...own, ...Object.entries(startOptions)].filter(([name]) => !reserved.has(name));
   checkOptionNames("openDatabase", given, Object.fromEntries(offered));

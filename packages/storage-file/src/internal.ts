@@ -1,7 +1,8 @@
-// File operations, for the command line and `@quorate/sqlite`.
+// File operations, for the command line, `@quorate/sqlite` and `@quorate/better-sqlite3`.
 // These functions do not check their arguments, and follow semantic versioning.
 
 export { DatabaseFolder } from "./database-folder.ts";
 export { createFile, nodeFileSystem, numbersIn, readBytes, readFile } from "./disk/file-system.ts";
 export type { FileSystem, OpenFile, OpenMode } from "./disk/file-system.ts";
+export { withSocketPath } from "./disk/socket-path.ts";
 export { checkNoWalIsMissing } from "./missing-wal.ts";

@@ -4,18 +4,13 @@
 // thread. A write runs on the leader, which may be another process. So the writer gets no proxies,
 // even if this node leads: a program would otherwise work until the first failover.
 
+import { randomInt } from "node:crypto";
 import type { DatabaseSync, SQLOutputValue } from "node:sqlite";
 import { messageOf } from "@quorate/contracts";
 import type { Setup } from "@quorate/sqlite/internal";
-import {
-  type Callback,
-  type End,
-  type FunctionTraits,
-  receive,
-  type Returned,
-  send,
-} from "../protocol.ts";
-import { rejection } from "./failures.ts";
+import { rejection } from "../failures.ts";
+import type { FunctionTraits } from "../protocol.ts";
+import { Callbacks } from "./callbacks.ts";
 
 type Inventory = {
   readonly builtIn: ReadonlySet<string>;
@@ -27,16 +22,14 @@ type Inventory = {
 const SETUP_HINT = "add it in the option setup, in the module that QUORATE_OPTIONS_FILE names";
 
 export class FunctionProxies {
-  callCount = 0;
-  readonly #end: End;
   readonly #usersSetup: Setup | undefined;
   readonly #proxies = new Map<string, FunctionTraits>();
   readonly #readers = new Set<DatabaseSync>();
   #inventory: Inventory | undefined;
-  #lastGroup = 0;
+  /** A read that is repeated after a takeover must not continue the totals of its first run. */
+  #lastGroup = randomInt(2 ** 47);
 
-  constructor(end: End, usersSetup: Setup | undefined) {
-    this.#end = end;
+  constructor(usersSetup: Setup | undefined) {
     this.#usersSetup = usersSetup;
   }
 
@@ -70,7 +63,7 @@ export class FunctionProxies {
     const options = { varargs: true, useBigIntArguments: true, directOnly: isDirectOnly };
     if (kind === "scalar") {
       reader.function(name, options, (...args) =>
-        this.#call({ name, step: "call", group: 0, args }),
+        Callbacks.call({ name, step: "call", group: 0, args }),
       );
       return;
     }
@@ -78,7 +71,7 @@ export class FunctionProxies {
     const stepOf =
       (step: "step" | "inverse") =>
       (group: number, ...args: SQLOutputValue[]) => {
-        this.#call({ name, step, group, args });
+        Callbacks.call({ name, step, group, args });
         return group;
       };
     reader.aggregate<number>(name, {
@@ -86,17 +79,8 @@ export class FunctionProxies {
       start: () => ++this.#lastGroup,
       step: stepOf("step"),
       ...(kind === "window" && { inverse: stepOf("inverse") }),
-      result: (group) => this.#call({ name, step: "result", group, args: [] }),
+      result: (group) => Callbacks.call({ name, step: "result", group, args: [] }),
     });
-  }
-
-  #call(callback: Omit<Callback, "type">) {
-    this.callCount += 1;
-    send(this.#end, { type: "callback", ...callback });
-    // The application sends no request until its statement has ended.
-    const returned = receive(this.#end) as Returned;
-    if ("error" in returned) throw new Error(returned.error);
-    return returned.value;
   }
 
   #forgetClosedReaders(): void {
@@ -119,7 +103,7 @@ export function explainMissing(error: unknown, names: ReadonlySet<string>): unkn
 }
 
 export function functionInTransaction(name = "a function of the application"): Error {
-  const message = `${name} works only in reads, and not in a transaction that writes`;
+  const message = `${name} works only in reads, and not in a transaction that writes or is immediate`;
   return rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
 }
 

@@ -1,66 +1,56 @@
-// The node's thread. It serves one request at a time, because the application waits for each.
+// The node's thread. It ends with its node, and the supervisor then reports the cause.
 //
-//   nodes.ts, place.ts   which node a filename means, and when that node starts and stops
+//   shared-node.ts       starts and stops the node; see also options-file.ts
+//   caller.ts            serves one thread of an application, in this process or in another
 //   open-connection.ts   one connection, as a session of @quorate/sqlite
 //   statements.ts        what a statement does, judged by its text
+//   remedies.ts          the errors of SQL whose remedy only this driver knows
 //   migration-turn.ts    lets the nodes migrate one after the other
-//   functions.ts         calls the functions of the application
+//   functions.ts         calls the functions of the application; see also callbacks.ts
 
-import { writeSync } from "node:fs";
-import { format } from "node:util";
-import { workerData } from "node:worker_threads";
-import { type End, type Request, type Response, send } from "../protocol.ts";
-import { failureOf } from "./failures.ts";
-import { Nodes } from "./nodes.ts";
-import { OpenConnection } from "./open-connection.ts";
+import { setTimeout as delay } from "node:timers/promises";
+import { parentPort, workerData } from "node:worker_threads";
+import { failureOf } from "../failures.ts";
+import { print } from "../print.ts";
+import type { End, Failure } from "../protocol.ts";
+import { Caller } from "./caller.ts";
+import { SharedNode } from "./shared-node.ts";
 
-const STDERR = 2;
+/** The time in which the calls of guests may still end. Later, their outcome is unknown. */
+const LAST_CALLS_MS = 5000;
 
-const end: End = workerData;
-const nodes = new Nodes(end);
-const connections = new Map<number, OpenConnection>();
+console.warn = print;
+console.error = print;
 
-// The output of a thread passes through the main thread. The reason for which a call waits would
-// so be printed only after that call, or never if the process exits.
-console.warn = printAtOnce;
-console.error = printAtOnce;
+const callers = new Set<Caller>();
+const node = new SharedNode(workerData, {
+  onFailure: (error) => stopWith(failureOf(error)),
+  onNewFile: () => stopWith("restart"),
+});
+let isStopping = false;
 
-end.port.on("message", (request: Request) => void respond(request));
+parentPort?.on("message", (message: End | "stop") => {
+  if (message === "stop") void stop();
+  else if (!isStopping) admit(message);
+});
 
-async function respond(request: Request): Promise<void> {
-  const ending = await serve(request).then(
-    (value) => ({ value }),
-    (error: unknown) => ({ failure: failureOf(error) }),
-  );
-  const connection = request.type === "exit" ? undefined : connections.get(request.id);
-  const isInTransaction = connection?.isInTransaction === true;
-  send(end, { type: "response", ...ending, isInTransaction } satisfies Response);
+function admit(end: End): void {
+  const caller = new Caller(end, node);
+  callers.add(caller);
+  end.port.on("close", () => void caller.close().then(() => callers.delete(caller)));
 }
 
-async function serve(request: Request): Promise<unknown> {
-  switch (request.type) {
-    case "open": {
-      const node = await nodes.acquire(request.target);
-      connections.set(request.id, new OpenConnection(node, request.target));
-      return undefined;
-    }
-    case "call": {
-      const connection = connections.get(request.id);
-      if (connection === undefined) throw new Error(`connection ${request.id} is not open`);
-      if (request.method === "close") connections.delete(request.id);
-      return Reflect.apply(connection[request.method], connection, request.args);
-    }
-    case "exit":
-      // Otherwise an open transaction would keep the write lock until the leader notices the exit.
-      await Promise.allSettled(Array.from(connections.values(), (each) => each.close()));
-      return nodes.closeAll();
-  }
+function stopWith(cause: Failure | "restart"): void {
+  parentPort?.postMessage(cause, []);
+  void stop();
 }
 
-function printAtOnce(...parts: unknown[]): void {
-  try {
-    writeSync(STDERR, `${format(...parts)}\n`);
-  } catch {
-    // A full or closed pipe must not stop the node.
-  }
+async function stop(): Promise<void> {
+  if (isStopping) return;
+  isStopping = true;
+  // Otherwise an open transaction would keep the write lock until the leader notices the exit.
+  const closing = Promise.all(Array.from(callers, (caller) => caller.close()));
+  await Promise.race([closing, delay(LAST_CALLS_MS)]);
+  await node.close();
+  process.exit();
 }

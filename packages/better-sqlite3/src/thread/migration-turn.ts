@@ -9,7 +9,7 @@
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { Lock, Locks } from "@quorate/locks";
-import { rejection } from "./failures.ts";
+import { rejection } from "../failures.ts";
 import { concernsSchema } from "./statements.ts";
 
 const LOCK_NAME = "better-sqlite3/migration";
@@ -70,6 +70,12 @@ export class MigrationTurn {
     }
   }
 
+  async end(): Promise<void> {
+    const lock = this.#lock;
+    this.#lock = undefined;
+    await lock?.release();
+  }
+
   #endWhenQuiet(): void {
     this.#timer = setTimeout(() => this.#endUnlessInTransaction(), QUIET_MS).unref();
   }
@@ -81,8 +87,7 @@ export class MigrationTurn {
       this.#endWhenQuiet();
       return;
     }
-    void this.#lock?.release();
-    this.#lock = undefined;
+    void this.end();
   }
 
   /** Unlike `acquire`, this fails if the cluster does not respond. */

@@ -2,14 +2,15 @@
 
 import { mkdtempDisposable, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { MessagePort } from "node:worker_threads";
 import { codeOf } from "@quorate/contracts";
 import {
+  controlOf,
   isBlank,
   keywordOf,
   noResult,
   parametersOf,
   type Result,
+  type SavedSession,
   Session,
   splitScript,
   temporaryRoot,
@@ -22,23 +23,38 @@ import type {
   FunctionTraits,
   Methods,
   Prepared,
+  SavedConnection,
   Target,
 } from "../protocol.ts";
-import { failureOf, rejection } from "./failures.ts";
+import type { Callbacks } from "./callbacks.ts";
 import { explainMissing, functionInTransaction } from "./functions.ts";
-import type { SharedNode } from "./nodes.ts";
+import type { MigrationTurn } from "./migration-turn.ts";
+import { explainLimit, interruptedWrite, lockedByOwnThread, outdatedRead } from "./remedies.ts";
+import type { RunningNode } from "./shared-node.ts";
 import {
   changesSchema,
   isReadonly,
+  mayCommit,
   traitsOfControl,
+  withImmediateBegin,
   withLiterals,
   withValues,
 } from "./statements.ts";
 
+/** The node, and what the connections of one caller share. */
+type Parts = RunningNode & {
+  readonly connections: ReadonlyMap<number, OpenConnection>;
+  readonly callbacks: Callbacks;
+  /** Undefined for a node without peers. */
+  readonly turn: MigrationTurn | undefined;
+};
+
 export class OpenConnection implements Methods {
-  readonly #node: SharedNode;
+  /** True if the running call may already have run on a node that has ended. */
+  isRepeating = false;
+  readonly #parts: Parts;
   readonly #session: Session;
-  readonly #mayWrite: boolean;
+  readonly #beginsImmediate: boolean;
   readonly #functionNames = new Set<string>();
   /** True if the open transaction has written, or has begun with `BEGIN IMMEDIATE`. */
   #holdsLock = false;
@@ -47,19 +63,23 @@ export class OpenConnection implements Methods {
   /** True if a read of the open transaction has called a function of the application. */
   #hasCalledFunction = false;
 
-  constructor(node: SharedNode, target: Target) {
-    this.#node = node;
-    this.#mayWrite = !target.isReadonly;
-    this.#session = new Session(node.database.driver, { mayWrite: this.#mayWrite });
-    node.users.add(this);
+  constructor(parts: Parts, target: Target, saved: SavedConnection | undefined) {
+    const { driver } = parts.database;
+    const options = { mayWrite: !target.isReadonly };
+    this.#parts = parts;
+    this.#beginsImmediate = target.beginsImmediate;
+    this.#session = saved
+      ? Session.resume(driver, saved.session, options)
+      : new Session(driver, options);
+    for (const [name, traits] of saved?.functions ?? []) this.addFunction(name, traits);
   }
 
   get isInTransaction(): boolean {
     return this.#session.isInTransaction;
   }
 
-  get holdsLock(): boolean {
-    return this.#holdsLock;
+  get saved(): SavedSession {
+    return this.#session.saved;
   }
 
   async prepare(sql: string): Promise<Prepared> {
@@ -87,7 +107,10 @@ export class OpenConnection implements Methods {
     });
   }
 
-  async execute({ sql, values, maxRows, isReadonly: onlyReads }: Execution): Promise<Executed> {
+  async execute(execution: Execution): Promise<Executed> {
+    const { values, maxRows } = execution;
+    const sql = this.#rewrite(execution.sql);
+    const onlyReads = sql === execution.sql && execution.isReadonly;
     const statement = withValues(sql, values);
     const limited =
       onlyReads && maxRows < Infinity ? { ...statement, stopsAtFirstRow: true } : statement;
@@ -98,8 +121,8 @@ export class OpenConnection implements Methods {
   }
 
   async executeScript(script: string): Promise<void> {
-    const statements = splitScript(script);
-    const run = () => this.#session.executeScript(script);
+    const statements = splitScript(script).map((sql) => this.#rewrite(sql));
+    const run = () => this.#session.executeScript(statements.join(""));
     await this.#run(statements, statements.every(isReadonly), run);
   }
 
@@ -108,23 +131,18 @@ export class OpenConnection implements Methods {
   }
 
   addFunction(name: string, traits: FunctionTraits): void {
-    this.#node.functions.add(name, traits);
+    this.#parts.functions.add(name, traits);
     this.#functionNames.add(name);
   }
 
   hasExtension(path: string): boolean {
-    return this.#node.functions.hasExtension(path);
-  }
-
-  startBackup(path: string, done: MessagePort): void {
-    const ending = this.#node.database.backup(path).then(() => undefined, failureOf);
-    void ending.then((failure) => done.postMessage(failure, []));
+    return this.#parts.functions.hasExtension(path);
   }
 
   async serialize(): Promise<Uint8Array> {
     await using folder = await mkdtempDisposable(join(temporaryRoot(), "quorate-serialize-"));
     const path = join(folder.path, "copy.db");
-    await this.#node.database.backup(path);
+    await this.#parts.database.backup(path);
     return await readFile(path);
   }
 
@@ -132,8 +150,11 @@ export class OpenConnection implements Methods {
     // The caller needs no proof that the reads of an abandoned transaction were committed.
     if (this.#session.isInTransaction) await this.#session.end("rollback").catch(() => {});
     this.#session.close();
-    this.#node.users.delete(this);
-    await this.#node.release();
+  }
+
+  /** On a read-only connection, the session takes no lock even for `BEGIN IMMEDIATE`. */
+  #rewrite(sql: string): string {
+    return this.#beginsImmediate ? withImmediateBegin(sql) : sql;
   }
 
   async #run<Returned>(
@@ -141,29 +162,39 @@ export class OpenConnection implements Methods {
     onlyReads: boolean,
     run: () => Promise<Returned>,
   ): Promise<Returned | undefined> {
-    const { turn, functions } = this.#node;
-    let takesLock = !onlyReads && this.#mayWrite;
+    const { turn, callbacks } = this.#parts;
+    if (this.isRepeating) await this.#checkMayRepeat(statements);
+    let takesLock = !onlyReads && this.#session.mayWrite;
     if (takesLock) this.#checkLockIsFree();
     await this.#takeTurn(statements);
     const wasInTransaction = this.#session.isInTransaction;
-    const { callCount } = functions;
+    const callCount = callbacks.count;
     try {
       return await (turn?.during(run) ?? run());
     } catch (error) {
       if (wasInTransaction && this.#hasRolledBackAnyway(statements, error)) return undefined;
-      const isOutdated = codeOf(error) === "SQLITE_BUSY_SNAPSHOT";
-      if (isOutdated) takesLock = false;
+      if (codeOf(error) !== "SQLITE_BUSY_SNAPSHOT" || Object(error).outcome !== "none") {
+        throw explainMissing(explainLimit(error, statements), this.#functionNames);
+      }
+      takesLock = false;
       // The leader cannot repeat a read that calls a closure, so a retry would fail for ever.
-      throw isOutdated && this.#hasCalledFunction
-        ? functionInTransaction()
-        : explainMissing(error, this.#functionNames);
+      throw this.#hasCalledFunction ? functionInTransaction() : outdatedRead(this.#parts.hasPeers);
     } finally {
       const isOpen = this.#session.isInTransaction;
       this.#holdsLock = isOpen && (this.#holdsLock || takesLock);
       this.#hasOwnSchema = isOpen && (this.#hasOwnSchema || statements.some(changesSchema));
-      this.#hasCalledFunction =
-        isOpen && (this.#hasCalledFunction || functions.callCount > callCount);
+      this.#hasCalledFunction = isOpen && (this.#hasCalledFunction || callbacks.count > callCount);
     }
+  }
+
+  async #checkMayRepeat(statements: readonly string[]): Promise<void> {
+    const session = this.#session;
+    if (!session.mayWrite || !mayCommit(statements, session.isInTransaction)) return;
+    // The lost transaction ends as after any failed commit. A RELEASE may be that of an inner
+    // savepoint, and the later statements of its transaction must not commit alone.
+    const hasCommit = statements.some((sql) => controlOf(sql) === "commit");
+    if (hasCommit) await session.execute({ sql: "commit" }).catch(() => {});
+    throw interruptedWrite();
   }
 
   /**
@@ -177,25 +208,28 @@ export class OpenConnection implements Methods {
   }
 
   async #takeTurn(statements: readonly string[]): Promise<void> {
-    const { turn, users } = this.#node;
-    if (turn === undefined || !this.#mayWrite) return;
+    const { turn } = this.#parts;
+    if (turn === undefined || !this.#session.mayWrite) return;
     // The node that has the turn would wait for that write lock.
-    if ([...users].some((user) => user.holdsLock)) return;
+    if (this.#lockHolder() !== undefined) return;
     await turn.take(statements);
   }
 
   /** Waiting cannot help: the holder runs in the thread that this call blocks. */
   #checkLockIsFree(): void {
-    if (![...this.#node.users].some((other) => other !== this && other.holdsLock)) return;
-    const hint =
-      "another connection of this thread has an open transaction: write through that one";
-    throw rejection("SQLITE_BUSY", "database is locked", hint);
+    const holder = this.#lockHolder() ?? this;
+    if (holder !== this) throw lockedByOwnThread(this.#beginsImmediate);
+  }
+
+  /** Returns the connection of this caller that has the write lock, if there is one. */
+  #lockHolder(): OpenConnection | undefined {
+    return [...this.#parts.connections.values()].find((each) => each.#holdsLock);
   }
 
   /** Needs no network if it succeeds. The file of this node may lack the latest tables. */
   async #compileLocally(sql: string): Promise<Result> {
     if (this.#hasOwnSchema) return this.#compile(sql);
-    const { driver } = this.#node.database;
+    const { driver } = this.#parts.database;
     const [result] = await driver.readStale([{ sql, isOnlyCompiled: true }]).catch(() => []);
     return result ?? this.#compile(sql);
   }
@@ -205,9 +239,11 @@ export class OpenConnection implements Methods {
     // In a deferred transaction, the session would choose its version before the first read.
     const isBeforeWrite = this.#session.isInTransaction && !this.#holdsLock && isReadonly(sql);
     const compiling = isBeforeWrite
-      ? this.#node.database.driver.read(statements)
+      ? this.#parts.database.driver.read(statements)
       : this.#session.run(statements);
-    const [result] = await compiling;
+    const [result] = await compiling.catch((error: unknown) => {
+      throw explainLimit(error, [sql]);
+    });
     return result ?? noResult;
   }
 }

@@ -4,6 +4,7 @@ import {
   categoryOf,
   controlOf,
   isQuery,
+  keywordOf,
   parametersOf,
   type Statement,
   tokensOf,
@@ -29,6 +30,26 @@ export function traitsOfControl(sql: string): Traits | undefined {
 
 export function isReadonly(sql: string): boolean {
   return traitsOfControl(sql)?.isReadonly ?? (isQuery(sql) || categoryOf(sql) === "explain");
+}
+
+/** Makes a plain `BEGIN` immediate. A program that says `DEFERRED` has made its choice. */
+export function withImmediateBegin(sql: string): string {
+  if (controlOf(sql) !== "begin") return sql;
+  const isPlain = Array.from(tokensOf(sql)).every(({ text }) => text !== "deferred");
+  return isPlain ? "begin immediate;" : sql;
+}
+
+/** True if these statements can make a write durable. In doubt, the result is true. */
+export function mayCommit(statements: readonly string[], wasInTransaction: boolean): boolean {
+  let isInTransaction = wasInTransaction;
+  for (const sql of statements) {
+    const control = controlOf(sql);
+    if (control === "commit" || keywordOf(sql) === "release") return true;
+    if (control === "rollback") isInTransaction = false;
+    else if (keywordOf(sql) === "begin") isInTransaction = true;
+    else if (!isInTransaction && !isReadonly(sql)) return true;
+  }
+  return false;
 }
 
 export function changesSchema(sql: string): boolean {

@@ -31,14 +31,16 @@ export function importPages(
 }
 
 /**
- * Ends an import with its page 1, which has the size of the database. Without that page, the
- * database is empty.
+ * Ends an import. The payload is page 1, which has the size of the database, and then the hash of
+ * the file. Without a payload, the database is empty.
  */
-export function create(pages: ReplicatedPages, firstPage: Uint8Array): boolean {
+export function create(pages: ReplicatedPages, payload: Uint8Array): boolean {
   if (pages.versions.pending.catalog.isCreated) return false;
+  const firstPage = payload.subarray(0, PAGE_BYTES);
+  const importedHash = Buffer.from(payload).toString("hex", PAGE_BYTES);
   const pageCount = firstPage.length === 0 ? 1 : Buffer.from(firstPage).readUInt32BE(28);
   const empty = { isCreated: true, steps: [] };
-  const catalog: Catalog = firstPage.length === 0 ? empty : { ...empty, isImported: true };
+  const catalog: Catalog = firstPage.length === 0 ? empty : { ...empty, importedHash };
   write(pages, { firstPage: 1, bytes: firstPage }, { pageCount, catalog });
   return true;
 }

@@ -20,7 +20,7 @@ import type { Statement } from "../sql/statement.ts";
  * | `commit`   |                 |             | released            |
  * | `rollback` |                 |             | released            |
  * | `import`   | `ImportedPages` |             | kept                |
- * | `create`   | page 1, or none |             | released            |
+ * | `create`   | see importer.ts |             | released            |
  *
  * The first three types are provisional: they get a response at once, and are not logged.
  */

@@ -9,8 +9,8 @@ import { checkFormat } from "./effects.ts";
 export type Catalog = {
   /** False until a node has created or imported the database. No SQL runs before that. */
   readonly isCreated: boolean;
-  /** Present if the database began with the file of the option `from`. */
-  readonly isImported?: true;
+  /** The `hashOfFile` of the option `from`, if the database began with that file. */
+  readonly importedHash?: string;
   /** The checksum of each step of `migrate` that has run. */
   readonly steps: readonly number[];
 };

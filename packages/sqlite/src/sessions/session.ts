@@ -39,6 +39,13 @@ type SessionOptions = Pick<ReadOptions, "signal" | "isKillable"> & {
   readonly saved?: SavedSettings | undefined;
 };
 
+/** The state from which another node can continue a session. */
+export type SavedSession = {
+  readonly settings: SavedSettings;
+  /** Present while a transaction is open. */
+  readonly transaction: { readonly savepoints: string[] | undefined } | undefined;
+};
+
 export const SESSION_CLOSED = "the session was closed";
 
 const modes = { begin: "deferred", beginWrite: "write", beginRead: "read" } as const;
@@ -79,6 +86,18 @@ export class Session {
     this.#writes = driver.newWriteSequence();
   }
 
+  /** Continues a session whose node has ended. Its transaction is lost, but stays open. */
+  static resume(driver: Driver, saved: SavedSession, options: SessionOptions): Session {
+    const session = new Session(driver, { ...options, saved: saved.settings });
+    if (saved.transaction !== undefined) session.#begin("lost", saved.transaction.savepoints);
+    return session;
+  }
+
+  get saved(): SavedSession {
+    const transaction = this.#transaction && { savepoints: this.#transaction.savepoints };
+    return { settings: this.save(), transaction };
+  }
+
   get isInTransaction(): boolean {
     return this.#transaction !== undefined;
   }
@@ -96,7 +115,7 @@ export class Session {
     return this.#settings.hasForeignKeysOff;
   }
 
-  get #mayWrite(): boolean {
+  get mayWrite(): boolean {
     return this.#hasWriteAccess && !this.#settings.isQueryOnly;
   }
 
@@ -139,7 +158,7 @@ export class Session {
     return this.#inOrder(kind, (position) => {
       this.#checkNoTransaction();
       if (mode !== "migration") checkNoRollback(statements);
-      if (mode === "read" || !this.#mayWrite) return this.#run(statements);
+      if (mode === "read" || !this.mayWrite) return this.#run(statements);
       if (mode === "migration") return this.#runMigration(statements, position);
       return this.#runAlone({ place: "transaction", statements }, kind, position);
     });
@@ -205,7 +224,7 @@ export class Session {
     const ofCommand = command && (await this.#runCommand(command, statement));
     if (ofCommand !== undefined) return ofCommand;
     const statements = [statement];
-    if (this.isInTransaction || !this.#mayWrite) return only(await this.#run(statements));
+    if (this.isInTransaction || !this.mayWrite) return only(await this.#run(statements));
     return only(await this.#runAlone({ place: "alone", statements }, kind, position));
   }
 
@@ -247,7 +266,7 @@ export class Session {
   /** Outside of a transaction, `SAVEPOINT` begins one, and its `RELEASE` commits. */
   async #runSavepoint(savepoint: Savepoint, statement: Statement): Promise<void> {
     const begins = !this.isInTransaction && savepoint.verb === "savepoint";
-    if (begins) this.#begin("deferred", true);
+    if (begins) this.#begin("deferred", []);
     const transaction = this.#transaction;
     if (transaction === undefined) throw misplaced(`no such savepoint: ${savepoint.name}`);
     const isOutermost = transaction.isOutermost(savepoint);
@@ -292,7 +311,7 @@ export class Session {
         }
         if (collected.length > 0) await this.#run(collected.splice(0));
         await this.#execute(classified, position);
-        hasCommitted ||= this.#mayWrite && !this.isInTransaction && mayCommit(classified);
+        hasCommitted ||= this.mayWrite && !this.isInTransaction && mayCommit(classified);
       }
       if (collected.length > 0) await this.#run(collected);
     } catch (error) {
@@ -303,7 +322,7 @@ export class Session {
   async #runMigrationScript(statements: readonly Statement[], position: Position): Promise<void> {
     let reached = statements;
     try {
-      await (this.#mayWrite ? this.#runMigration(statements, position) : this.#run(statements));
+      await (this.mayWrite ? this.#runMigration(statements, position) : this.#run(statements));
     } catch (error) {
       reached = statements.slice(0, Object(error).details?.statementIndex);
       throw error;
@@ -343,14 +362,11 @@ export class Session {
     return results;
   }
 
-  #begin(mode: Mode, isOfSavepoint = false): void {
+  #begin(mode: Mode | "lost", savepoints?: string[]): void {
     this.#checkNoTransaction();
     const parts = { driver: this.#driver, bounds: this.#bounds, client: this.#client };
-    this.#transaction = new SessionTransaction(
-      parts,
-      this.#mayWrite ? mode : "read",
-      isOfSavepoint,
-    );
+    const allowed = this.mayWrite || mode === "lost" ? mode : "read";
+    this.#transaction = new SessionTransaction(parts, allowed, savepoints);
   }
 
   async #end(type: "commit" | "rollback"): Promise<void> {

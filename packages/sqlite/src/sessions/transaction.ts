@@ -6,7 +6,7 @@ import type { CallOptions } from "@quorate/raft";
 import type { Driver } from "../calls/driver.ts";
 import type { ReadTransaction } from "../calls/read-transaction.ts";
 import { missingParent } from "../engine/foreign-keys.ts";
-import { lostByOwnFault } from "../sql/errors.ts";
+import { lostByOwnFault, transactionLost } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import type { Command, Savepoint } from "./control.ts";
 import { DeferredTransaction } from "./deferred-transaction.ts";
@@ -17,6 +17,9 @@ export type Mode = "read" | "write" | "deferred";
 type Parts = { readonly driver: Driver; readonly bounds: CallOptions; readonly client: string };
 
 const VIOLATION = { sql: "select * from pragma_foreign_key_check limit 1" };
+
+/** Stands for a transaction that was open when the node of its session ended. */
+const lost = { execute: rejectAsLost, commit: rejectAsLost, rollback: async () => {} };
 
 export class SessionTransaction {
   /** True if foreign keys are off in this transaction, but on outside of it. */
@@ -29,16 +32,16 @@ export class SessionTransaction {
   #hasFailedCommit = false;
   /** True after a failed commit and a `ROLLBACK TO` the outermost savepoint. */
   #awaitsRelease = false;
-  readonly #inner: ReadTransaction | WriteTransaction | DeferredTransaction;
+  readonly #inner: ReadTransaction | WriteTransaction | DeferredTransaction | typeof lost;
   /** The open savepoints, if the first of them has begun this transaction. */
-  readonly #savepoints: string[] | undefined;
+  readonly savepoints: string[] | undefined;
 
-  constructor({ driver, bounds, client }: Parts, mode: Mode, isOfSavepoint = false) {
+  constructor({ driver, bounds, client }: Parts, mode: Mode | "lost", savepoints?: string[]) {
     const read = () => driver.beginRead(bounds);
     const write = () => new WriteTransaction(driver, bounds, client);
     const begin = { read, write, deferred: () => new DeferredTransaction({ read, write }) };
-    this.#inner = begin[mode]();
-    this.#savepoints = isOfSavepoint ? [] : undefined;
+    this.#inner = mode === "lost" ? lost : begin[mode]();
+    this.savepoints = savepoints;
   }
 
   /** True once the leader's connection is in this transaction, and so keeps its foreign keys. */
@@ -63,7 +66,7 @@ export class SessionTransaction {
 
   /** True if the statement releases, or rolls back to, the savepoint that has begun this. */
   isOutermost({ verb, name }: Savepoint): boolean {
-    return verb !== "savepoint" && this.#savepoints?.lastIndexOf(name) === 0;
+    return verb !== "savepoint" && this.savepoints?.lastIndexOf(name) === 0;
   }
 
   /** True if the command rolls the whole transaction back. */
@@ -84,7 +87,7 @@ export class SessionTransaction {
 
   /** Call it after such a statement has run, unless it ends the transaction. */
   onSavepoint({ verb, name }: Savepoint): void {
-    const open = this.#savepoints;
+    const open = this.savepoints;
     if (open === undefined) return;
     if (verb === "savepoint") open.push(name);
     const at = open.lastIndexOf(name);
@@ -120,6 +123,10 @@ export class SessionTransaction {
       throw error;
     }
   }
+}
+
+function rejectAsLost(): Promise<never> {
+  return Promise.reject(transactionLost("the node of this connection has ended"));
 }
 
 function lostByCommit(): QuorateError {

@@ -26,7 +26,7 @@ const PAUSE_MS = 200;
 const WARN_AFTER_MS = 3000;
 
 const obstacles: Readonly<Partial<Record<Origin, string>>> = {
-  file: "has the option from, and has not imported its file yet",
+  file: "expects the import of a file, or has had a database before",
   noDatabase: "runs a release without openDatabase",
   silent: "does not respond",
 };
@@ -44,20 +44,20 @@ export async function untilCreated(parts: Parts, options: CallOptions): Promise<
     // Another node may have created the database while this node has waited for a response.
     if (obstacle === undefined || engine.summary.catalog.isCreated) continue;
     if (obstacle !== reported && clock.now() >= warnAtMs) {
-      engine.monitor.notCreated = notCreated(obstacle);
+      engine.monitor.notCreated = notCreated(obstacle, parts.creation?.loss?.hint);
       driver.link.node.reportCondition(engine.monitor.notCreated);
       reported = obstacle;
     }
     await pause(clock);
   }
-  if (parts.from !== undefined && engine.summary.catalog.isImported !== true) {
+  if (parts.from !== undefined && engine.summary.catalog.importedHash === undefined) {
     throw notImported(parts.from);
   }
 }
 
 /** Returns the reason for which this node cannot create the database now, if there is one. */
 async function tryToCreate(parts: Parts, options: CallOptions): Promise<string | undefined> {
-  const { driver, from } = parts;
+  const { driver, from, creation } = parts;
   const { node } = driver.link;
   const isInsideImport = parts.engine.summary.pageCount > 1;
   const hasFile = from !== undefined && existsSync(from);
@@ -66,10 +66,19 @@ async function tryToCreate(parts: Parts, options: CallOptions): Promise<string |
     if (othersOf(node).length === 0) throw fileMissing(from);
     return `${from} does not exist here, and no other node has imported it yet`;
   }
+  if (from === undefined && creation?.loss !== undefined) {
+    if (othersOf(node).length === 0) throw creation.loss;
+    return creation.loss.message;
+  }
   for (const nodeId of othersOf(node)) {
     const origin = await originOf(node, nodeId);
     const obstacle = origin === "file" && from !== undefined ? undefined : obstacles[origin];
     if (obstacle !== undefined) return `${nodeId} ${obstacle}`;
+  }
+  if (from === undefined && creation?.mayBeginEmpty() === false) {
+    parts.engine.monitor.notCreated = undefined;
+    await pause(parts.clock);
+    return undefined;
   }
   try {
     const empty = { type: "create", ticket: undefined, payload: new Uint8Array(0) } as const;
@@ -80,6 +89,9 @@ async function tryToCreate(parts: Parts, options: CallOptions): Promise<string |
     if (isQuorateError(error) && error.retryable) return error.message;
     // That leader hands over, or continues when its disk has space.
     if (codeOf(error) === "SQLITE_FULL") return "the leader's disk is full";
+    // Nodes on one machine may share the file, and a driver moves it away after the import.
+    await node.catchUp(options);
+    if (parts.engine.summary.catalog.isCreated) return undefined;
     throw error;
   }
 }
@@ -93,11 +105,11 @@ function pause(clock: Clock): Promise<void> {
   return new Promise((resolve) => void clock.schedule(clock.now() + PAUSE_MS, resolve));
 }
 
-function notCreated(obstacle: string): Condition {
+function notCreated(obstacle: string, hint: string | undefined): Condition {
   return {
     code: "QUORATE_NOT_BOOTSTRAPPED",
     detail: `the database is not created yet: ${obstacle}`,
-    hint: "start every node with openDatabase. With from, one node needs that file",
+    hint: hint ?? "start every node with openDatabase. With from, one node needs that file",
   };
 }
 

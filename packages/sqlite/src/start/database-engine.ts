@@ -35,13 +35,14 @@ import { mayBeForLackOfSpace } from "../sql/errors.ts";
 import { DatabaseMonitor } from "./database-monitor.ts";
 import { HolderWatch } from "./holder-watch.ts";
 import { checkpointBeforeLeaving, checkpointBeforeStop } from "./last-checkpoint.ts";
-import { encodeOrigin } from "./origin.ts";
+import { type CreationRules, encodeOrigin } from "./origin.ts";
 
 export type DatabaseSettings = {
   /** The directory of the database's files. The store of the node must have the same one. */
   readonly directory: string;
   /** The file from which a new cluster takes its database. */
   readonly from?: string | undefined;
+  readonly creation?: CreationRules | undefined;
   readonly restoreIfEmpty?: boolean | undefined;
   readonly setup?: Setup | undefined;
   readonly clock: Clock;
@@ -162,7 +163,7 @@ export class DatabaseEngine extends SqlEngine {
 
   get peerHandlers(): Record<number, (request: Uint8Array) => Uint8Array> {
     return {
-      [callTypes.databaseOrigin]: () => encodeOrigin(this.#settings.from),
+      [callTypes.databaseOrigin]: () => encodeOrigin(this.#settings.from, this.#settings.creation),
       [callTypes.databaseRunId]: () => new TextEncoder().encode(this.runId),
       [callTypes.databaseSpace]: () => this.#space.respond(),
       [callTypes.databasePages]: (data) => servePages(this.corruption, data),

@@ -14,7 +14,7 @@ import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { OpenFile } from "../wal/open-file.ts";
 import type { DatabaseSettings } from "./database-engine.ts";
 import { checkImport } from "./import-check.ts";
-import { readWithoutTrace, removeSqliteFile } from "./read-without-trace.ts";
+import { hashOfFile, readWithoutTrace, removeSqliteFile } from "./read-without-trace.ts";
 import { type Sender, sendPages } from "./send-pages.ts";
 
 type Parts = DatabaseSettings & Sender;
@@ -40,10 +40,11 @@ export async function importFile(from: string, parts: Parts, options: CallOption
   const isEnded = (): boolean => node.signal.aborted || options.signal?.aborted === true;
   await checkImportFits(from, parts);
   try {
-    await inEmptyContext(() => copyDatabase(from, { to: path, setup: parts.setup, isEnded }));
-    if (isEnded()) return;
-    const copy = new OpenFile(path, "existing");
-    await sendPages(copy, parts, options).finally(() => copy.close());
+    const copying = { to: path, setup: parts.setup, isEnded };
+    const hash = await inEmptyContext(() => copyDatabase(from, copying));
+    if (hash === undefined || isEnded()) return;
+    const file = new OpenFile(path, "existing");
+    await sendPages({ file, hash }, parts, options).finally(() => file.close());
   } finally {
     removeCopy(parts.directory);
   }
@@ -55,12 +56,17 @@ export function removeCopy(directory: string): void {
   removeSqliteFile(join(directory, COPY_NAME + SOURCE_SUFFIX));
 }
 
-/** The file may have a WAL or another size of pages, so SQLite makes a plain copy first. */
-async function copyDatabase(from: string, copying: Copying) {
+/**
+ * The file may have a WAL or another size of pages, so SQLite makes a plain copy first. Returns the
+ * hash of the file, or undefined if the copy was ended.
+ */
+async function copyDatabase(from: string, copying: Copying): Promise<string | undefined> {
   try {
     // SQLite would take it for a new database, and delete its WAL.
     if (statSync(from).size === 0) throw new Error("it has 0 bytes");
     checkNoWalIsMissing(from);
+    // A later hash could include a write that the copy lacks.
+    const hash = await hashOfFile(from, copying.isEnded);
     const place = { scratch: copying.to + SOURCE_SUFFIX, isEnded: copying.isEnded };
     await readWithoutTrace(from, place, async (location) => {
       using source = new (nodeSqlite().DatabaseSync)(location, {
@@ -73,8 +79,9 @@ async function copyDatabase(from: string, copying: Copying) {
       checkImport(from, source);
       await writeCopy(source, copying);
     });
+    return hash;
   } catch (cause) {
-    if (copying.isEnded()) return;
+    if (copying.isEnded()) return undefined;
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
       message: `the file ${from} of the option from cannot be imported: ${messageOf(cause)}`,

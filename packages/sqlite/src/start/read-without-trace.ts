@@ -1,6 +1,7 @@
 // Lets SQLite read a user's file without writing beside it. For a file in WAL mode, even a
 // read-only connection creates `-wal` and `-shm` files, and fails on a read-only volume.
 
+import { createHash } from "node:crypto";
 import {
   closeSync,
   createReadStream,
@@ -34,7 +35,7 @@ export async function readWithoutTrace(
   const { isInWalMode, pageBytes } = headerOf(file);
   if (!hasWal && !isInWalMode) return read(file);
 
-  const before = versionOf(file);
+  const before = versionOfFile(file);
   try {
     // For an immutable file, SQLite ignores the WAL, and cannot change the size of pages.
     if (!hasWal && pageBytes === PAGE_BYTES) {
@@ -48,7 +49,18 @@ export async function readWithoutTrace(
     removeSqliteFile(place.scratch);
   }
   // Neither way takes the locks of SQLite.
-  if (versionOf(file) !== before) throw new Error("another program has changed it during the copy");
+  if (versionOfFile(file) !== before)
+    throw new Error("another program has changed it during the copy");
+}
+
+/** Returns the SHA-256 of a SQLite file and its WAL, in hexadecimal digits. */
+export async function hashOfFile(from: string, isEnded: () => boolean): Promise<string> {
+  const file = realpathSync(from);
+  const hash = createHash("sha256");
+  for (const path of [file, `${file}-wal`].filter((each) => existsSync(each))) {
+    for await (const chunk of chunksOf(path, isEnded)) hash.update(chunk);
+  }
+  return hash.digest("hex");
 }
 
 export function removeSqliteFile(path: string): void {
@@ -58,14 +70,18 @@ export function removeSqliteFile(path: string): void {
 /** `copyFile` could not be ended, and would keep the permissions of a read-only file. */
 async function copyPart(file: string, suffix: string, { scratch, isEnded }: Place): Promise<void> {
   await using copy = await open(scratch + suffix, "w", 0o600);
-  for await (const chunk of createReadStream(file + suffix, { highWaterMark: COPY_CHUNK_BYTES })) {
+  for await (const chunk of chunksOf(file + suffix, isEnded)) await copy.appendFile(chunk);
+}
+
+async function* chunksOf(path: string, isEnded: () => boolean): AsyncGenerator<Buffer> {
+  for await (const chunk of createReadStream(path, { highWaterMark: COPY_CHUNK_BYTES })) {
     if (isEnded()) throw new Error("the start has ended");
-    await copy.appendFile(chunk);
+    yield chunk;
   }
 }
 
 /** Returns a string that every commit and every checkpoint changes. */
-function versionOf(file: string): string {
+export function versionOfFile(file: string): string {
   const parts = [file, `${file}-wal`].map((path) => statSync(path, { throwIfNoEntry: false }));
   return parts.map((part) => (part?.size ? `${part.size} ${part.mtimeMs}` : "")).join();
 }

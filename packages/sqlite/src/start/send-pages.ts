@@ -15,6 +15,9 @@ export type Sender = {
   readonly engine: SqlEngine;
 };
 
+/** A plain copy of the imported file, and the `hashOfFile` of its original. */
+type Copy = { readonly file: OpenFile; readonly hash: string };
+
 /** One page less than a chunk, so that a request is one message. */
 const PAGES_PER_REQUEST = 127;
 /** After this many skipped requests, an empty one keeps the lock and lets other work run. */
@@ -24,21 +27,17 @@ const PAUSE_MS = 100;
 const noPages: ImportedPages = { firstPage: 2, bytes: new Uint8Array(0) };
 
 /** Resolves when the database is created, by this node or by another one. */
-export async function sendPages(
-  file: OpenFile,
-  sender: Sender,
-  options: CallOptions,
-): Promise<void> {
+export async function sendPages(copy: Copy, sender: Sender, options: CallOptions): Promise<void> {
   for (;;) {
     try {
-      return await sendMissingPages(file, sender, options);
+      return await sendMissingPages(copy, sender, options);
     } catch (error) {
       if (codeOf(error) !== "QUORATE_TRANSACTION_LOST") throw error;
     }
   }
 }
 
-async function sendMissingPages(file: OpenFile, sender: Sender, options: CallOptions) {
+async function sendMissingPages({ file, hash }: Copy, sender: Sender, options: CallOptions) {
   const firstPage = readFirstPage(file);
   const session = sender.driver.newLockSession();
   await session.begin(options);
@@ -52,7 +51,7 @@ async function sendMissingPages(file: OpenFile, sender: Sender, options: CallOpt
     }
     if (result === "exists") break;
   }
-  await session.send("create", firstPage, options);
+  await session.send("create", Buffer.concat([firstPage, Buffer.from(hash, "hex")]), options);
 }
 
 function* missingPages(file: OpenFile, pageCount: number, engine: SqlEngine) {

@@ -22,8 +22,8 @@ export type DirectoryLock = {
   release(): Promise<void>;
 };
 
-/** The locked part of the directory: the log or the snapshots. */
-export type LockName = "lock" | "snapshot-lock";
+/** The locked part of the directory: the log, the snapshots, or the socket of a SQLite driver. */
+export type LockName = "lock" | "snapshot-lock" | "driver-lock";
 
 type Claim = DirectoryLock & { readonly name: string; state: ClaimState };
 /** Selects the files of one lock. */

@@ -99,7 +99,9 @@ const table: Readonly<Record<string, Arrows>> = {
     ],
     testsMayImport: ["locks", "memory"],
   },
-  "packages/better-sqlite3": { mayImport: ["archive-s3", "contracts", "locks", "sqlite"] },
+  "packages/better-sqlite3": {
+    mayImport: ["archive-s3", "contracts", "locks", "sqlite", "storage-file"],
+  },
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {
     mayImport: ["contracts"],

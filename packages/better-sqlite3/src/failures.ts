@@ -1,7 +1,8 @@
 // Turns errors into the data from which the application's thread creates them again.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
-import type { Failure } from "../protocol.ts";
+import { SqliteError } from "./errors.ts";
+import type { Failure } from "./protocol.ts";
 
 /** The extended codes that a statement can cause, and that @quorate/sqlite does not name. */
 const extendedCodes = new Map<unknown, string>([
@@ -13,22 +14,38 @@ const extendedCodes = new Map<unknown, string>([
   [779, "SQLITE_CORRUPT_INDEX"],
 ]);
 
-/** Hints name what a caller of `openDatabase` can change. Here, those are variables. */
+/** Errors name what a caller of `openDatabase` can change. Here, those are variables. */
 const rewordings = [
   [" of openDatabase", " in the module that QUORATE_OPTIONS_FILE names"],
   [", or as a statement of its own on libsql(db)", ", or with db.pragma"],
   ["set listen ", "set QUORATE_LISTEN "],
+  [" of the option from", ""],
+  ["without the option from", "without that file"],
+  ["remove the option, or begin", "move the file away, or begin"],
+  [", and name it in the option from", ""],
+  ["pass that as the option from", "begin a new cluster with that file"],
+  [" with openDatabase. With from, one node needs that file", ", and read the log of that one"],
+  [
+    ", and await db.ready() before the first statement",
+    ", or raise timeoutMs in QUORATE_OPTIONS_FILE",
+  ],
 ] as const;
 
 export function failureOf(error: unknown): Failure {
   const message = messageOf(error);
   if (error instanceof RangeError) return { code: undefined, message, hint: "", outcome: "none" };
+  // Its message already has the hint.
+  if (error instanceof SqliteError) return { code: error.code, message, hint: "", outcome: "none" };
   if (!(error instanceof QuorateError)) {
     return { code: "QUORATE_INTERNAL", message, hint: "", outcome: "unknown" };
   }
   const code = extendedCodes.get(error.details["errcode"]) ?? error.code;
-  const hint = rewordings.reduce((text, [from, to]) => text.replace(from, to), error.hint);
-  return { code, message, hint, outcome: error.outcome, retryable: error.retryable };
+  const { outcome, retryable } = error;
+  return { code, message: reword(message), hint: reword(error.hint), outcome, retryable };
+}
+
+function reword(text: string): string {
+  return rewordings.reduce((reworded, [from, to]) => reworded.replace(from, to), text);
 }
 
 /** Returns the error for a call that had no effect. */

@@ -1,0 +1,50 @@
+// The marker: a text under the name of the program's file, while the cluster has the database.
+// A program finds that its file exists, and any other SQLite fails with "file is not a database".
+
+import { closeSync, existsSync, mkdirSync, openSync, readSync } from "node:fs";
+import { dirname } from "node:path";
+import type { Place } from "../protocol.ts";
+import { isRecordOf, readRecord } from "./record.ts";
+import { replaceFile } from "./replace.ts";
+
+const FIRST_LINE =
+  "Quorate replicates this database. This file is only a marker, and has no data.\n";
+const TEXT = `${FIRST_LINE}
+A copy of this file is NO BACKUP. Use db.backup() or QUORATE_ARCHIVE.
+To open the database, set QUORATE_DATABASE to this file, and run the program with
+node --import @quorate/better-sqlite3/register
+The data is in QUORATE_DATA, or else in the folder of this name with the ending .quorate.
+Deleting this file does not delete the database.
+`;
+
+/** An empty file counts as none, because tools create one before they connect. */
+export function contentOf(file: string): "none" | "marker" | "plain" {
+  const head = Buffer.alloc(FIRST_LINE.length);
+  let descriptor: number | undefined;
+  try {
+    descriptor = openSync(file, "r");
+    if (readSync(descriptor, head) === 0) return "none";
+    return head.toString() === FIRST_LINE ? "marker" : "plain";
+  } catch (error) {
+    // A file that cannot be read may have data. Its import reports the cause.
+    return Object(error).code === "ENOENT" ? "none" : "plain";
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
+  }
+}
+
+export function writeMarker(file: string): void {
+  mkdirSync(dirname(file), { recursive: true });
+  replaceFile(file, TEXT);
+}
+
+/** A new container or release keeps the data directory, but may have lost the marker. */
+export function restoreMarker(place: Place): void {
+  if (existsSync(place.file) || existsSync(`${place.file}-wal`)) return;
+  try {
+    const record = readRecord(place.directory);
+    if (record !== undefined && isRecordOf(place, record)) writeMarker(place.file);
+  } catch {
+    // The node tries again, and reports the cause.
+  }
+}

@@ -1,0 +1,145 @@
+// Keeps the name of the program's file truthful. Start reading here.
+//
+// | Under the name | The cluster has no database     | The cluster has one                   |
+// | -------------- | ------------------------------- | ------------------------------------- |
+// | nothing        | the first connection creates it | the marker is written                 |
+// | a plain file   | it is imported                  | it is moved aside, or rejected if new |
+// | the marker     | data was lost: none is created  | nothing to do                         |
+
+import { basename, relative } from "node:path";
+import { messageOf, type QuorateError } from "@quorate/contracts";
+import type { Database } from "@quorate/sqlite";
+import { hashOfFile, versionOfFile } from "@quorate/sqlite/internal";
+import { rejection } from "../failures.ts";
+import { print } from "../print.ts";
+import type { Place } from "../protocol.ts";
+import { contentOf } from "./marker.ts";
+import { hasJournal, isInUse, replaceWithMarker } from "./move-aside.ts";
+import { isRecordOf, readRecord, recordPathIn, writeRecord } from "./record.ts";
+
+export class ProgramFile {
+  readonly #place: Place;
+  readonly #signal: AbortSignal;
+  /** A file in a read-only folder stays, and must not be hashed again for every connection. */
+  #lastMarking: { readonly version: string; readonly done: Promise<void> } | undefined;
+
+  constructor(place: Place, signal: AbortSignal) {
+    this.#place = place;
+    this.#signal = signal;
+  }
+
+  /** Rejects if the directory holds another database than the one that the name stands for. */
+  async check(): Promise<void> {
+    const { file, directory } = this.#place;
+    if (isInUse(file)) throw inUse(file);
+    const record = readRecord(directory);
+    if (record === undefined) return;
+    if (!isRecordOf(this.#place, record)) throw otherDatabase(this.#place, basename(record.path));
+    const hash = await this.#hash();
+    if (hash !== undefined && hash !== record.hash) throw writtenLater(this.#place);
+  }
+
+  /** Puts the marker under the name. Call it when the database exists. */
+  mark(database: Database): Promise<void> {
+    const version = versionOfFile(this.#place.file);
+    if (this.#lastMarking?.version === version) return this.#lastMarking.done;
+    const done = this.#mark(database).catch((error: unknown) => {
+      this.#lastMarking = undefined;
+      throw error;
+    });
+    this.#lastMarking = { version, done };
+    return done;
+  }
+
+  async #mark(database: Database): Promise<void> {
+    const { file, directory } = this.#place;
+    await this.check();
+    if (readRecord(directory) === undefined) await this.#writeFirstRecord(database);
+    if (contentOf(file) === "marker" && !hasJournal(file)) return;
+    try {
+      const aside = await replaceWithMarker(file);
+      this.#lastMarking = undefined;
+      if (aside !== undefined) print(movedNotice(file, aside));
+    } catch (error) {
+      database.node.reportIncident(notMarked(file, error));
+    }
+  }
+
+  async #writeFirstRecord({ engine, node }: Database): Promise<void> {
+    const { file, directory } = this.#place;
+    const { importedHash } = engine.summary.catalog;
+    const hash = await this.#hash();
+    if (hash !== undefined && importedHash === undefined) throw writtenLater(this.#place);
+    if (hash !== undefined && hash !== importedHash) node.reportIncident(notImported(file));
+    writeRecord(directory, { path: relative(process.cwd(), file), hash });
+  }
+
+  /** Returns undefined unless the file is plain. Another node may replace it during the reading. */
+  async #hash(): Promise<string | undefined> {
+    const { file } = this.#place;
+    if (contentOf(file) !== "plain") return undefined;
+    const hashing = hashOfFile(file, () => this.#signal.aborted);
+    await Promise.allSettled([hashing]);
+    return contentOf(file) === "plain" ? hashing : undefined;
+  }
+}
+
+/** Returns the error for a marker whose database is nowhere. */
+export function databaseLost({ file, directory }: Place): QuorateError {
+  return rejection(
+    "QUORATE_STORAGE_MISMATCH",
+    `${file} is the marker of a replicated database, but ${directory} does not have its data`,
+    "set QUORATE_DATA and QUORATE_PEERS as before, or restore an archive into new data " +
+      "directories, or replace the marker with a backup. To begin empty, delete the marker on " +
+      "every node. Then start again",
+  );
+}
+
+function inUse(file: string): QuorateError {
+  const message = `${file} is open in another program, whose later writes would be lost`;
+  return rejection("QUORATE_DATA_LOCKED", message, "stop that program, and start again");
+}
+
+function otherDatabase({ file, directory }: Place, name: string): QuorateError {
+  return rejection(
+    "QUORATE_STORAGE_MISMATCH",
+    `${directory} holds the database ${name}, so it cannot hold ${basename(file)} too`,
+    "correct QUORATE_DATABASE, or give each file its own QUORATE_DATA. " +
+      `If you have renamed the file, delete ${recordPathIn(directory)}`,
+  );
+}
+
+function writtenLater({ file, directory }: Place): QuorateError {
+  return rejection(
+    "QUORATE_STORAGE_MISMATCH",
+    `${file} was written after the database in ${directory} was created, and would be ignored`,
+    "move the file away to keep the database, or use new data directories to import the file",
+  );
+}
+
+function notImported(file: string) {
+  return {
+    code: "QUORATE_STORAGE_MISMATCH",
+    detail: `${file} of this node was not imported: the cluster has begun with a different file`,
+    hint: "the file is kept. If it was the right one, begin again with only that file and new data",
+  };
+}
+
+function notMarked(file: string, cause: unknown) {
+  const consequence =
+    contentOf(file) === "plain"
+      ? "other tools and cp find an old copy of the database there"
+      : "the program may take its database for new";
+  return {
+    code: "QUORATE_STORAGE_FAILED",
+    detail: `no marker can be written to ${file}, so ${consequence}: ${messageOf(cause)}`,
+    hint: "make its folder writable for one start; in a container, mount the folder, not the file",
+  };
+}
+
+function movedNotice(file: string, aside: string): string {
+  return (
+    `quorate: the old file is now ${aside}, and ${file} is a marker without data. ` +
+    "From now on cp is no backup: use db.backup() or QUORATE_ARCHIVE."
+  );
+}

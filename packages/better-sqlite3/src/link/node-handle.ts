@@ -1,0 +1,90 @@
+// The application's hold on a node. It starts the supervisor, gets links from it, and stops it at
+// the exit of the process.
+
+import type { Worker } from "node:worker_threads";
+import { newCounter, type NodeData, type SupervisorData } from "../protocol.ts";
+import { checkRuntime, notStarted, startThread } from "../threads.ts";
+import { Link } from "./link.ts";
+
+/** A thread starts within seconds, unless a preloaded module fails in it. */
+const START_LIMIT_MS = 60_000;
+/** The node has a shorter deadline of its own. This one is for a statement that never ends. */
+const STOP_LIMIT_MS = 60_000;
+const MOVES_TO_END = Symbol.for("quorate.movesToEnd");
+
+export class NodeHandle {
+  readonly directory: string;
+  connectionCount = 0;
+  readonly #supervisor: Worker;
+  readonly #stopped = newCounter();
+  #link: Link | undefined;
+
+  constructor(node: NodeData, start: "atLoad" | "atFirstCall") {
+    checkRuntime();
+    this.directory = node.directory;
+    const counters = { started: newCounter(), stopped: this.#stopped };
+    this.#supervisor = startSupervisor({ node, isEager: start === "atLoad", ...counters });
+    // Two handles would otherwise overtake each other for ever.
+    Object.assign(this.stop, { [MOVES_TO_END]: true });
+    this.#listenLastForExit();
+    process.on("newListener", this.#onNewListener);
+  }
+
+  get isInCall(): boolean {
+    return this.#link?.isInCall === true;
+  }
+
+  /** The link that all connections share. After the end of a node, this is a new one. */
+  get link(): Link {
+    this.#listenLastForExit();
+    if (this.#link === undefined || this.#link.ending !== undefined) {
+      this.#link?.close();
+      this.#link = this.newLink();
+    }
+    return this.#link;
+  }
+
+  newLink(): Link {
+    if (!this.#hasStopped) return new Link(this.#supervisor);
+    throw notStarted("the threads of the database have ended", "restart the process");
+  }
+
+  /** If the node runs here, it hands its leadership over, and completes the database file. */
+  readonly stop = (): void => {
+    // The node would wait for the result of the function that has called `process.exit`.
+    if (this.isInCall) return;
+    process.off("exit", this.stop);
+    process.off("newListener", this.#onNewListener);
+    this.#supervisor.postMessage("stop", []);
+    Atomics.wait(this.#stopped, 0, 0, STOP_LIMIT_MS);
+  };
+
+  get #hasStopped(): boolean {
+    return Atomics.load(this.#stopped, 0) > 0;
+  }
+
+  readonly #onNewListener = (event: string | symbol, listener: object): void => {
+    if (event !== "exit" || MOVES_TO_END in listener) return;
+    // The other listener is added after this event.
+    queueMicrotask(() => this.#listenLastForExit());
+  };
+
+  /** The application's own listeners may still write. */
+  #listenLastForExit(): void {
+    if (this.#hasStopped || process.listeners("exit").at(-1) === this.stop) return;
+    process.off("exit", this.stop);
+    process.on("exit", this.stop);
+  }
+}
+
+function startSupervisor(data: SupervisorData): Worker {
+  const supervisor = startThread("supervisor", data);
+  // An open database does not keep a script alive.
+  supervisor.unref();
+  if (Atomics.wait(data.started, 0, 0, START_LIMIT_MS) !== "timed-out") return supervisor;
+  throw notStarted(
+    `the thread of the database has not started within ${START_LIMIT_MS} ms`,
+    "check that the modules of --require and --import work in a worker thread, " +
+      "and that they open the database only if isMainThread is true",
+  );
+}

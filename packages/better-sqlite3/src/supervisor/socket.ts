@@ -1,0 +1,88 @@
+// The socket in the data directory. It carries the messages of protocol.ts, each as its length and
+// its structured clone. The message `undefined` is the host's heartbeat.
+
+import { hash, randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { chmodSync, renameSync, rmSync } from "node:fs";
+import { connect, type Server, type Socket } from "node:net";
+import { join } from "node:path";
+import { deserialize, serialize } from "node:v8";
+import { withSocketPath } from "@quorate/storage-file/internal";
+import { realPathOf } from "../file/paths.ts";
+
+export const HEARTBEAT_MS = 1000;
+
+const NAME = "driver.sock";
+const LENGTH_BYTES = 6;
+const isWindows = process.platform === "win32";
+
+/** Call it with the lock of the directory, because it replaces the socket of an earlier host. */
+export async function listenIn(directory: string, server: Server): Promise<void> {
+  // Without `exclusive`, the primary of node:cluster would listen in place of its worker.
+  const listen = (path: string) => once(server.listen({ path, exclusive: true }), "listening");
+  if (isWindows) {
+    await listen(pipeOf(directory));
+    return;
+  }
+  // The socket gives all rights to the database, so it gets its name only once it is private.
+  const temporary = join(directory, `driver-${randomBytes(6).toString("hex")}.tmp`);
+  await withSocketPath(temporary, listen);
+  chmodSync(temporary, 0o600);
+  renameSync(temporary, join(directory, NAME));
+}
+
+export function removeSocket(directory: string): void {
+  rmSync(join(directory, NAME), { force: true });
+}
+
+export function connectTo(directory: string): Promise<Socket> {
+  return isWindows ? dial(pipeOf(directory)) : withSocketPath(join(directory, NAME), dial);
+}
+
+export function writeMessage(socket: Socket, message: unknown): void {
+  const bytes = serialize(message);
+  const length = Buffer.alloc(LENGTH_BYTES);
+  length.writeUIntBE(bytes.length, 0, LENGTH_BYTES);
+  if (socket.writable) socket.write(Buffer.concat([length, bytes]));
+}
+
+/** Resolves when the socket has ended, has failed, or has carried other bytes than messages. */
+export async function readMessages(
+  socket: Socket,
+  onMessage: (message: unknown) => void,
+): Promise<void> {
+  let chunks: Buffer[] = [];
+  let missingBytes = LENGTH_BYTES;
+  try {
+    for await (const chunk of socket) {
+      chunks.push(chunk);
+      missingBytes -= chunk.length;
+      if (missingBytes > 0) continue;
+      let rest = Buffer.concat(chunks);
+      for (let size = sizeOfFirst(rest); size <= rest.length; size = sizeOfFirst(rest)) {
+        onMessage(deserialize(rest.subarray(LENGTH_BYTES, size)));
+        rest = rest.subarray(size);
+      }
+      chunks = [rest];
+      missingBytes = sizeOfFirst(rest) - rest.length;
+    }
+  } catch {
+    socket.destroy();
+  }
+}
+
+function sizeOfFirst(bytes: Buffer): number {
+  return LENGTH_BYTES + (bytes.length < LENGTH_BYTES ? 0 : bytes.readUIntBE(0, LENGTH_BYTES));
+}
+
+async function dial(path: string): Promise<Socket> {
+  const socket = connect(path);
+  socket.on("error", () => socket.destroy());
+  await once(socket, "connect");
+  return socket;
+}
+
+/** By default, only its owner and the administrators may write to a named pipe. */
+function pipeOf(directory: string): string {
+  return `\\\\.\\pipe\\quorate-${hash("sha256", realPathOf(directory))}`;
+}

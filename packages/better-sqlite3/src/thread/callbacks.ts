@@ -1,0 +1,51 @@
+// Calls a function in the thread of the caller whose statement is running.
+
+import { AsyncLocalStorage } from "node:async_hooks";
+import type { Value } from "@quorate/sqlite/internal";
+import { type Callback, type End, receive, type Returned, send } from "../protocol.ts";
+
+/** All callers share the connections of SQLite, so only the context tells whose statement it is. */
+const running = new AsyncLocalStorage<Callbacks>();
+
+export class Callbacks {
+  count = 0;
+  readonly #end: End;
+  /** Undefined while the caller waits for callbacks. At any other time, one would block for ever. */
+  #obstacle: string | undefined;
+
+  constructor(end: End) {
+    this.#end = end;
+  }
+
+  /** Blocks until the function of the running statement's caller has returned. */
+  static call(callback: Omit<Callback, "type">): Value {
+    const callbacks = running.getStore();
+    if (callbacks === undefined) throw new Error(`no such function: ${callback.name}`);
+    return callbacks.#call(callback);
+  }
+
+  /** Gives the statements of `run` the functions of this caller. */
+  async during(run: () => unknown): Promise<unknown> {
+    this.#obstacle = undefined;
+    try {
+      return await running.run(this, run);
+    } finally {
+      this.end();
+    }
+  }
+
+  end(): void {
+    this.#obstacle = "the function's caller has left";
+  }
+
+  #call(callback: Omit<Callback, "type">): Value {
+    if (this.#obstacle !== undefined) throw new Error(this.#obstacle);
+    this.count += 1;
+    send(this.#end, { type: "callback", ...callback });
+    // The application sends no request until its statement has ended.
+    const returned = receive(this.#end) as Returned;
+    if ("value" in returned) return returned.value;
+    this.#obstacle = returned.error;
+    throw new Error(returned.error);
+  }
+}

@@ -1,0 +1,121 @@
+// Serves the requests of one link. They come one at a time, because their thread waits for each.
+
+import { failureOf, rejection } from "../failures.ts";
+import {
+  type Call,
+  type End,
+  type Goodbye,
+  PROTOCOL_VERSION,
+  type Request,
+  type Response,
+  type SavedConnection,
+  send,
+  type Target,
+} from "../protocol.ts";
+import { Callbacks } from "./callbacks.ts";
+import { MigrationTurn } from "./migration-turn.ts";
+import { OpenConnection } from "./open-connection.ts";
+import type { RunningNode, SharedNode } from "./shared-node.ts";
+
+export class Caller {
+  readonly #end: End;
+  readonly #node: SharedNode;
+  readonly #callbacks: Callbacks;
+  readonly #connections = new Map<number, OpenConnection>();
+  #turn: MigrationTurn | undefined;
+  #lastCall: Promise<void> | undefined;
+  #isClosed = false;
+
+  constructor(end: End, node: SharedNode) {
+    this.#end = end;
+    this.#node = node;
+    this.#callbacks = new Callbacks(end);
+    end.port.on("message", (message) => {
+      // A message without a type is the result of a function whose guest has died or was late.
+      if (message?.type === undefined) this.#callbacks.end();
+      else if (!this.#isClosed) this.#onRequest(message);
+    });
+  }
+
+  /** Lets the running call end, ignores later ones, and releases all locks of this caller. */
+  async close(): Promise<void> {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    await this.#lastCall;
+    send(this.#end, { type: "goodbye" } satisfies Goodbye);
+    await Promise.allSettled(Array.from(this.#connections.values(), (each) => each.close()));
+    await this.#turn?.end();
+  }
+
+  #onRequest(request: Request): void {
+    const responding = this.#respond(request);
+    if (request.type === "call") this.#lastCall = responding;
+  }
+
+  async #respond(request: Request): Promise<void> {
+    const result = await this.#serve(request).then(
+      (value) => ({ value }),
+      (error: unknown) => ({ failure: failureOf(error) }),
+    );
+    // The next node can serve this request.
+    if (this.#isClosed && request.type !== "call") return;
+    const session = "id" in request ? this.#connections.get(request.id)?.saved : undefined;
+    send(this.#end, { type: "response", ...result, session } satisfies Response);
+  }
+
+  async #serve(request: Request): Promise<unknown> {
+    switch (request.type) {
+      case "settle":
+        return this.#node.settle();
+      case "open":
+        return this.#open(request.id, request.target, request.saved);
+      case "call":
+        return this.#call(request);
+      case "backup":
+        return (await this.#node.running).database.backup(request.path);
+    }
+  }
+
+  async #open(id: number, target: Target, saved: SavedConnection | undefined): Promise<void> {
+    checkIsOwnNode(target);
+    // A resumed connection does not wait for a majority, because its ROLLBACK must not fail.
+    const node = await (saved === undefined ? this.#node.open(target) : this.#node.running);
+    if (node.hasPeers) this.#turn ??= this.#newTurn(node);
+    const caller = { connections: this.#connections, callbacks: this.#callbacks, turn: this.#turn };
+    this.#connections.set(id, new OpenConnection({ ...node, ...caller }, target, saved));
+  }
+
+  #call({ id, method, args, mayHaveRun }: Call): Promise<unknown> {
+    const connection = this.#connections.get(id);
+    if (connection === undefined) throw new Error(`connection ${id} is not open`);
+    if (method === "close") this.#connections.delete(id);
+    connection.isRepeating = mayHaveRun;
+    return this.#callbacks.during(() => Reflect.apply(connection[method], connection, args));
+  }
+
+  #newTurn({ database: { driver }, locks }: RunningNode): MigrationTurn {
+    return new MigrationTurn({
+      locks,
+      isInTransaction: () => [...this.#connections.values()].some((each) => each.isInTransaction),
+      async schemaVersion() {
+        // A failure here must not replace the result of the application's statement.
+        const results = await driver.readStale([{ sql: "pragma schema_version" }]).catch(() => []);
+        return results[0]?.rows[0]?.[0];
+      },
+      timeoutMs: driver.link.migrationTimeoutMs,
+    });
+  }
+}
+
+function checkIsOwnNode({ protocolVersion, listen }: Target): void {
+  const host = `process ${process.pid} runs the node of this data directory`;
+  if (protocolVersion !== PROTOCOL_VERSION) {
+    const message = `${host} with another release of @quorate/better-sqlite3`;
+    throw rejection("QUORATE_DATA_LOCKED", message, "restart that process with this release");
+  }
+  // Three processes that were meant as three nodes would otherwise be one.
+  if (listen !== undefined && listen !== process.env["QUORATE_LISTEN"]) {
+    const hint = "give each node its own QUORATE_DATA, and a command the variables of its server";
+    throw rejection("QUORATE_DATA_LOCKED", `${host} with another QUORATE_LISTEN`, hint);
+  }
+}

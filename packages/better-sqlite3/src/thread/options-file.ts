@@ -1,0 +1,27 @@
+// Loads the options of `openDatabase` that no variable can express, such as `setup`.
+
+import { resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { messageOf } from "@quorate/contracts";
+import type { DatabaseOptions } from "@quorate/sqlite";
+import { rejection } from "../failures.ts";
+
+export async function loadOptions(): Promise<DatabaseOptions> {
+  const path = process.env["QUORATE_OPTIONS_FILE"];
+  if (!path) return {};
+  const invalid = (reason: string, hint: string) => {
+    const message = `the module ${path} of QUORATE_OPTIONS_FILE cannot be used: ${reason}`;
+    return rejection("QUORATE_OPTIONS_INVALID", message, hint);
+  };
+  const hint = "name a module whose default export is an object with options for openDatabase";
+  const { default: options } = await import(pathToFileURL(resolve(path)).href).catch(
+    (error: unknown) => Promise.reject(invalid(messageOf(error), hint)),
+  );
+  if (typeof options !== "object" || options === null) {
+    throw invalid("its default export is not an object", hint);
+  }
+  // A guest must find the directory without running this module.
+  if (options.data !== undefined)
+    throw invalid("it has the option data", "set QUORATE_DATA instead");
+  return options;
+}

@@ -1,0 +1,53 @@
+// The errors of SQL whose remedy only this driver knows.
+
+import { messageOf, QuorateError } from "@quorate/contracts";
+import { categoryOf, tokensOf } from "@quorate/sqlite/internal";
+import { rejection } from "../failures.ts";
+
+/** better-sqlite3 is compiled with `LIMIT` for `UPDATE` and `DELETE`, and `node:sqlite` is not. */
+export function explainLimit(error: unknown, statements: readonly string[]): unknown {
+  const isNearLimit = /near "(?:order|limit)": syntax error/i.test(messageOf(error));
+  if (!isNearLimit || !statements.some(isLimitedChange)) return error;
+  return new QuorateError({
+    code: "QUORATE_SQL_REJECTED",
+    message: "UPDATE and DELETE have no ORDER BY or LIMIT in the SQLite of Node",
+    hint:
+      "choose the rows by their key in a subquery: " +
+      "where rowid in (select rowid from … where … order by … limit …)",
+    // Earlier statements of a script may have committed.
+    outcome: Object(error).outcome,
+  });
+}
+
+/** Tools print only the message. Without peers, it stays that of SQLite, which fails alike. */
+export function outdatedRead(hasPeers: boolean): QuorateError {
+  const remedy = "set QUORATE_BEGIN_IMMEDIATE=true, so that a plain BEGIN waits for other writers";
+  return rejection(
+    "SQLITE_BUSY_SNAPSHOT",
+    hasPeers ? `database is locked: ${remedy}` : "database is locked",
+    `another connection has changed what this transaction has read: run it again, or ${remedy}`,
+  );
+}
+
+export function lockedByOwnThread(beginsImmediate: boolean): QuorateError {
+  const remedy = beginsImmediate
+    ? "use a pool of one connection, or unset QUORATE_BEGIN_IMMEDIATE"
+    : "write through that one";
+  const hint = `another connection of this thread has an open transaction: ${remedy}`;
+  return rejection("SQLITE_BUSY", "database is locked", hint);
+}
+
+export function interruptedWrite(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_WORKER_FAILED",
+    message: "the process that ran the node has ended during this write",
+    hint: "read whether the write has taken effect; this connection is usable again",
+    outcome: "unknown",
+  });
+}
+
+function isLimitedChange(sql: string): boolean {
+  const words = new Set(Array.from(tokensOf(sql), ({ text }) => text));
+  const isChange = words.has("update") || words.has("delete");
+  return isChange && words.has("limit") && categoryOf(sql) !== "schema";
+}

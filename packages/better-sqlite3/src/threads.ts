@@ -1,0 +1,57 @@
+// Starts the threads of this package, and checks that the runtime can run them.
+
+import { existsSync } from "node:fs";
+import { getEnvironmentData, SHARE_ENV, setEnvironmentData, Worker } from "node:worker_threads";
+import { errorOf } from "./errors.ts";
+
+const OWN_THREAD = "quorate.driverThread";
+
+/**
+ * True in these threads, and in those that they start. They run the modules of `--require` too. If
+ * one of those loads the driver, each thread would start another one.
+ */
+export const isOwnThread: boolean = getEnvironmentData(OWN_THREAD) === true;
+
+/** Runs main.ts of a folder. */
+export function startThread(folder: "supervisor" | "thread", workerData: unknown): Worker {
+  const options = { eval: true, name: `quorate ${folder}`, env: SHARE_ENV, workerData } as const;
+  setEnvironmentData(OWN_THREAD, true);
+  try {
+    return new Worker(scriptFor(folder), options);
+  } finally {
+    setEnvironmentData(OWN_THREAD, isOwnThread);
+  }
+}
+
+/** The node checks more. But here its thread would fail while it loads, with an obscure error. */
+export function checkRuntime(): void {
+  const { versions } = process;
+  const other = ["Bun", "Deno"].find((name) => name.toLowerCase() in versions);
+  const [major = 0, minor = 0] = versions.node.split(".").map(Number);
+  const isInRange = major > 26 || (major === 26 && minor >= 1) || (major === 24 && minor >= 16);
+  if (other === undefined && isInRange) return;
+  const runtime = other ?? process.version;
+  throw errorOf({
+    code: "QUORATE_RUNTIME_UNSUPPORTED",
+    message: `a replicated database needs Node ^24.16 or >=26.1, and this is ${runtime}`,
+    hint: "use the latest release of Node 24, or of Node 26 or later",
+    outcome: "none",
+  });
+}
+
+export function notStarted(message: string, hint: string): Error {
+  return errorOf({ code: "QUORATE_WORKER_FAILED", message, hint, outcome: "none" });
+}
+
+/** With the flag `--input-type`, Node rejects a file as the entry point of a thread. */
+function scriptFor(folder: string): string {
+  // The URL of this file is missing in a CommonJS bundle.
+  const meta: { readonly url?: string } = import.meta;
+  const url = meta.url ?? "";
+  const file = url.replace(/\/threads\.([jt]s)(\?.*)?$/, `/${folder}/main.$1`);
+  if (file !== url && existsSync(new URL(file))) return `import(${JSON.stringify(file)})`;
+  throw notStarted(
+    "the files of the database's thread are missing, probably because of a bundler",
+    "keep the package external, as with --external:@quorate/better-sqlite3 of esbuild",
+  );
+}

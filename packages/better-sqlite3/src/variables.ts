@@ -1,0 +1,70 @@
+// The variables that the driver reads itself. The node reads the other `QUORATE_*`.
+
+import { resolve } from "node:path";
+import { invalidSetting } from "./errors.ts";
+import { defaultDirectoryOf, realPathOf } from "./file/paths.ts";
+import type { Place } from "./protocol.ts";
+
+/** A relative path in a variable keeps its meaning if the program calls `chdir`. */
+const startDirectory = process.cwd();
+
+const PATHS = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_OPTIONS_FILE", "QUORATE_ARCHIVE"];
+const OF_ONE_NODE = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_PEERS", "QUORATE_ARCHIVE"];
+
+export function namedFile(): string | undefined {
+  const path = pathIn("QUORATE_DATABASE");
+  return path === undefined ? undefined : realPathOf(path);
+}
+
+export function namedDirectory(): string | undefined {
+  return pathIn("QUORATE_DATA");
+}
+
+export function placeOf(file: string): Place {
+  return { file, directory: namedDirectory() ?? defaultDirectoryOf(file) };
+}
+
+/** True if the variables describe one node, which then runs until the process exits. */
+export function isConfigured(): boolean {
+  return OF_ONE_NODE.some((name) => process.env[name] !== undefined);
+}
+
+export function beginsImmediate(): boolean {
+  const text = process.env["QUORATE_BEGIN_IMMEDIATE"] || "false";
+  if (text === "true" || text === "false") return text === "true";
+  throw invalidSetting(`the variable QUORATE_BEGIN_IMMEDIATE is ${text}`, "use true or false");
+}
+
+/** A child process in another folder would otherwise begin a second database. */
+export function makePathsAbsolute(): void {
+  for (const name of PATHS) {
+    const text = process.env[name];
+    if (text && !text.includes("://")) process.env[name] = pathIn(name);
+  }
+}
+
+/**
+ * Returns a function that throws if a variable has changed since now. With a late `dotenv`, the
+ * node would have started without its peers, and each machine would keep a database of its own.
+ */
+export function watchVariables(): () => void {
+  const before = { ...process.env };
+  const hasChanged = (name: string) =>
+    name.startsWith("QUORATE_") && process.env[name] !== before[name];
+  return () => {
+    const changed = Object.keys(process.env).find(hasChanged);
+    if (changed === undefined) return;
+    throw invalidSetting(
+      `the program has set the variable ${changed} after its node had started`,
+      "set it before the program starts, for example with node --env-file=.env",
+    );
+  };
+}
+
+function pathIn(name: string): string | undefined {
+  const text = process.env[name]?.trim();
+  if (text === undefined) return undefined;
+  const isPath = text !== "" && text !== ":memory:" && !/^(?:file|sqlite3?):/.test(text);
+  if (isPath) return resolve(startDirectory, text);
+  throw invalidSetting(`the variable ${name} is invalid: "${text}" is no path`, "set it to a path");
+}
