@@ -38,7 +38,11 @@ export async function becomeHost(node: NodeData): Promise<Run | undefined> {
       void serveGuest(socket, attach).then(() => guests.delete(socket));
     });
     const stop = () => thread.postMessage("stop", []);
-    return { attach, stop, ended: untilEnded(thread).finally(leave) };
+    const ended = untilEnded(thread).then(async (ending) => {
+      await leave();
+      return ending;
+    });
+    return { attach, stop, ended };
   } catch (error) {
     await leave();
     throw error;

@@ -10,7 +10,7 @@ const running = new AsyncLocalStorage<Callbacks>();
 export class Callbacks {
   count = 0;
   readonly #end: End;
-  /** Undefined while the caller waits for callbacks. At any other time, one would block for ever. */
+  /** Undefined while the caller waits for callbacks. At other times, one would block for ever. */
   #obstacle: string | undefined;
 
   constructor(end: End) {

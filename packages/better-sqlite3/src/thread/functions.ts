@@ -103,7 +103,7 @@ export function explainMissing(error: unknown, names: ReadonlySet<string>): unkn
 }
 
 export function functionInTransaction(name = "a function of the application"): Error {
-  const message = `${name} works only in reads, and not in a transaction that writes or is immediate`;
+  const message = `${name} works only in reads, and not in a writing or immediate transaction`;
   return rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
 }
 

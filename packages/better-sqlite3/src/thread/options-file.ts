@@ -21,7 +21,8 @@ export async function loadOptions(): Promise<DatabaseOptions> {
     throw invalid("its default export is not an object", hint);
   }
   // A guest must find the directory without running this module.
-  if (options.data !== undefined)
+  if (options.data !== undefined) {
     throw invalid("it has the option data", "set QUORATE_DATA instead");
+  }
   return options;
 }

@@ -49,8 +49,9 @@ export async function readWithoutTrace(
     removeSqliteFile(place.scratch);
   }
   // Neither way takes the locks of SQLite.
-  if (versionOfFile(file) !== before)
+  if (versionOfFile(file) !== before) {
     throw new Error("another program has changed it during the copy");
+  }
 }
 
 /** Returns the SHA-256 of a SQLite file and its WAL, in hexadecimal digits. */
