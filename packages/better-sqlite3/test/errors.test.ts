@@ -3,7 +3,7 @@ import { QuorateError } from "@quorate/contracts";
 import { retryIfLost } from "@quorate/sqlite";
 import { expect, test, vi } from "vitest";
 import { errorOf } from "../src/errors.ts";
-import { failureOf } from "../src/thread/failures.ts";
+import { failureOf } from "../src/failures.ts";
 
 test.each([
   { retryable: true, runs: 2 },

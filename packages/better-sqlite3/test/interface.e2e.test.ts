@@ -1,6 +1,6 @@
 // Each method and option is honoured as by the real better-sqlite3, or rejected with a remedy.
 
-import { existsSync, writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import Database from "../src/index.ts";
@@ -27,6 +27,7 @@ const alike: Record<string, Use> = {
   "the constructor checks its arguments": (_db, { Driver, file }) =>
     each(
       () => new Driver(wrong({})),
+      () => new Driver(wrong(3)),
       () => new Driver(file, wrong("options")),
       () => new Driver(file, wrong({ readOnly: true })),
       () => new Driver(file, wrong({ memory: true })),
@@ -238,6 +239,10 @@ const alike: Record<string, Use> = {
   },
 };
 
+test("the compared file is replicated, and is not passed to the original", () => {
+  expect(() => connect({ ...real, file: ours.file }).exec("vacuum")).toThrow("not a database");
+});
+
 test("a DataView is bound as its bytes, although better-sqlite3 rejects it", () => {
   const view = new DataView(Uint8Array.of(9, 1, 9).buffer, 1, 1);
   expect(fresh().prepare("select hex(?)").pluck().get(view)).toBe("01");
@@ -273,7 +278,6 @@ describe("differences from better-sqlite3", () => {
       () => new Database(ours.file, { nativeBinding: "x.node" }),
       /remove the option/,
     ],
-    "a file descriptor": [() => new Database(wrong(3)), /name of the file/],
     "a function that replaces one of SQLite": [(db) => db.function("lower", () => 1), /setup/],
     "a function in a write": [
       (db) => db.function("one", () => 1).exec("update t set name = id + one()"),
@@ -345,7 +349,7 @@ describe("differences from better-sqlite3", () => {
 });
 
 describe("the meaning of a filename", () => {
-  test("a plain file is imported once, and a later change of it is an error", () => {
+  test("a plain file is imported once, and a later file of that name is an error", () => {
     const file = join(folder, "plain.db");
     new real.Driver(file).exec("create table t (id, name); insert into t values (1, 'a')").close();
     new Database(file).exec("insert into t values (2, 'b')").close();
@@ -353,7 +357,8 @@ describe("the meaning of a filename", () => {
     expect(names(again)).toEqual(["a", "b"]);
     again.close();
 
-    new real.Driver(file).exec("insert into t values (3, 'c')").close();
+    rmSync(file);
+    new real.Driver(file).exec("create table later (a)").close();
     expect(() => new Database(file)).toThrow(/would be ignored/);
   });
 
@@ -370,14 +375,14 @@ describe("the meaning of a filename", () => {
     expect(() => new Database(join(folder, "portless.db"))).toThrow("set QUORATE_LISTEN");
   });
 
-  test("a function of the option setup works in a write, in a private database", () => {
+  test("a function of the option setup works in a write", () => {
     const module = join(folder, "options.mjs");
     writeFileSync(module, 'export default { setup: (db) => db.function("one", () => 1) }');
     vi.stubEnv("QUORATE_OPTIONS_FILE", module);
     onTestFinished(() => void vi.unstubAllEnvs());
-    const db = new Database(":memory:").function("one", () => 1);
+    const db = new Database(join(folder, "setup.db")).function("one", () => 1);
     db.exec("create table t as select 1 as id, one() as name");
-    expect([names(db), existsSync(":memory:.quorate")]).toEqual([[1], false]);
+    expect(names(db)).toEqual([1]);
     db.close();
   });
 });

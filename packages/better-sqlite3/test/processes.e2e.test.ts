@@ -1,4 +1,4 @@
-// Programs that require "better-sqlite3", in real processes that have this package under that name.
+// Programs that import the driver directly, in real processes.
 
 import { randomBytes } from "node:crypto";
 import {
@@ -16,7 +16,7 @@ import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, onTestFinished, test, vi } from "vitest";
 
 const PRELUDE = `
-  const Database = require("better-sqlite3");
+  const Database = require("@quorate/better-sqlite3");
   const { existsSync } = require("node:fs");
   const attempt = (run) => {
     try {
@@ -32,8 +32,8 @@ const PRELUDE = `
  */
 function newProject(options = "export default { onEvent() {} }") {
   const cwd = temporaryDirectory();
-  mkdirSync(join(cwd, "node_modules"));
-  symlinkSync(join(import.meta.dirname, ".."), join(cwd, "node_modules/better-sqlite3"));
+  mkdirSync(join(cwd, "node_modules/@quorate"), { recursive: true });
+  symlinkSync(join(import.meta.dirname, ".."), join(cwd, "node_modules/@quorate/better-sqlite3"));
   writeFileSync(join(cwd, "options.mjs"), options);
   const launch = (program: string, variables: NodeJS.ProcessEnv) => {
     const name = `${randomBytes(4).toString("hex")}.cjs`;
@@ -77,17 +77,17 @@ test("a script ends by itself, closes its node last, and has one database", asyn
   expect((await second.ended).output).toBe("true QUORATE_STORAGE_MISMATCH none\n");
 });
 
-test("a call fails if the node's thread dies, even without its exit handlers", async () => {
+test("a call fails if the node's thread dies without its exit handlers, and the next works", async () => {
   const { launch } = newProject(`
     export default { onEvent() {}, setup: (db) => db.function("die", () => process.reallyExit(7)) };`);
   const program = launch(
     `const db = new Database("shop.db");
     attempt(() => db.exec("create table t as select die()"));
-    attempt(() => db.exec("select 1"));
+    console.log(db.prepare("select 1").pluck().get());
     db.close();`,
     {},
   );
-  const output = "true QUORATE_WORKER_FAILED unknown\ntrue QUORATE_WORKER_FAILED none\n";
+  const output = "true QUORATE_WORKER_FAILED unknown\n1\n";
   expect(await program.ended).toEqual({ exitCode: 0, output });
 });
 
