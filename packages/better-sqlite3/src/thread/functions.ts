@@ -31,6 +31,8 @@ export class FunctionProxies {
 
   constructor(usersSetup: Setup | undefined) {
     this.#usersSetup = usersSetup;
+    // `Callbacks` finds the caller of a read in its context.
+    Object.assign(this.setup, { keepsContext: true });
   }
 
   /** The option `setup` of the node. */

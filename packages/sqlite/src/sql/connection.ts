@@ -27,7 +27,11 @@ import { TotalChanges } from "./total-changes.ts";
 import { withoutValues } from "./without-values.ts";
 
 /** Registers functions and extensions, and sets pragmas. It is called for every new connection. */
-export type Setup = (connection: DatabaseSync, role?: "reader" | "writer") => void;
+export type Setup = {
+  (connection: DatabaseSync, role?: "reader" | "writer"): void;
+  /** If true, the functions of a read see the `AsyncLocalStorage` of that read's caller. */
+  readonly keepsContext?: boolean;
+};
 
 export type Hooks = {
   readonly setup: Setup | undefined;
@@ -71,6 +75,7 @@ export class Connection {
   /** The state of the present caller, if it has a session. */
   #session: SessionState | undefined;
   readonly #onStatement: Hooks["onStatement"];
+  readonly #keepsContext: boolean;
   #onChange: ((table: string) => void) | undefined;
 
   constructor(files: DatabaseFiles, role: "reader" | "writer", hooks: Hooks) {
@@ -86,6 +91,7 @@ export class Connection {
     });
     this.#database = database;
     this.#onStatement = onStatement;
+    this.#keepsContext = readOnly && setup?.keepsContext === true;
     this.#totalChanges = new TotalChanges(() => (readOnly ? 0 : this.#countAllChanges()));
     try {
       // The log of Raft is the only synced write, and the engine makes the checkpoints.
@@ -182,7 +188,7 @@ export class Connection {
     if (this.#authorizer.isInCall) return use();
     this.#authorizer.isInCall = true;
     try {
-      return inEmptyContext(use);
+      return this.#keepsContext ? use() : inEmptyContext(use);
     } finally {
       this.#authorizer.isInCall = false;
     }
