@@ -37,7 +37,8 @@ function readPackage(path: string): Package[] {
   const internalEntryPoints = new Map<string, string>();
   for (const [entry, target] of Object.entries(manifest.exports)) {
     const isPublished = typeof target === "object" && "types" in target;
-    if (!isPublished) continue;
+    // A preload exports nothing.
+    if (!isPublished || entry === "./register") continue;
     const list = entry.endsWith("/internal") ? internalEntryPoints : entryPoints;
     list.set(join(manifest.name, entry), join(folder, target["quorate-source"] ?? ""));
   }
