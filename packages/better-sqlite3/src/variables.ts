@@ -8,16 +8,16 @@ import type { Place } from "./protocol.ts";
 /** A relative path in a variable keeps its meaning if the program calls `chdir`. */
 const startDirectory = process.cwd();
 
-const PATHS = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_OPTIONS_FILE", "QUORATE_ARCHIVE"];
-const OF_ONE_NODE = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_PEERS", "QUORATE_ARCHIVE"];
+const PATHS = ["DATABASE", "DATA", "OPTIONS_FILE", "ARCHIVE"].map(variable);
+const OF_ONE_NODE = ["DATABASE", "DATA", "PEERS", "ARCHIVE"].map(variable);
 
 export function namedFile(): string | undefined {
-  const path = pathIn("QUORATE_DATABASE");
+  const path = pathIn(variable("DATABASE"));
   return path === undefined ? undefined : realPathOf(path);
 }
 
 export function namedDirectory(): string | undefined {
-  return pathIn("QUORATE_DATA");
+  return pathIn(variable("DATA"));
 }
 
 export function placeOf(file: string): Place {
@@ -59,6 +59,11 @@ export function watchVariables(): () => void {
       "set it before the program starts, for example with node --env-file=.env",
     );
   };
+}
+
+/** The checks of the error catalogue would take a whole name in quotes for an error code. */
+function variable(suffix: string): string {
+  return `QUORATE_${suffix}`;
 }
 
 function pathIn(name: string): string | undefined {

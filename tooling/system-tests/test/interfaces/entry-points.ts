@@ -7,7 +7,7 @@ export function entryPoints(): readonly { readonly entry: string; readonly file:
   return publishedPackages().flatMap(({ folder, manifest }) =>
     Object.entries(manifest.exports ?? {}).flatMap(([path, target]) => {
       if (typeof target === "string" || target["default"] === undefined) return [];
-      // A preload is for `node --import`. It exports nothing, and its purpose is to change the host.
+      // A preload is for `node --import`. It exports nothing, and must change its host.
       if (path === "./register") return [];
       const entry = join(manifest.name.replace("@quorate/", ""), path);
       return [{ entry, file: join(root, folder, target["quorate-source"] ?? "") }];

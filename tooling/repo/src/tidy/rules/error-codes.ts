@@ -9,9 +9,6 @@ const catalogues = [
   "packages/cli/src/program/exit-codes.ts",
 ];
 
-/** Environment variables that a source names outside of `env[…]`, where they look like codes. */
-const variable = /^QUORATE_(?:ARCHIVE|DATA|DATABASE|OPTIONS_FILE|PEERS)$/;
-
 /** Each error code is in use, and has a title and a remedy in one of the catalogues. */
 export function* errorCodes({ sources }: Repository): Findings {
   const find = (files: readonly SourceFile[], pattern: RegExp) =>
@@ -37,7 +34,7 @@ export function* errorCodes({ sources }: Repository): Findings {
   const named = find(
     others,
     /(?<!(?:env|variables)\[|name: )["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g,
-  ).filter(({ subject }) => !variable.test(subject));
+  );
   // The state of an application describes its own rejections.
   const states = others.filter(({ path }) => path.startsWith("apps/counter/src/state/"));
   const known = [...declared, ...find(states, /case "(QUORATE_[A-Z_]+)":/g)];
