@@ -7,9 +7,6 @@ const knex = createKnex({
   useNullAsDefault: true,
 });
 
-// Knex connects at its first query. Until then, the node would not start.
-await knex.raw("select 1");
-
 const migrations = {
   async create({ schema }) {
     await schema

@@ -7,6 +7,7 @@ import { until } from "@quorate/demo/wait";
 import { findFreePorts } from "@quorate/testkit/ports";
 import { type Started, start } from "@quorate/testkit/processes";
 import { onTestFinished } from "vitest";
+import { PRELOAD } from "./install.ts";
 
 /** A process with an HTTP port. */
 export type Server = { readonly url: string; readonly process: Started };
@@ -48,16 +49,20 @@ export async function startServer(
 /** `program` is the name of a file in sqlite-tools/programs. */
 export async function startToolCluster(project: string, program: string): Promise<ToolCluster> {
   const peers = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
-  const startNode = (position: number, ...args: string[]) =>
+  const startNode = (position: number, args: readonly string[], variables = {}) =>
     startServer(project, args, {
+      ...variables,
       QUORATE_PEERS: peers.join(),
       QUORATE_LISTEN: peers[position],
       QUORATE_DATA: "data",
     });
+  // The program for `libsql(db)` calls `openDatabase` itself.
+  const preload =
+    program === "drizzle-libsql" ? {} : { NODE_OPTIONS: PRELOAD, QUORATE_DATABASE: "app.db" };
   const [leader, follower, tool] = await Promise.all([
-    startNode(0, plainNode),
-    startNode(1, plainNode),
-    startNode(2, join(project, "serve.mjs"), program),
+    startNode(0, [plainNode]),
+    startNode(1, [plainNode]),
+    startNode(2, [join(project, "serve.mjs"), program], preload),
   ]);
   // The node of the tool has the lowest priority, so it does not stay the leader.
   await prioritize(leader, 2);
@@ -97,14 +102,14 @@ export async function killLeader({ leader, follower }: ToolCluster): Promise<voi
   await untilLeading(follower);
 }
 
-async function untilLeading({ url }: Server): Promise<void> {
+export async function untilLeading({ url }: Pick<Server, "url">): Promise<void> {
   await until({ what: `${url} to lead`, withinMs: PATIENCE_MS }, async () => {
     const { role } = await statusOf(url);
     return role === "leader" || undefined;
   });
 }
 
-async function prioritize({ url }: Server, priority: number): Promise<void> {
+export async function prioritize({ url }: Pick<Server, "url">, priority: number): Promise<void> {
   const { id } = await statusOf(url);
   const headers = { "content-type": "application/json" };
   const request = { method: "PATCH", headers, body: JSON.stringify({ priority }) };

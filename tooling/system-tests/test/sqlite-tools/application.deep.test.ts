@@ -1,76 +1,78 @@
-// A whole application from npm on three nodes, as in docs/use/sqlite-tools.md.
+// Strapi from npm on three nodes, as in docs/use/sqlite-tools.md.
 
-import { join } from "node:path";
-import { until } from "@quorate/demo/wait";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
-import { findFreePorts } from "@quorate/testkit/ports";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { installTools } from "../../src/sqlite-tools/install.ts";
-import { PATIENCE_MS, startServer, statusOf } from "../../src/sqlite-tools/tool-cluster.ts";
-import { Editor, ShopAdmin } from "../../src/sqlite-tools/vendure.ts";
+import { install } from "../../src/sqlite-tools/install.ts";
+import { Editor, StrapiClient } from "../../src/sqlite-tools/strapi-client.ts";
+import {
+  createUser,
+  startStrapiCluster,
+  withoutQuorate,
+} from "../../src/sqlite-tools/strapi-cluster.ts";
+import { untilLeading } from "../../src/sqlite-tools/tool-cluster.ts";
+
+const ada = { email: "ada@example.com", password: "Password 1" };
+const bob = { email: "bob@example.com", password: "Password 2" };
 
 const project = temporaryFolder("application");
-beforeAll(() => installTools(project.path));
+beforeAll(async () => {
+  await install("sqlite-tools/strapi", project.path);
+  // Ada is in the plain file, so each of her sign-ins depends on the import.
+  await createUser(withoutQuorate(project.path), ada);
+});
 afterAll(() => project[Symbol.dispose]());
 
-const password = "a password for the test";
+const signIn = ({ url }: { url: string }) => StrapiClient.signIn(url, ada);
 
-function startShop(position: number, variables: NodeJS.ProcessEnv, ...flags: string[]) {
-  return startServer(project.path, [join(project.path, "vendure.mjs"), ...flags], {
-    ...variables,
-    QUORATE_DATA: join(project.path, `data-${position}`),
-    ADMIN_PASSWORD: password,
-    VENDURE_DISABLE_TELEMETRY: "true",
-  });
-}
+test("12 concurrent edits of one article succeed at three nodes", async () => {
+  const [first, second, third] = await startStrapiCluster(project.path);
+  const clients = await Promise.all([signIn(first), signIn(second), signIn(third)]);
+  const { documentId } = await clients[0].create({ title: "Draft" });
+  const edits = clients.flatMap((client, position) =>
+    [1, 2, 3, 4].map((round) => ({ client, title: `Edit ${round} at node ${position}` })),
+  );
 
-/** Creates the schema on one node, and grows that node into a cluster of three voters. */
-async function startShops() {
-  const alone = await startShop(0, {}, "--create-schema");
-  const token = await ShopAdmin.signIn(alone.url, password);
-  await alone.process[Symbol.asyncDispose]();
+  const results = await Promise.allSettled(
+    edits.map(({ client, title }) => client.update(documentId, { title })),
+  );
 
-  const peers = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
-  const shops = [];
-  for (const [position, port] of (await findFreePorts(3)).entries()) {
-    const server = await startShop(position, {
-      QUORATE_PEERS: peers.join(),
-      QUORATE_LISTEN: peers[position],
-      QUORATE_ADMIN: String(port),
-    });
-    const admin = new ShopAdmin(server.url, token);
-    const editor = new Editor(admin, `editor-${position}`);
-    shops.push({ server, admin, editor, status: () => statusOf(`http://127.0.0.1:${port}`) });
+  expect(results.map(({ status }) => status)).toEqual(Array(12).fill("fulfilled"));
+  const { title } = await clients[0].read(documentId);
+  expect(edits.map((edit) => edit.title)).toContain(title);
+  for (const client of clients) expect(await client.read(documentId)).toMatchObject({ title });
+});
+
+test("admin:create-user works beside a server, and the user can write at every node", async () => {
+  const nodes = await startStrapiCluster(project.path);
+  const [, follower] = nodes;
+  await expect(StrapiClient.signIn(follower.url, bob)).rejects.toThrow("Invalid credentials");
+
+  expect(await createUser(follower.place, bob)).toContain("Successfully created new admin");
+
+  for (const { url } of nodes) {
+    const client = await StrapiClient.signIn(url, bob);
+    expect(await client.create({ title: url })).toMatchObject({ title: url });
   }
-  for (const { status } of shops) {
-    await until({ what: "three voters", withinMs: PATIENCE_MS }, async () => {
-      const { members } = await status();
-      return members.filter(({ voter }) => voter).length === 3 || undefined;
-    });
-  }
-  return shops;
-}
+});
 
-test("Vendure keeps every acknowledged edit when its leader is killed", async () => {
-  const shops = await startShops();
-  const editors = shops.map(({ editor }) => editor);
-  await Promise.all(editors.map((editor) => editor.edit(3)));
-  const leader = await until({ what: "a leader", withinMs: PATIENCE_MS }, async () => {
-    const statuses = await Promise.all(shops.map(({ status }) => status()));
-    return shops[statuses.findIndex(({ role }) => role === "leader")];
-  });
-  const survivors = shops.filter((shop) => shop !== leader);
+test("a restarted node votes without a request, and no edit is lost with the leader", async () => {
+  const [leader, follower, idle] = await startStrapiCluster(project.path);
+  const atLeader = new Editor(await signIn(leader));
+  const atFollower = new Editor(await signIn(follower));
+  await idle.kill();
+  await Promise.all([atLeader.edit(3), atFollower.edit(3)]);
+  await idle.start();
+  await untilLeading(leader.admin);
 
-  // The survivors are in the middle of their edits when the leader dies.
-  const killing = leader.editor.edit(2).then(() => leader.server.process[Symbol.asyncDispose]());
-  await Promise.all([
-    killing,
-    ...survivors.map(({ editor }) => editor.editUntil(killing).then(() => editor.edit(5))),
-  ]);
+  // The follower is in the middle of its edits when the leader dies.
+  const killing = atLeader.edit(2).then(() => leader.kill());
+  await Promise.all([killing, atFollower.editUntil(killing)]);
+  // Each commit now needs the idle node.
+  await atFollower.edit(5);
 
-  const acknowledged = editors.flatMap((editor) => editor.acknowledged);
-  for (const { admin } of survivors) {
-    const products = await admin.list();
-    for (const edit of acknowledged) expect(products).toContainEqual(expect.objectContaining(edit));
+  const acknowledged = [...atLeader.acknowledged, ...atFollower.acknowledged];
+  for (const survivor of [follower, idle]) {
+    const client = await signIn(survivor);
+    for (const edit of acknowledged) expect(await client.read(edit.documentId)).toMatchObject(edit);
   }
 });

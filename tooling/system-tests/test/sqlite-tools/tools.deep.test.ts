@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { installTools } from "../../src/sqlite-tools/install.ts";
+import { install } from "../../src/sqlite-tools/install.ts";
 import {
   call,
   columnAt,
@@ -17,7 +17,7 @@ import {
 } from "../../src/sqlite-tools/tool-cluster.ts";
 
 const project = temporaryFolder("tools");
-beforeAll(() => installTools(project.path));
+beforeAll(() => install("sqlite-tools", project.path));
 afterAll(() => project[Symbol.dispose]());
 
 const emma = { name: "Austen", title: "Emma" };
@@ -122,7 +122,12 @@ test("Prisma writes and reads over Hrana, where a duplicate key has a general co
 
 test("the table of the guide names the installed versions", () => {
   const guide = readFileSync(join(root, "docs/use/sqlite-tools.md"), "utf8");
-  const { dependencies } = JSON.parse(readFileSync(join(project.path, "package.json"), "utf8"));
+  const dependenciesOf = (manifest: string) =>
+    JSON.parse(readFileSync(join(project.path, manifest), "utf8")).dependencies;
+  const dependencies = {
+    ...dependenciesOf("package.json"),
+    ...dependenciesOf("strapi/package.json"),
+  };
   const rows = [...guide.matchAll(/^\| `(.+?)` \| (\d+\.\d+\.\d+) \|/gm)];
   const versions = Object.fromEntries(rows.map(([, name, version]) => [name, version]));
   // The tests of @quorate/sqlite run Kysely.

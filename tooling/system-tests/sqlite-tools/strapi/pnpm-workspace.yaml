@@ -1,0 +1,2 @@
+# No package needs its install script.
+ignoreScripts: true
