@@ -2,13 +2,15 @@
 
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import Database from "../src/index.ts";
-import { completionOf, connect, newPair, type Side } from "./pair.ts";
+import { completionOf, connect, newPair, type Side } from "./support/pair.ts";
 
 type Use = (db: Database, side: Side) => unknown;
 
 const { ours, real, folder } = newPair();
+
+afterEach(() => void vi.unstubAllEnvs());
 
 function fresh(side: Side = ours): Database {
   const db = connect(side);
@@ -64,9 +66,15 @@ const alike: Record<string, Use> = {
     );
   },
   "prepare reports mistakes at once": (db) =>
-    ["", " ; -- none", "selec", "select * from x", "select 1; select 2", "create table t (a)"].map(
-      (sql) => completionOf(() => db.prepare(sql).source),
-    ),
+    [
+      "",
+      " ; -- none",
+      "selec",
+      "select * from x",
+      "select limit",
+      "select 1; select 2",
+      "create table t (a)",
+    ].map((sql) => completionOf(() => db.prepare(sql).source)),
   "a statement knows whether it returns rows and whether it writes": (db) =>
     [
       "values (1);",
@@ -291,6 +299,11 @@ describe("differences from better-sqlite3", () => {
           .exec("delete from t"),
       /option setup/,
     ],
+    "an UPDATE with LIMIT": [
+      (db) => db.prepare("update t set name = 'z' order by id limit 1"),
+      /where rowid in \(select rowid/,
+    ],
+    "a DELETE with LIMIT in a script": [(db) => db.exec("delete from t limit 1"), /subquery/],
     attach: [(db) => db.exec("attach ':memory:' as other"), /one database/],
   };
   test.for(Object.entries(rejected))("%s is rejected with a remedy", ([, [use, remedy]]) => {
@@ -307,6 +320,12 @@ describe("differences from better-sqlite3", () => {
     );
     other.close();
     expect(holder.exec("commit").inTransaction).toBe(false);
+  });
+
+  test("the subquery that replaces LIMIT changes the same rows", () => {
+    const limit = "where id > 1 order by name desc limit 1";
+    const db = fresh().exec(`delete from t where rowid in (select rowid from t ${limit})`);
+    expect(names(db)).toEqual(names(fresh(real).exec(`delete from t ${limit}`)));
   });
 
   test("a write stores -0 as 0", () => {
@@ -348,6 +367,32 @@ describe("differences from better-sqlite3", () => {
   });
 });
 
+describe("QUORATE_BEGIN_IMMEDIATE", () => {
+  function connectWith(value: string, options?: Database.Options): Database {
+    vi.stubEnv("QUORATE_BEGIN_IMMEDIATE", value);
+    const db = connect(ours, options);
+    onTestFinished(() => void db.close());
+    return db;
+  }
+
+  test("makes a BEGIN take the lock, for which the same thread cannot wait", () => {
+    connectWith("true").prepare("BEGIN;").run();
+    expect(() => connectWith("true").exec("begin")).toThrow(
+      expect.objectContaining({ code: "SQLITE_BUSY", hint: expect.stringMatching(/pool of one/) }),
+    );
+  });
+
+  test("leaves the BEGIN of a read-only connection without a lock", () => {
+    const writer = fresh();
+    const reader = connectWith("true", { readonly: true }).exec("begin; select * from t");
+    expect([names(writer.exec("delete from t")), names(reader)]).toEqual([[], ["a", "b", "c"]]);
+  });
+
+  test("must be true or false", () => {
+    expect(() => connectWith("yes")).toThrow("use true or false");
+  });
+});
+
 describe("the meaning of a filename", () => {
   test("a plain file is imported once, and a later file of that name is an error", () => {
     const file = join(folder, "plain.db");
@@ -371,7 +416,6 @@ describe("the meaning of a filename", () => {
   test("a remedy names a variable, because the program does not call openDatabase", () => {
     expect(() => fresh().pragma("secure_delete = on")).toThrow("QUORATE_OPTIONS_FILE");
     vi.stubEnv("QUORATE_PEERS", "127.0.0.1:1,127.0.0.1:2");
-    onTestFinished(() => void vi.unstubAllEnvs());
     expect(() => new Database(join(folder, "portless.db"))).toThrow("set QUORATE_LISTEN");
   });
 
@@ -379,7 +423,6 @@ describe("the meaning of a filename", () => {
     const module = join(folder, "options.mjs");
     writeFileSync(module, 'export default { setup: (db) => db.function("one", () => 1) }');
     vi.stubEnv("QUORATE_OPTIONS_FILE", module);
-    onTestFinished(() => void vi.unstubAllEnvs());
     const db = new Database(join(folder, "setup.db")).function("one", () => 1);
     db.exec("create table t as select 1 as id, one() as name");
     expect(names(db)).toEqual([1]);

@@ -1,19 +1,10 @@
 // Programs that import the driver directly, in real processes.
 
-import { randomBytes } from "node:crypto";
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { findFreePorts } from "@quorate/testkit/ports";
-import { start } from "@quorate/testkit/processes";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
+import { Project, threeNodes } from "./support/project.ts";
 
 const PRELUDE = `
   const Database = require("@quorate/better-sqlite3");
@@ -26,35 +17,11 @@ const PRELUDE = `
     }
   };`;
 
-/**
- * `options` is the source of the module that `QUORATE_OPTIONS_FILE` names. Without `onEvent`, the
- * warnings about a slow machine would be a part of the output.
- */
-function newProject(options = "export default { onEvent() {} }") {
-  const cwd = temporaryDirectory();
-  mkdirSync(join(cwd, "node_modules/@quorate"), { recursive: true });
-  symlinkSync(join(import.meta.dirname, ".."), join(cwd, "node_modules/@quorate/better-sqlite3"));
-  writeFileSync(join(cwd, "options.mjs"), options);
-  const launch = (program: string, variables: NodeJS.ProcessEnv) => {
-    const name = `${randomBytes(4).toString("hex")}.cjs`;
-    writeFileSync(join(cwd, name), PRELUDE + program);
-    const env = { QUORATE_OPTIONS_FILE: "options.mjs", ...variables };
-    return start([process.execPath, "--conditions=quorate-source", name], { cwd, env });
-  };
-  return { cwd, launch };
-}
-
-async function threeNodes(): Promise<NodeJS.ProcessEnv[]> {
-  const addresses = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
-  const shared = {
-    QUORATE_SECRET: randomBytes(32).toString("hex"),
-    QUORATE_PEERS: addresses.join(),
-  };
-  return addresses.map((QUORATE_LISTEN, at) => ({
-    ...shared,
-    QUORATE_LISTEN,
-    QUORATE_DATA: `n${at}`,
-  }));
+function newProject(options?: string) {
+  const project = new Project(options);
+  const launch = (program: string, variables: NodeJS.ProcessEnv) =>
+    project.launch(PRELUDE + program, variables);
+  return { cwd: project.cwd, launch };
 }
 
 test("a script ends by itself, closes its node last, and has one database", async () => {
@@ -77,7 +44,7 @@ test("a script ends by itself, closes its node last, and has one database", asyn
   expect((await second.ended).output).toBe("true QUORATE_STORAGE_MISMATCH none\n");
 });
 
-test("a call fails if the node's thread dies without its exit handlers, and the next works", async () => {
+test("a call fails if the node's thread dies abruptly, and the next call works", async () => {
   const { launch } = newProject(`
     export default { onEvent() {}, setup: (db) => db.function("die", () => process.reallyExit(7)) };`);
   const program = launch(
@@ -93,7 +60,7 @@ test("a call fails if the node's thread dies without its exit handlers, and the 
 
 test("the constructor throws if no majority runs, and the script still ends", async () => {
   const { launch } = newProject("export default { onEvent() {}, timeoutMs: 100 }");
-  const [alone = {}] = await threeNodes();
+  const [alone] = await threeNodes();
   const { exitCode, output } = await launch(`new Database("shop.db")`, alone).ended;
   expect(output).toMatch(/raise timeoutMs[^]*QUORATE_NO_LEADER[^]*outcome: 'none'/);
   expect(exitCode).toBe(1);
@@ -160,9 +127,6 @@ test("three processes migrate once, lose nothing with their leader, and need a m
   const { cwd, launch } = newProject(CLUSTER_OPTIONS);
   const begin = (phase: string) => writeFileSync(join(cwd, phase), "");
   const all = (await threeNodes()).map((variables) => launch(MEMBER, variables));
-  onTestFinished(async () => {
-    for (const each of all) await each[Symbol.asyncDispose]();
-  });
   await Promise.all(all.map((each) => each.printed("migrated")));
   begin("write");
   await Promise.all(all.map((each) => each.printed(" 5;")));
@@ -198,4 +162,15 @@ test("with QUORATE_RESTORE_IF_EMPTY, a database that must exist returns on a new
     console.log(db.prepare("select a from t").get().a);`;
   const restored = newProject().launch(read, variables);
   expect(await restored.ended).toEqual({ exitCode: 0, output: "kept\n" });
+});
+
+test("with only QUORATE_DATA, the node of the last run starts without a connection", async () => {
+  const { cwd, launch } = newProject();
+  await launch(`new Database("shop.db")`, { QUORATE_DATA: "data" }).ended;
+  const isListening = () => existsSync(join(cwd, "data/driver.sock"));
+  expect(isListening()).toBe(false);
+
+  launch("setInterval(() => {}, 1000)", { QUORATE_DATA: "data" });
+
+  await expect.poll(isListening).toBe(true);
 });

@@ -4,7 +4,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type Database from "../src/index.ts";
-import { completionOf, connect, newPair, type Side } from "./pair.ts";
+import { completionOf, connect, newPair, type Side } from "./support/pair.ts";
 
 type Step = { readonly on: 0 | 1; readonly action: Action };
 type Action =

@@ -28,7 +28,7 @@ import { startDatabase } from "../../src/start/start-database.ts";
 import { databaseStore } from "../../src/store/database-store.ts";
 import { immediateFileSystem } from "./immediate-file-system.ts";
 
-type OfEngine = Pick<DatabaseSettings, "from" | "setup" | "limits">;
+type OfEngine = Pick<DatabaseSettings, "from" | "creation" | "setup" | "limits">;
 
 export type MemberOptions = OfEngine & {
   readonly node?: Partial<Omit<StartNodeOptions<State>, "snapshots">> & {

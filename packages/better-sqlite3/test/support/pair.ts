@@ -8,7 +8,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll } from "vitest";
-import Database from "../src/index.ts";
+import Database from "../../src/index.ts";
 
 const require = createRequire(import.meta.url);
 const Original: typeof Database = require("better-sqlite3");

@@ -1,0 +1,88 @@
+// No file under the program's name is ignored in silence, and a lost marker returns.
+
+import { rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Database } from "@quorate/sqlite";
+import { hashOfFile } from "@quorate/sqlite/internal";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
+import { contentOf, restoreMarker } from "../../src/file/marker.ts";
+import { ProgramFile } from "../../src/file/program-file.ts";
+import { recordPathIn } from "../../src/file/record.ts";
+import type { Place } from "../../src/protocol.ts";
+import { readPlain, writePlain } from "../support/plain-files.ts";
+
+function newPlace(name = "a.db"): Place {
+  return { file: join(temporaryDirectory(), name), directory: temporaryDirectory() };
+}
+
+/** Marks the file as a node does at each start, and returns the warnings. */
+async function mark(place: Place, importedHash?: string): Promise<string[]> {
+  const warnings: string[] = [];
+  const node = { reportIncident: ({ detail }: { detail: string }) => warnings.push(detail) };
+  const database = { node, engine: { summary: { catalog: { importedHash } } } };
+  await new ProgramFile(place, new AbortController().signal).mark(database as unknown as Database);
+  return warnings;
+}
+
+test("a file is rejected and left in place if the cluster has begun empty", async () => {
+  const place = newPlace();
+  writePlain(place.file, "old");
+
+  await expect(mark(place)).rejects.toThrow("would be ignored");
+
+  expect(readPlain(place.file)).toEqual(["old"]);
+});
+
+test("an immovable file is reported at each start, and rejected once it changes", async () => {
+  // Permissions do not stop root, but the limit on the length of a name does.
+  const place = newPlace("a".repeat(245));
+  writePlain(place.file, "old");
+  const hash = await hashOfFile(place.file, () => false);
+
+  expect(await mark(place, hash)).toEqual([expect.stringContaining("find an old copy")]);
+  expect(await mark(place, hash)).toEqual([expect.stringContaining("find an old copy")]);
+
+  writePlain(place.file, "changed");
+  await expect(mark(place, hash)).rejects.toThrow("would be ignored");
+});
+
+test("a file of another name is rejected until the record is deleted", async () => {
+  const place = newPlace();
+  const renamed = { ...place, file: `${place.file}2` };
+  const record = recordPathIn(place.directory);
+  await mark(place);
+
+  await expect(mark(renamed)).rejects.toMatchObject({ hint: expect.stringContaining(record) });
+
+  rmSync(record);
+  expect(await mark(renamed)).toEqual([]);
+});
+
+test("a corrupt record is reported with its remedy", async () => {
+  const place = newPlace();
+  writeFileSync(recordPathIn(place.directory), "{");
+
+  await expect(mark(place)).rejects.toThrow(/cannot be read.*delete it/);
+});
+
+test("the folder of a new release gets the marker, but only if the database exists", async () => {
+  const place = newPlace();
+  const release = { ...newPlace("data/a.db"), directory: place.directory };
+  restoreMarker(release);
+  expect(contentOf(release.file)).toBe("none");
+
+  await mark(place);
+  restoreMarker(release);
+  expect(contentOf(release.file)).toBe("marker");
+});
+
+test("the restored marker never replaces a file", async () => {
+  const place = newPlace();
+  await mark(place);
+  writeFileSync(place.file, "a backup");
+
+  restoreMarker(place);
+
+  expect(contentOf(place.file)).toBe("plain");
+});
