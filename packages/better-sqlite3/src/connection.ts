@@ -2,6 +2,7 @@
 
 import type { Value } from "@quorate/sqlite/internal";
 import { errorOf } from "./errors.ts";
+import { rememberFile } from "./file/deletion.ts";
 import { Functions } from "./functions.ts";
 import type { NodeHandle } from "./link/node-handle.ts";
 import { RemoteSession } from "./link/remote-session.ts";
@@ -25,9 +26,11 @@ export class Connection {
     this.#session = new RemoteSession(this.#node, target);
     this.#logger = logger;
     const { failure } = this.#session.open();
-    if (failure === undefined) return;
-    release(this.#node);
-    throw errorOf(failure);
+    if (failure !== undefined) {
+      release(this.#node);
+      throw errorOf(failure);
+    }
+    rememberFile(target.file);
   }
 
   get isInTransaction(): boolean {

@@ -19,7 +19,7 @@ import type {
 import { type FunctionKind, PROTOCOL_VERSION } from "./protocol.ts";
 import { Statement } from "./statement.ts";
 import { type Body, type Transaction, transactionOf } from "./transaction.ts";
-import { beginsImmediate } from "./variables.ts";
+import { beginsImmediate, replicationVariables } from "./variables.ts";
 
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
@@ -44,6 +44,7 @@ export class Database {
       mustExist: booleanOption(given, "fileMustExist") || this.readonly,
       timeoutMs: given.timeout ?? 0,
       beginsImmediate: beginsImmediate(),
+      replicationVariables: replicationVariables(),
       listen: process.env["QUORATE_LISTEN"] || undefined,
     };
     this.#connection = new Connection(target, given.verbose?.bind(this));

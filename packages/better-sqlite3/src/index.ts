@@ -1,7 +1,7 @@
 // The interface of better-sqlite3 on a replicated database. The node runs in another thread, and
 // each call blocks until that thread responds.
 //
-//   register.ts, constructor.ts                 the preload, and the choice of the original
+//   register.ts, hooks.ts, constructor.ts       the preload, and the choice of the original
 //   nodes.ts, variables.ts, unreplicated.ts     which file is replicated, and when its node runs
 //   database.ts, statement.ts, transaction.ts   the interface for applications
 //   parameters.ts, rows.ts, functions.ts        values, by the rules of better-sqlite3

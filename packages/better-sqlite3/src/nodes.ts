@@ -6,6 +6,7 @@
 
 import { existsSync } from "node:fs";
 import { cannotOpen, errorOf, invalidSetting } from "./errors.ts";
+import { checkNotDeleted } from "./file/deletion.ts";
 import { restoreMarker } from "./file/marker.ts";
 import { realPathOf } from "./file/paths.ts";
 import { readRecord } from "./file/record.ts";
@@ -46,6 +47,7 @@ export function startAtLoad(): void {
   makePathsAbsolute();
   checkVariables = watchVariables();
   const place = placeOf(file);
+  checkNotDeleted(place);
   restoreMarker(place);
   const node = new NodeHandle({ ...place, timeoutMs: 0 }, "atLoad");
   nodes.set(place.directory, node);
@@ -57,6 +59,7 @@ export function nodeFor({ file, mustExist, timeoutMs }: Target): NodeHandle {
   if (isOwnThread) throw openedInOwnThread(file);
   if (openedFile === undefined) checkVariables?.();
   const place = placeOf(file);
+  checkNotDeleted(place);
   if (isConfigured()) {
     openedFile ??= file;
     if (file !== openedFile) throw secondFile(file, openedFile);

@@ -18,6 +18,7 @@ export type Target = {
   readonly mustExist: boolean;
   readonly timeoutMs: number;
   readonly beginsImmediate: boolean;
+  readonly replicationVariables: readonly string[];
   /** The value of `QUORATE_LISTEN`, which tells the nodes of one machine apart. */
   readonly listen: string | undefined;
 };

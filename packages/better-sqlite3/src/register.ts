@@ -4,45 +4,47 @@
 // `npm start` and every child process run this file too, because they inherit `NODE_OPTIONS`. So no
 // node starts until a program loads better-sqlite3.
 
-import { readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
-import { constructorWith, type DatabaseConstructor } from "./constructor.ts";
+import { constructorWith } from "./constructor.ts";
 import { invalidSetting } from "./errors.ts";
+import { rememberFile } from "./file/deletion.ts";
 import { restoreMarker } from "./file/marker.ts";
+import { wrapAtLoad } from "./hooks.ts";
 import { startAtLoad } from "./nodes.ts";
 import { checkRuntime } from "./threads.ts";
 import { watchForBypass } from "./unreplicated.ts";
-import { namedFile, placeOf } from "./variables.ts";
+import { makePathsAbsolute, namedFile, placeOf } from "./variables.ts";
 
-/** The main module, and those for one platform, such as `better-sqlite3/linux-x64`. */
-const ENTRY_POINT = /^file:.*\/better-sqlite3\/lib\/(?:index|\w+-x64|\w+-arm64)\.js$/;
-const WRAP = "quorate.wrapBetterSqlite3";
-const LAST_LINE = `;module.exports = process[Symbol.for("${WRAP}")](module.exports);`;
+const OWN_NAME = /(?<=--import[ =]+"?)@quorate\/better-sqlite3\/register/;
 
 checkRuntime();
-const file = namedFile();
-if (file === undefined) {
+// A fork with an environment of its own inherits the flag, and may need no database.
+const isUnrelatedFork = process.send !== undefined && namedFile() === undefined;
+if (isMainThread && !isUnrelatedFork) prepareProcess(requiredFile());
+
+wrapAtLoad((original) => {
+  requiredFile();
+  startAtLoad();
+  return constructorWith(() => original);
+});
+
+function prepareProcess(file: string): void {
+  restoreMarker(placeOf(file));
+  rememberFile(file);
+  watchForBypass(file);
+  // Without the file, the path may be meant for the folder in which npm starts the program.
+  if (existsSync(file)) makePathsAbsolute();
+  // A child process outside of the project would not find this package by its name.
+  const flags = process.env["NODE_OPTIONS"];
+  if (flags) process.env["NODE_OPTIONS"] = flags.replace(OWN_NAME, () => import.meta.url);
+}
+
+function requiredFile(): string {
+  const file = namedFile();
+  if (file !== undefined) return file;
   throw invalidSetting(
     "the variable QUORATE_DATABASE is not set, so nothing would be replicated",
     "set it to the path of the program's SQLite file, before the program starts",
   );
-}
-if (isMainThread) {
-  restoreMarker(placeOf(file));
-  watchForBypass(file);
-}
-
-Object.defineProperty(process, Symbol.for(WRAP), { value: wrap, configurable: true });
-// Unlike a hook for `resolve`, this also catches an absolute path, and keeps `require.resolve`.
-process.getBuiltinModule("node:module").registerHooks({
-  load(url, context, nextLoad) {
-    const loaded = nextLoad(url, context);
-    if (!ENTRY_POINT.test(url)) return loaded;
-    return { ...loaded, source: `${readFileSync(new URL(url), "utf8")}\n${LAST_LINE}` };
-  },
-});
-
-function wrap(original: DatabaseConstructor): DatabaseConstructor {
-  startAtLoad();
-  return constructorWith(() => original);
 }

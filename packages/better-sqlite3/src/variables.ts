@@ -8,16 +8,20 @@ import type { Place } from "./protocol.ts";
 /** A relative path in a variable keeps its meaning if the program calls `chdir`. */
 const startDirectory = process.cwd();
 
-const PATHS = ["DATABASE", "DATA", "OPTIONS_FILE", "ARCHIVE"].map(variable);
-const OF_ONE_NODE = ["DATABASE", "DATA", "PEERS", "ARCHIVE"].map(variable);
+const database = { name: "QUORATE_DATABASE" };
+const data = { name: "QUORATE_DATA" };
+const peers = { name: "QUORATE_PEERS" };
+const listen = { name: "QUORATE_LISTEN" };
+const archive = { name: "QUORATE_ARCHIVE" };
+const options = { name: "QUORATE_OPTIONS_FILE" };
 
 export function namedFile(): string | undefined {
-  const path = pathIn(variable("DATABASE"));
+  const path = pathIn(database.name);
   return path === undefined ? undefined : realPathOf(path);
 }
 
 export function namedDirectory(): string | undefined {
-  return pathIn(variable("DATA"));
+  return pathIn(data.name);
 }
 
 export function placeOf(file: string): Place {
@@ -26,7 +30,12 @@ export function placeOf(file: string): Place {
 
 /** True if the variables describe one node, which then runs until the process exits. */
 export function isConfigured(): boolean {
-  return OF_ONE_NODE.some((name) => process.env[name] !== undefined);
+  return [database, data, peers, archive].some(({ name }) => process.env[name] !== undefined);
+}
+
+/** Returns the names of those variables of this process through which its node replicates. */
+export function replicationVariables(): string[] {
+  return [peers, listen, archive].map(({ name }) => name).filter((name) => process.env[name]);
 }
 
 export function beginsImmediate(): boolean {
@@ -37,7 +46,7 @@ export function beginsImmediate(): boolean {
 
 /** A child process in another folder would otherwise begin a second database. */
 export function makePathsAbsolute(): void {
-  for (const name of PATHS) {
+  for (const { name } of [database, data, options, archive]) {
     const text = process.env[name];
     if (text && !text.includes("://")) process.env[name] = pathIn(name);
   }
@@ -56,14 +65,10 @@ export function watchVariables(): () => void {
     if (changed === undefined) return;
     throw invalidSetting(
       `the program has set the variable ${changed} after its node had started`,
-      "set it before the program starts, for example with node --env-file=.env",
+      "set it before the program starts, for example with node --env-file=.env. If several machines " +
+        "have now begun without their peers, keep the data directory of only one",
     );
   };
-}
-
-/** The checks of the error catalogue would take a whole name in quotes for an error code. */
-function variable(suffix: string): string {
-  return `QUORATE_${suffix}`;
 }
 
 function pathIn(name: string): string | undefined {

@@ -1,6 +1,7 @@
 // A second process with the same variables is a guest of the node in the first one, its host.
 
 import { statSync, writeFileSync } from "node:fs";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, test } from "vitest";
 import { readPlain } from "./support/plain-files.ts";
 import { Project } from "./support/project.ts";
@@ -52,6 +53,25 @@ test("a process that is meant as another node does not become a guest", async ()
   const other = project.start({ QUORATE_LISTEN: "other:1" });
 
   await expect(other.open()).rejects.toThrow("give each node its own QUORATE_DATA");
+});
+
+test("a process with an archive does not write through a node without one", async () => {
+  const project = new Project();
+  await project.start().open();
+
+  const other = project.start({ QUORATE_ARCHIVE: temporaryDirectory() });
+
+  await expect(other.open()).rejects.toThrow("without QUORATE_ARCHIVE");
+});
+
+test("a command without the server's archive does not take over", async () => {
+  const project = new Project();
+  const host = await project.start({ QUORATE_ARCHIVE: temporaryDirectory() }).open();
+  const guest = await project.start().open();
+
+  await host.exit();
+
+  await expect(guest.values("select 1")).rejects.toThrow("take over without QUORATE_ARCHIVE");
 });
 
 describe("if the guest dies", () => {

@@ -122,3 +122,36 @@ test("a variable that is set after the node's start, as by dotenv, is rejected",
 
   await expect(program.open()).rejects.toThrow(/QUORATE_PEERS after its node.*--env-file/);
 });
+
+test("a loader that reads CommonJS itself, as tsx does, gets the driver too", async () => {
+  const project = new Project();
+  const script = `
+    const { readFileSync } = require("node:fs");
+    require.extensions[".js"] = (loaded, path) => loaded._compile(readFileSync(path, "utf8"), path);
+    require("better-sqlite3")("shop.db");`;
+
+  await project.launch(script, preload).ended;
+
+  expect(contentOf(project.file)).toBe("marker");
+});
+
+test("children without a database run in any folder, and with any environment", async () => {
+  const script = `
+    const { execFileSync, fork } = require("node:child_process");
+    if (process.send === undefined) {
+      execFileSync(process.execPath, ["-p", "'elsewhere'"], { cwd: "/", stdio: "inherit" });
+      fork(__filename, { env: { ...process.env, QUORATE_DATABASE: undefined } });
+    } else console.log("forked");`;
+
+  const ended = await new Project().launch(script, preload).ended;
+
+  expect(ended).toEqual({ exitCode: 0, output: "elsewhere\nforked\n" });
+});
+
+test("a program that deletes its file to begin afresh does not get the old rows", async () => {
+  const program = await new Project().start().open();
+
+  await program.run(() => process.getBuiltinModule("node:fs").rmSync("shop.db"));
+
+  await expect(program.open()).rejects.toThrow("was deleted, but it was only the marker");
+});

@@ -20,12 +20,14 @@ import { isRecordOf, readRecord, recordPathIn, writeRecord } from "./record.ts";
 export class ProgramFile {
   readonly #place: Place;
   readonly #signal: AbortSignal;
+  readonly #versionAtStart: string;
   /** A file in a read-only folder stays, and must not be hashed again for every connection. */
   #lastMarking: { readonly version: string; readonly done: Promise<void> } | undefined;
 
   constructor(place: Place, signal: AbortSignal) {
     this.#place = place;
     this.#signal = signal;
+    this.#versionAtStart = versionOfFile(place.file);
   }
 
   /** Rejects if the directory holds another database than the one that the name stands for. */
@@ -69,9 +71,18 @@ export class ProgramFile {
     const { file, directory } = this.#place;
     const { importedHash } = engine.summary.catalog;
     const hash = await this.#hash();
-    if (hash !== undefined && importedHash === undefined) throw writtenLater(this.#place);
-    if (hash !== undefined && hash !== importedHash) node.reportIncident(notImported(file));
-    writeRecord(directory, { path: relative(process.cwd(), file), hash });
+    const path = relative(process.cwd(), file);
+    if (hash !== undefined && hash !== importedHash) {
+      // The old server may still run, and has then acknowledged writes that the import lacks.
+      const hasChanged = versionOfFile(file) !== this.#versionAtStart;
+      if (hasChanged || importedHash === undefined) {
+        // With this record, every later start rejects the file too.
+        writeRecord(directory, { path, hash: importedHash });
+        throw writtenLater(this.#place);
+      }
+      node.reportIncident(notImported(file));
+    }
+    writeRecord(directory, { path, hash });
   }
 
   /** Returns undefined unless the file is plain. Another node may replace it during the reading. */
@@ -113,7 +124,8 @@ function writtenLater({ file, directory }: Place): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",
     `${file} was written after the database in ${directory} was created, and would be ignored`,
-    "move the file away to keep the database, or use new data directories to import the file",
+    "stop the program that writes it. " +
+      "Then move the file away to keep the database, or use new data directories to import the file",
   );
 }
 

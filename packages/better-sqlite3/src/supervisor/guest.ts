@@ -5,10 +5,20 @@ import { codeOf } from "@quorate/contracts";
 import { rejection } from "../failures.ts";
 import { type End, type Ending, send } from "../protocol.ts";
 import { type Run, takeover, unreachable } from "./run.ts";
-import { connectTo, HEARTBEAT_MS, readMessages, writeMessage } from "./socket.ts";
+import { connectTo, type Heartbeat, HEARTBEAT_MS, readMessages, writeMessage } from "./socket.ts";
 
 /** Counted and not timed, so that a guest that was suspended itself does not blame its host. */
 const MAX_MISSED_HEARTBEATS = 30;
+
+let variablesOfHost: readonly string[] = [];
+
+/** Throws if the node would stop voting or archiving in this process, unlike in its last host. */
+export function checkMayTakeOver(): void {
+  const missing = variablesOfHost.find((name) => !process.env[name]);
+  if (missing === undefined) return;
+  const message = `the node's process has ended, and this one cannot take over without ${missing}`;
+  throw rejection("QUORATE_OPTIONS_INVALID", message, "give it the variables of the server");
+}
 
 /** Returns undefined if no host listens. */
 export async function visitHost(directory: string): Promise<Run | undefined> {
@@ -40,7 +50,11 @@ class Visit implements Run {
       clearInterval(timer);
       watch.destroy();
     });
-    void readMessages(watch, () => (missed = 0)).then(() => this.stop());
+    const onHeartbeat = (message: unknown): void => {
+      missed = 0;
+      if (isHeartbeat(message)) variablesOfHost = message.variables;
+    };
+    void readMessages(watch, onHeartbeat).then(() => this.stop());
   }
 
   attach(end: End): void {
@@ -62,8 +76,12 @@ class Visit implements Run {
     end.port.on("close", close);
     end.port.on("message", (message) => writeMessage(socket, message));
     await readMessages(socket, (message) => {
-      if (message !== undefined) send(end, message);
+      if (!isHeartbeat(message)) send(end, message);
     });
     if (!isClosedHere) this.stop();
   }
+}
+
+function isHeartbeat(message: unknown): message is Heartbeat {
+  return Object(message).type === "heartbeat";
 }

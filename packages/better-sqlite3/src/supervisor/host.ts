@@ -1,15 +1,24 @@
 // Runs the node's thread, and passes the messages of guests to it. That thread cannot read a socket
 // itself, because it blocks while a statement calls a function of the guest.
 
+import { statSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import type { Worker } from "node:worker_threads";
 import { codeOf, messageOf } from "@quorate/contracts";
-import { nodeFileSystem } from "@quorate/storage-file/internal";
+import { DatabaseFolder, nodeFileSystem } from "@quorate/storage-file/internal";
 import { rejection } from "../failures.ts";
 import { type End, type Ending, type Failure, newEnds, type NodeData, send } from "../protocol.ts";
 import { startThread } from "../threads.ts";
+import { replicationVariables } from "../variables.ts";
 import { endedBy, failedWith, type Run, takeover } from "./run.ts";
-import { HEARTBEAT_MS, listenIn, readMessages, removeSocket, writeMessage } from "./socket.ts";
+import {
+  type Heartbeat,
+  HEARTBEAT_MS,
+  listenIn,
+  readMessages,
+  removeSocket,
+  writeMessage,
+} from "./socket.ts";
 
 /** A guest that is suspended inside of its function would otherwise block the node for ever. */
 const CALLBACK_LIMIT_MS = 10_000;
@@ -17,6 +26,7 @@ const CALLBACK_LIMIT_MS = 10_000;
 /** Returns undefined if another supervisor has the lock. */
 export async function becomeHost(node: NodeData): Promise<Run | undefined> {
   const { directory } = node;
+  checkIsOwner(directory);
   const lock = await tryToLock(directory);
   if (lock === undefined) return undefined;
   const server = createServer();
@@ -49,6 +59,18 @@ export async function becomeHost(node: NodeData): Promise<Run | undefined> {
   }
 }
 
+/** A command under `sudo` would leave files that its server can no longer open. */
+function checkIsOwner(directory: string): void {
+  if (process.geteuid?.() !== 0) return;
+  const owner = statSync(new DatabaseFolder(directory).path, { throwIfNoEntry: false })?.uid ?? 0;
+  if (owner === 0) return;
+  throw rejection(
+    "QUORATE_DATA_LOCKED",
+    `the files in ${directory} belong to the user ${owner}, so root does not start their node`,
+    "run the program as that user, or change their owner with chown -R",
+  );
+}
+
 async function tryToLock(directory: string) {
   try {
     await nodeFileSystem.makeDirectory(directory);
@@ -77,7 +99,9 @@ function untilEnded(thread: Worker): Promise<Ending> {
 async function serveGuest(socket: Socket, attach: (end: End) => void): Promise<void> {
   const [end, ofNode] = newEnds();
   attach(ofNode);
-  const heartbeat = setInterval(() => writeMessage(socket, undefined), HEARTBEAT_MS);
+  const heartbeat: Heartbeat = { type: "heartbeat", variables: replicationVariables() };
+  writeMessage(socket, heartbeat);
+  const timer = setInterval(() => writeMessage(socket, heartbeat), HEARTBEAT_MS);
   let callbackLimit: NodeJS.Timeout | undefined;
   const failCallback = () => send(end, { error: "the function's process does not respond" });
   socket.on("error", () => socket.destroy());
@@ -89,7 +113,7 @@ async function serveGuest(socket: Socket, attach: (end: End) => void): Promise<v
     clearTimeout(callbackLimit);
     send(end, message);
   });
-  clearInterval(heartbeat);
+  clearInterval(timer);
   // A statement may wait for the guest's function, or may be about to call it.
   failCallback();
   end.port.close();

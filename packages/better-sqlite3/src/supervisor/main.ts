@@ -14,7 +14,7 @@ import { errorOf } from "../errors.ts";
 import { failureOf } from "../failures.ts";
 import { print } from "../print.ts";
 import { type Ending, type NewLink, raise, type SupervisorData } from "../protocol.ts";
-import { visitHost } from "./guest.ts";
+import { checkMayTakeOver, visitHost } from "./guest.ts";
 import { becomeHost } from "./host.ts";
 import { endedBy, failedWith, type Run, unreachable } from "./run.ts";
 
@@ -72,7 +72,10 @@ function onEnded(ending: Ending, cause: "asked" | "unasked"): void {
 async function reachNode(): Promise<Run> {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
     if (isStopping) break;
-    const run = (await visitHost(node.directory)) ?? (await becomeHost(node));
+    const visit = await visitHost(node.directory);
+    if (visit !== undefined) return visit;
+    checkMayTakeOver();
+    const run = await becomeHost(node);
     if (run !== undefined) return run;
     await delay(RETRY_MS);
   }

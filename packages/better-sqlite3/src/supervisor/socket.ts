@@ -1,5 +1,5 @@
 // The socket in the data directory. It carries the messages of protocol.ts, each as its length and
-// its structured clone. The message `undefined` is the host's heartbeat.
+// its structured clone.
 
 import { hash, randomBytes } from "node:crypto";
 import { once } from "node:events";
@@ -9,6 +9,9 @@ import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { withSocketPath } from "@quorate/storage-file/internal";
 import { realPathOf } from "../file/paths.ts";
+
+/** The host sends this on every socket. `variables` are its `replicationVariables`. */
+export type Heartbeat = { readonly type: "heartbeat"; readonly variables: readonly string[] };
 
 export const HEARTBEAT_MS = 1000;
 

@@ -107,7 +107,7 @@ export class Caller {
   }
 }
 
-function checkIsOwnNode({ protocolVersion, listen }: Target): void {
+function checkIsOwnNode({ protocolVersion, listen, replicationVariables }: Target): void {
   const host = `process ${process.pid} runs the node of this data directory`;
   if (protocolVersion !== PROTOCOL_VERSION) {
     const message = `${host} with another release of @quorate/better-sqlite3`;
@@ -117,5 +117,9 @@ function checkIsOwnNode({ protocolVersion, listen }: Target): void {
   if (listen !== undefined && listen !== process.env["QUORATE_LISTEN"]) {
     const hint = "give each node its own QUORATE_DATA, and a command the variables of its server";
     throw rejection("QUORATE_DATA_LOCKED", `${host} with another QUORATE_LISTEN`, hint);
+  }
+  const missing = replicationVariables.find((name) => !process.env[name]);
+  if (missing !== undefined) {
+    throw rejection("QUORATE_DATA_LOCKED", `${host} without ${missing}`, "stop that process first");
   }
 }

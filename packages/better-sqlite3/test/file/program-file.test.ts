@@ -17,11 +17,17 @@ function newPlace(name = "a.db"): Place {
 }
 
 /** Marks the file as a node does at each start, and returns the warnings. */
-async function mark(place: Place, importedHash?: string): Promise<string[]> {
+async function mark(
+  place: Place,
+  importedHash?: string,
+  duringImport?: () => void,
+): Promise<string[]> {
   const warnings: string[] = [];
   const node = { reportIncident: ({ detail }: { detail: string }) => warnings.push(detail) };
   const database = { node, engine: { summary: { catalog: { importedHash } } } };
-  await new ProgramFile(place, new AbortController().signal).mark(database as unknown as Database);
+  const file = new ProgramFile(place, new AbortController().signal);
+  duringImport?.();
+  await file.mark(database as unknown as Database);
   return warnings;
 }
 
@@ -32,6 +38,17 @@ test("a file is rejected and left in place if the cluster has begun empty", asyn
   await expect(mark(place)).rejects.toThrow("would be ignored");
 
   expect(readPlain(place.file)).toEqual(["old"]);
+});
+
+test("a file that its old server writes during the import is rejected at every start", async () => {
+  const place = newPlace();
+  writeFileSync(place.file, "imported");
+  const hash = await hashOfFile(place.file, () => false);
+
+  const marking = mark(place, hash, () => writeFileSync(place.file, "imported, and more"));
+
+  await expect(marking).rejects.toThrow("would be ignored");
+  await expect(mark(place, hash)).rejects.toThrow("would be ignored");
 });
 
 test("an immovable file is reported at each start, and rejected once it changes", async () => {
