@@ -32,7 +32,8 @@ export class SqliteError extends Error {
 export function errorOf({ code, message, hint, outcome, retryable = false }: Failure): Error {
   if (code === undefined) return new RangeError(message);
   // Tools print only the message. That of SQLite stays as it is, because tools also parse it.
-  const remedy = hint === "" ? "" : `. To do: ${hint}`;
+  const period = /[.?]$/.test(message) ? "" : ".";
+  const remedy = hint === "" ? "" : `${period} To do: ${hint}`;
   const text = code.startsWith("SQLITE_") ? message : `${code}: ${message}${remedy}`;
   return Object.assign(new SqliteError(text, code), { outcome, retryable, hint });
 }

@@ -27,9 +27,11 @@ const rewordings = [
   [" with openDatabase. With from, one node needs that file", ", and read the log of that one"],
   [
     ", and await db.ready() before the first statement",
-    ", or raise timeoutMs in QUORATE_OPTIONS_FILE",
+    " and that QUORATE_PEERS names them, or raise timeoutMs in QUORATE_OPTIONS_FILE",
   ],
 ] as const;
+
+const SAME_NODE_HINT = "Give a command the QUORATE_DATA of its server. For a further node:";
 
 export function failureOf(error: unknown): Failure {
   const message = messageOf(error);
@@ -41,7 +43,8 @@ export function failureOf(error: unknown): Failure {
   }
   const code = extendedCodes.get(error.details["errcode"]) ?? error.code;
   const { outcome, retryable } = error;
-  return { code, message: reword(message), hint: reword(error.hint), outcome, retryable };
+  const hint = code === "QUORATE_ADDRESS_IN_USE" ? `${SAME_NODE_HINT} ${error.hint}` : error.hint;
+  return { code, message: reword(message), hint: reword(hint), outcome, retryable };
 }
 
 function reword(text: string): string {
