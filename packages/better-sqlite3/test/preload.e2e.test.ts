@@ -153,5 +153,6 @@ test("a program that deletes its file to begin afresh does not get the old rows"
 
   await program.run(() => process.getBuiltinModule("node:fs").rmSync("shop.db"));
 
-  await expect(program.open()).rejects.toThrow("was deleted, but it was only the marker");
+  const opening = program.run(({ Database }) => Database("shop.db").name);
+  await expect(opening).rejects.toThrow("was deleted, but it was only the marker");
 });
