@@ -130,8 +130,8 @@ test("the table of the guide names the installed versions", () => {
   };
   const rows = [...guide.matchAll(/^\| `(.+?)` \| (\d+\.\d+\.\d+) \|/gm)];
   const versions = Object.fromEntries(rows.map(([, name, version]) => [name, version]));
-  // The tests of @quorate/sqlite run Kysely.
-  const { kysely: _ofWorkspace, ...installed } = versions;
+  // The tests of @quorate/sqlite run Kysely. Ghost was run by hand.
+  const { kysely: _ofWorkspace, ghost: _byHand, ...installed } = versions;
 
   expect(Object.keys(installed)).toContain("knex");
   expect(dependencies).toMatchObject(installed);
