@@ -2,17 +2,9 @@
 // read-only connection creates `-wal` and `-shm` files, and fails on a read-only volume.
 
 import { createHash } from "node:crypto";
-import {
-  closeSync,
-  createReadStream,
-  existsSync,
-  openSync,
-  readSync,
-  realpathSync,
-  rmSync,
-  statSync,
-} from "node:fs";
+import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { PAGE_BYTES } from "../pages/page.ts";
 
@@ -74,10 +66,20 @@ async function copyPart(file: string, suffix: string, { scratch, isEnded }: Plac
   for await (const chunk of chunksOf(file + suffix, isEnded)) await copy.appendFile(chunk);
 }
 
+/** Pauses only after a full chunk, so a small file takes no time under a virtual clock. */
 async function* chunksOf(path: string, isEnded: () => boolean): AsyncGenerator<Buffer> {
-  for await (const chunk of createReadStream(path, { highWaterMark: COPY_CHUNK_BYTES })) {
-    if (isEnded()) throw new Error("the start has ended");
-    yield chunk;
+  const descriptor = openSync(path, "r");
+  try {
+    for (;;) {
+      if (isEnded()) throw new Error("the start has ended");
+      const chunk = Buffer.alloc(COPY_CHUNK_BYTES);
+      const length = readSync(descriptor, chunk);
+      if (length === 0) return;
+      yield chunk.subarray(0, length);
+      if (length === chunk.length) await nextTurn();
+    }
+  } finally {
+    closeSync(descriptor);
   }
 }
 
