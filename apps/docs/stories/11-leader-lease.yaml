@@ -74,8 +74,8 @@ scenes:
         expect: [s1 is leader, s1 is in term 1]
         en: >-
           s2 is rejected again. s1 stays leader in term 1, and commits with s3. This lease only
-          rejects votes. The lease read of chapter 10 is a separate option that relies on it.
-        zh: s2 再次参选，再次被拒绝。s1 一直是任期 1 的领导者，并和 s3 一起提交写入。这里的租约只用来拒绝投票；第 10 章的租约读是建立在它之上的另一个选项。
+          rejects votes. The lease read of chapter 10 is a different mechanism.
+        zh: s2 再次参选，再次被拒绝。s1 一直是任期 1 的领导者，并和 s3 一起提交写入。这里的租约只用来拒绝投票；第 10 章的租约读是另一种机制。
   - title: { en: PreVote, zh: PreVote }
     scenarios: S30
     nodes: 3

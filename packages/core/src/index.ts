@@ -16,6 +16,7 @@ export { InvariantViolation, RaftOptionsError } from "./data/errors.ts";
 
 // Data types of Raft
 export type * from "./data/types.ts";
+export type { ReadLease } from "./data/read-lease.ts";
 export { decodeConfiguration, encodeConfiguration } from "./data/configuration.ts";
 export type { ChangeRequest, MembershipChange } from "./data/membership-change.ts";
 

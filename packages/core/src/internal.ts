@@ -20,3 +20,4 @@ export {
   voteRejections,
 } from "./data/message-fields.ts";
 export { completeTuning, defaultLimits, optionRules } from "./data/options.ts";
+export { READ_LEASE_MS } from "./data/read-lease.ts";

@@ -12,6 +12,7 @@ import {
   type CompleteOptions,
   type RaftOptions,
 } from "./data/options.ts";
+import type { ReadLease } from "./data/read-lease.ts";
 import type {
   ChangeResult,
   IgnoredReason,
@@ -63,7 +64,6 @@ import { areInLog, evictApplied, evictBacklog } from "./rules/log-reads.ts";
 import { concludeChange, maintainMembership, proposeChange } from "./rules/membership.ts";
 import {
   forwardReads,
-  leaseReadIndex,
   onReadIndexRequest,
   onReadIndexResponse,
   requestRead,
@@ -88,7 +88,6 @@ import {
   onTimeoutNow,
   onTransferTick,
 } from "./rules/transfer.ts";
-import { promiseMsOf } from "./state/lease.ts";
 import { checkRestoredState, emptyState } from "./state/restored-state.ts";
 import type { Leader } from "./state/roles.ts";
 import { Server } from "./state/server.ts";
@@ -116,15 +115,6 @@ export class Raft {
     const complete = completeOptions(options);
     checkRestoredState(restored);
     this.#server = new Server(complete, restored);
-  }
-
-  /**
-   * Returns the milliseconds for which a server with these options promises its leader not to vote,
-   * or 0 without lease reads. A driver that restarts a server with a smaller value must first wait
-   * for the difference. Throws a `RaftOptionsError` if an option is invalid.
-   */
-  static promiseMs(options: RaftOptions): number {
-    return promiseMsOf(completeOptions(options));
   }
 
   /** Advances the time and handles expired timeouts. Time never moves back, even if `now` does. */
@@ -220,23 +210,29 @@ export class Raft {
   /**
    * Requests the index that the state machine must have applied to serve a linearizable read. With
    * `forward`, a follower requests that index from its leader. Thesis 6.4.
+   *
+   * With `lease`, a follower also asks for a {@link Raft.lease}, and commits then wait for this
+   * follower while the lease lasts. A leader's lease costs nothing, so each read leaves one.
    */
-  readIndex({ forward = false }: { readonly forward?: boolean } = {}): ReadIndexResult {
+  readIndex(
+    options: { readonly forward?: boolean; readonly lease?: boolean } = {},
+  ): ReadIndexResult {
+    const { forward = false, lease = false } = options;
     return this.#input(undefined, (server) => {
       this.#lastReadId += 1;
-      return requestRead(server, { readId: this.#lastReadId, forward });
+      return requestRead(server, { readId: this.#lastReadId, forward, lease });
     });
   }
 
   /**
-   * Returns the index that the state machine must have applied to serve a lease read at `now`.
-   * Returns undefined without a valid lease: use a linearizable read then. Thesis 6.4.1.
+   * The latest lease of this server, which may have expired, or undefined. Reads under a lease are
+   * linearizable if the clocks differ in speed by less than `reads.maxClockDrift`.
    *
-   * After computing the result, call this again with the current time. Discard the result if the
-   * lease has expired.
+   * Every input can raise its index, so get it anew for each read. If other threads read, pass it
+   * to them before any message or committed entry leaves.
    */
-  leaseReadIndex(now: number): number | undefined {
-    return leaseReadIndex(this.#server, now);
+  get lease(): ReadLease | undefined {
+    return this.#server.lease.current(this.#server);
   }
 
   // Leadership
@@ -450,8 +446,6 @@ export class Raft {
       throw invalid(`now is ${String(now)}`, "pass monotonic milliseconds");
     }
     server.now = Math.max(server.now, now);
-    // The server may have promised a leader not to vote just before it restarted.
-    if (server.options.reads.lease) server.leaderContactAt ??= server.now;
   }
 
   #input<T>(now: number | undefined, handle: (server: Server) => T): T {

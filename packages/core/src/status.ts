@@ -164,6 +164,8 @@ function explainLeader(server: Server, leader: Leader): readonly string[] {
   lines.push(
     `Entry ${commitIndex + 1} must be durable on ${describeQuorum(configuration)} voters.`,
   );
+  const leaseMs = Math.ceil(leader.leases.deadline - server.now);
+  if (Number.isFinite(leaseMs)) lines.push(`A lease for reads delays it by at most ${leaseMs} ms.`);
   if (durability.durableIndex <= commitIndex) lines.push(`${id} waits for its own disk.`);
   for (const [peer, progress] of leader.peers) {
     if (progress.matchIndex > commitIndex) continue;

@@ -47,7 +47,7 @@ function lead(
         accepted: true,
         matchIndex: server.disk.length,
       });
-      server.tell({ type: "heartbeatResponse", ...header, round, promiseMs: 150 });
+      server.tell({ type: "heartbeatResponse", ...header, round });
     }
   }
   return announcedMs;
@@ -171,8 +171,8 @@ describe("an idle leader", () => {
     expect(rounds).toEqual([false, false, false, false, true, true]);
   });
 
-  test.each([{ reads: { lease: true } }, { timing: {} }])("keeps its rate with %j", (options) => {
-    expect(lead(idleLeader(options), 1000)).toHaveLength(20);
+  test("keeps its rate without adaptive timing", () => {
+    expect(lead(idleLeader({ timing: {} }), 1000)).toHaveLength(20);
   });
 
   test("repeats heartbeats that a peer has not acknowledged", () => {
@@ -206,16 +206,14 @@ describe("an idle leader", () => {
   });
 });
 
-test("a leader that is paused repeatedly stays the leader and requests a grace, but its lease is not extended", () => {
-  const server = idleLeader({ reads: { lease: true } });
-  server.now += 400;
+test("a leader that is paused repeatedly stays the leader and requests a grace", () => {
+  const server = idleLeader();
+  server.raft.checkPeers(server.now);
+  lead(server, 1);
+  server.now += 200;
   expect(lead(server, 1)).toEqual([50]);
   server.now += 400;
-  expect(lead(server, 1)).toEqual([2050]);
-  expect([134, 135].map((ms) => server.raft.leaseReadIndex(server.now + ms))).toEqual([
-    1,
-    undefined,
-  ]);
+  expect(lead(server, 1)).toEqual([1308]);
 });
 
 test.each([true, false])(

@@ -42,12 +42,6 @@ test.each<[string, string, (raft: Raft) => unknown]>([
   );
 });
 
-test("a server promises its minimum election timeout, but only with lease reads", () => {
-  const options = { id: "n1", configuration: threeVoters, random: () => 0.5 };
-  expect(Raft.promiseMs({ ...options, reads: { lease: true } })).toBe(150);
-  expect(Raft.promiseMs(options)).toBe(0);
-});
-
 test.each<[string, () => LoneServer, (raft: Raft) => void]>([
   ["reportCommitted on a leader", leading, (raft) => raft.reportCommitted({ index: 9, term: 1 })],
   ["expectPause on a follower", following, (raft) => raft.expectPause(500, 0)],

@@ -14,7 +14,7 @@ test("options that are not given have their defaults, and can be read back", () 
   expect(raftWith({}).options).toMatchObject({
     timing: { electionTimeoutMs: [150, 300], heartbeatMs: 50, diskStallMs: 1_000 },
     protection: { preVote: true, leaderLease: true, checkQuorum: true },
-    reads: { lease: false, maxClockDrift: 0.1 },
+    reads: { maxClockDrift: 0.1 },
     limits: defaultLimits,
     checkInvariants: false,
   });

@@ -15,6 +15,7 @@ import type { NodeId } from "@quorate/core";
 import type {
   AddressBook,
   CallOptions,
+  Consistency,
   NodeMonitor,
   Proposed,
   Queried,
@@ -364,6 +365,18 @@ export class StateNode<S extends State> implements AsyncDisposable {
    */
   async catchUp(options: QueryOptions): Promise<void> {
     await this.#query(emptyQuery, options);
+  }
+
+  /**
+   * The fast path of `catchUp`: returns true if this node's state is recent enough already.
+   *
+   * @internal
+   */
+  admitsLocalRead(consistency: Consistency): boolean {
+    // `catchUp` throws the error of an outdated release.
+    if (this.machine.outdated !== undefined) return false;
+    this.machine.noteRead();
+    return this.raft.admitsLocalRead(consistency);
   }
 
   /**

@@ -44,7 +44,7 @@ describe("a node for replicated state", () => {
     [{ transport: undefined }, "transport must be a transport"],
     [{ bootstrapUntil: "tomorrow" }, "bootstrapUntil must be a date and time with a zone"],
     [{ onEvent: "log" }, "onEvent must be a function"],
-    [{ raft: { leaseReads: "yes" } }, 'raft.leaseReads is "yes", which is invalid'],
+    [{ raft: { leaderLease: "yes" } }, 'raft.leaderLease is "yes", which is invalid'],
     [{ peer: "app.internal:7100" }, "startNode has no option peer"],
   ])("does not start with wrong option %#", async (wrong, message) => {
     await expect(startNode({ ...correct(), ...wrong })).rejects.toThrow(message);

@@ -2,7 +2,7 @@
 // without closing connections.
 import { fullCodeOf, type LogStorage } from "@quorate/contracts";
 import { faultyNetwork, memoryDisk, memoryLogStorage } from "@quorate/memory";
-import { healthOf, type RaftTuning } from "@quorate/raft";
+import { healthOf } from "@quorate/raft";
 import { expect, onTestFinished, test } from "vitest";
 import { Cluster, counters, hit, members } from "./support/state-cluster.ts";
 
@@ -12,22 +12,21 @@ class SlowCluster extends Cluster {
   readonly links = faultyNetwork({ clock: this.clock, random: () => 0.5 });
   readonly #disks = new Map(members.map((id) => [id, memoryDisk()]));
 
-  static async start(raft: RaftTuning = {}): Promise<SlowCluster> {
+  static async start(): Promise<SlowCluster> {
     const cluster = new SlowCluster();
-    await cluster.startAll(raft);
+    await cluster.startAll();
     await cluster.write("b");
     return cluster;
   }
 
-  async startAll(raft: RaftTuning = {}): Promise<void> {
-    for (const id of members) await this.restart(id, { adaptive: true, ...raft });
+  async startAll(): Promise<void> {
+    for (const id of members) await this.#startSlow(id);
     onTestFinished(async () => {
       for (const node of this.nodes.values()) await this.settle(node.close());
     });
   }
 
-  async restart(id: string, raft: RaftTuning): Promise<void> {
-    await this.nodes.get(id)?.close();
+  async #startSlow(id: string): Promise<void> {
     const plain = memoryLogStorage(this.#disks.get(id));
     const storage: LogStorage = {
       ...plain,
@@ -38,7 +37,7 @@ class SlowCluster extends Cluster {
       },
     };
     const transport = this.links.wrap(this.network.transport(id));
-    await this.settle(this.start(id, counters, { raft, storage, transport }));
+    await this.settle(this.start(id, counters, { raft: { adaptive: true }, storage, transport }));
   }
 
   /** Writes through a member, and returns the duration of the write. */
@@ -244,19 +243,3 @@ test("a follower renews its session by the leader's limit, not by its own", asyn
   await cluster.settle(cluster.node("a").call.counters.add(hit));
   expect(await cluster.settle(cluster.node("b").call.counters.add(hit))).toBe(3);
 });
-
-test.each<RaftTuning>([{ leaseReads: true }, { leaderLease: false }])(
-  "a follower keeps its promise of 1000 ms when it restarts with %j",
-  async (raft) => {
-    const cluster = await SlowCluster.start({ electionTimeoutMs: [1000, 2000], leaseReads: true });
-    await cluster.clock.run(100);
-    const { leader } = cluster;
-    const [first = "", second = ""] = members.filter((id) => id !== leader);
-    const read = () => cluster.node(leader).read.counters.get("hits", { consistency: "lease" });
-    cluster.silence(leader);
-    expect(await read(), "the leader has a lease").toBe(1);
-    await Promise.all([first, second].map((id) => cluster.restart(id, raft)));
-    await cluster.write(first);
-    await expect(cluster.settle(read())).rejects.toMatchObject({ outcome: "none" });
-  },
-);

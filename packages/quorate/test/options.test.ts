@@ -34,7 +34,6 @@ test.each<[object, RegExp, RegExp]>([
   [{ worker: { hang: 5 } }, /no option worker.hang$/, /hangMs/],
   [{ ...named, members: { a: { pear: "a:1" } } }, /members.a must be .*not "pear"/, /./],
   [{ raft: { heartbeatMs: 100 } }, /less than 3 heartbeats/, /heartbeatMs 50 or less/],
-  [{ raft: { leaseReads: true, leaderLease: false } }, /leader lease is off/, /leaderLease/],
   [{ peers: "0.0.0.0:7100", secret }, /peers must be host:port/, /./],
   [{ peers, secret, codec: {} }, /codec must be/, /./],
   [{ peers, secret: undefined }, /secret is undefined.*environment/, /openssl rand/],

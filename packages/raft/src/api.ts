@@ -58,7 +58,7 @@ export type QueryOptions = CallOptions & {
   readonly consistency?: Consistency;
   /**
    * Lets a follower serve a `linearizable` or `lease` read. The follower asks the leader for the
-   * read index, and responds when it has applied that index.
+   * read index, and responds when it has applied that index. Default: true only for `lease`.
    */
   readonly forward?: boolean;
   /**

@@ -10,6 +10,7 @@ export {
 export { checkCoreOptions } from "./driver/core-options.ts";
 export { Broadcast } from "./driver/events.ts";
 export { decodeJson, encodeJson } from "./driver/json.ts";
+export { LeaseClock } from "./driver/lease-clock.ts";
 export type { Input } from "./driver/loop.ts";
 export {
   type AnyNodeOptions,
@@ -18,6 +19,7 @@ export {
   withSeparateStores,
 } from "./driver/options.ts";
 export { dispatchCall } from "./driver/peer-calls.ts";
+export { ReadBudget } from "./driver/read-budget.ts";
 export { StatusFeed, withoutLeader } from "./driver/status.ts";
 export { DEFAULT_TIMEOUT_MS, Waiting } from "./driver/waiting.ts";
 export {

@@ -71,6 +71,11 @@ const appliedTwice =
     notify("onApply", n1, { index: 2, term: 1, data }, second);
   };
 
+function commitFirstEntry({ notify, n1, n2 }: Stage): void {
+  for (const node of [n1, n2]) node.store({ entries: [entry(1, 1)] });
+  notify("onCommit", n1, entry(1, 1), statusOf(n1, { term: 1, commitIndex: 1 }));
+}
+
 const heartbeat = (from: string, to: string, term: number): Message => {
   return { type: "heartbeatRequest", from, to, term, commitIndex: 0, round: 1 };
 };
@@ -163,18 +168,6 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
       notify("onSend", n3, following("n3", "n1", 1));
       n3.store({ hardState: { term: 2, votedFor: "n3" }, entries: [] });
       notify("onSend", n3, voteRequest("n3", "n2", 2));
-    },
-  },
-  {
-    property: "leader lease",
-    story: ({ notify, n3, pass }) => {
-      const header = { from: "n3", to: "n1", term: 1 };
-      notify("onReceive", n3, heartbeat("n1", "n3", 1));
-      notify("onSend", n3, { type: "heartbeatResponse", ...header, round: 1, promiseMs: 1000 });
-      notify("onStart", n3);
-      pass(999);
-      n3.store({ hardState: { term: 2, votedFor: "n2" }, entries: [] });
-      notify("onSend", n3, vote("n3", "n2", 2));
     },
   },
   {
@@ -273,6 +266,30 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
         index: 4,
         seenBefore: 4,
       }),
+  },
+  {
+    property: "current leases",
+    story: (stage) => {
+      stage.notify("onLease", stage.n3, { index: 0, untilMs: 20 });
+      stage.pass(19);
+      commitFirstEntry(stage);
+    },
+  },
+  {
+    property: "current leases",
+    story: (stage) => {
+      commitFirstEntry(stage);
+      stage.notify("onLease", stage.n3, { index: 0, untilMs: 20 });
+    },
+  },
+  {
+    property: "current leases",
+    story: (stage) => {
+      stage.notify("onLease", stage.n3, { index: 0, untilMs: 20 });
+      stage.notify("onCrash", stage.n3);
+      stage.notify("onLease", stage.n3, undefined);
+      commitFirstEntry(stage);
+    },
   },
   {
     property: "monotonic state",
@@ -502,4 +519,18 @@ describe("the request of n2 to n1", () => {
   ])("confirms no read %s", (_, changes) => {
     expect(findingAfter(changes)).toBe("fresh reads");
   });
+});
+
+test("a read stays confirmed if a witness responds from a new disk before it is served", () => {
+  const finding = findingOf(({ notify, n1, n2 }) => {
+    const records = [{ id: "n2", incarnation: n2.incarnation }];
+    n1.store({ entries: [configurationEntry(1, 1, { ...initialVoters, records })] });
+    n2.store({ hardState: { term: 1, votedFor: "n1" }, entries: [] });
+    notify("onSend", n2, following("n2", "n1", 1));
+    n2.incarnation = "second";
+    notify("onSend", n2, following("n2", "n1", 1));
+    const read = { client: 1, isForwarded: false, arrivedMs: 0, index: 1, seenBefore: 1 };
+    notify("onRead", n1, { ...read, consistency: "linearizable" });
+  });
+  expect(finding).toBeUndefined();
 });

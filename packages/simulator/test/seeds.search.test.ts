@@ -92,7 +92,7 @@ describe("every property holds, and the cluster recovers", () => {
     }
     // Initial voters outlive their lists, or fail the check for short lists, only in a growing
     // cluster.
-    for (const seed of seedsOf(1, 8)) {
+    for (const seed of seedsOf(1, 12)) {
       const faults = { membership: 240, wipeInitialVoters: 12, foreignStore: 30 };
       const growing = {
         nodes: 1,

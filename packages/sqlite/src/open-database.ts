@@ -84,6 +84,7 @@ async function openIn<S extends State>(
   const {
     from,
     setup,
+    consistency,
     timeoutMs,
     statementHangMs,
     signal,
@@ -120,6 +121,7 @@ async function openIn<S extends State>(
     creation,
     restoreIfEmpty: options.restoreIfEmpty,
     setup,
+    consistency,
     timeoutMs,
     statementHangMs,
     signal,

@@ -7,6 +7,7 @@ import { checkOptionNames } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import type { StartOptions } from "quorate";
 import { startOptions } from "quorate/internal";
+import type { SqlConsistency } from "./calls/driver.ts";
 import type { PageLimits } from "./replication/replicated-pages.ts";
 import type { CreationRules } from "./start/origin.ts";
 
@@ -22,6 +23,12 @@ type OwnOptions<S extends State> = {
    * keep the connection.
    */
   readonly setup?: ((connection: DatabaseSync) => void) | undefined;
+  /**
+   * The level of SQL reads. With `"lease"`, the default, most reads need no message, and are
+   * linearizable while the clocks of the nodes run at nearly the same speed. With
+   * `"linearizable"`, reads ask the leader, and depend on no clock. Nodes may differ in this option.
+   */
+  readonly consistency?: SqlConsistency | undefined;
   /**
    * The most milliseconds for which a SQL call waits for the cluster. A slow read is ended only if
    * its call has a `timeoutMs` or a `signal` of its own. Default 30 000.
@@ -59,6 +66,7 @@ const { callback, duration, is, object, optional, text } = schema;
 const ownSchemas = {
   from: optional(text),
   setup: optional(callback),
+  consistency: optional(schema.oneOf("lease", "linearizable")),
   timeoutMs: optional(duration),
   statementHangMs: optional(schema.wholeNumber({ from: 1 })),
   signal: optional(schema.signal),

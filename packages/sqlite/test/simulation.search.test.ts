@@ -31,6 +31,8 @@ it("reaches every fault, every operation and every hard situation", async () => 
     ...Object.values(situations),
     "writes during faults",
     "rollbacks",
+    "lease reads after a suspension",
+    "linearizable reads after a suspension",
     "outages of a leader",
     "outages of a follower",
     "rejected proposals",

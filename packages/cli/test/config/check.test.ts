@@ -255,9 +255,9 @@ const bad: readonly {
     hint: 'Available: "file", "sqlite".',
   },
   {
-    path: ["raft", "leaseRead"],
+    path: ["raft", "leaderLeas"],
     value: true,
-    text: 'n1.json: raft: unknown key "leaseRead"; did you mean "leaseReads"?',
+    text: 'n1.json: raft: unknown key "leaderLeas"; did you mean "leaderLease"?',
   },
 ];
 
@@ -290,12 +290,7 @@ test.each<[readonly string[], unknown, string]>([
   [["raft", "heartbeatMs"], 100, "minimum election timeout 150 ms is less than 3 heartbeats"],
   [["raft", "electionTimeoutMs"], [300, 300], "raft.electionTimeoutMs is [300, 300], which is"],
   [["raft", "heartbeatMs"], 0, "raft.heartbeatMs is 0, which is invalid"],
-  [
-    ["raft"],
-    { leaseReads: true, leaderLease: false },
-    "lease reads are on, but the leader lease is",
-  ],
-  [["raft", "leaseReads"], 1, "raft.leaseReads is 1, which is invalid"],
+  [["raft", "leaderLease"], 1, "raft.leaderLease is 1, which is invalid"],
   [["raft", "maxClockDrift"], "10%", 'raft.maxClockDrift is "10%", which is invalid'],
   [["raft", "maxClockDrift"], 1, "raft.maxClockDrift is 1, which is invalid"],
   [["raft", "maxClockDrift"], -0.1, "raft.maxClockDrift is -0.1, which is invalid"],
@@ -306,13 +301,10 @@ test.each<[readonly string[], unknown, string]>([
   );
 });
 
-test.each([0, 0.5, 0.999])(
-  "a clock drift of %d is accepted, with lease reads on",
-  (maxClockDrift) => {
-    const { config } = check(withValue(["raft"], { leaseReads: true, maxClockDrift }));
-    expect(config.raft).toMatchObject({ leaseReads: true, maxClockDrift });
-  },
-);
+test.each([0, 0.5, 0.999])("a clock drift of %d is accepted", (maxClockDrift) => {
+  const { config } = check(withValue(["raft"], { maxClockDrift }));
+  expect(config.raft).toMatchObject({ maxClockDrift });
+});
 
 test.each([[null], [[]], ["x"], [7]])("%j is not a configuration", (config) => {
   expect(() => check(config)).toThrow(/^n1\.json: (?:must be an object, found|is missing)/);

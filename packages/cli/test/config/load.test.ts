@@ -49,8 +49,7 @@ const everyFlag = [
   "--transport-type tcp --transport-insecure --storage sqlite",
   "--raft-election-timeout-ms 300,900 --raft-heartbeat-ms 60 --raft-adaptive true",
   "--raft-pre-vote false --raft-leader-lease false --raft-check-quorum false",
-  "--raft-lease-reads false --raft-max-clock-drift 0.25 --raft-disk-stall-ms 700 " +
-    "--raft-readmission manual",
+  "--raft-max-clock-drift 0.25 --raft-disk-stall-ms 700 " + "--raft-readmission manual",
   "--snapshots-every-entries 1 --snapshots-retain-entries 0 --snapshots-retain-bytes 4",
   "--snapshots-pinned-bytes 5 --limits-max-command-bytes 6 " +
     "--limits-max-uncommitted-bytes 7 --limits-max-pending-reads 8",
@@ -105,7 +104,6 @@ test("every key can be a flag, and no file is needed", () => {
       preVote: false,
       leaderLease: false,
       checkQuorum: false,
-      leaseReads: false,
       maxClockDrift: 0.25,
       diskStallMs: 700,
       readmission: "manual",
@@ -157,14 +155,12 @@ test("a flag wins over the file and leaves the keys beside it alone", () => {
   expect(raft).toMatchObject({ heartbeatMs: 20, preVote: false });
 });
 
-test("lease reads can be switched on by a flag, and their condition covers file and flags together", () => {
-  const file = fileWith("lease.json", JSON.stringify({ ...minimal, raft: { leaderLease: false } }));
-  const on = ["--raft-lease-reads", "true"];
-  expect(loadConfig(file, flags(...on, "--raft-leader-lease", "true")).config.raft).toMatchObject({
-    leaseReads: true,
-  });
-  expect(() => loadConfig(file, flags(...on))).toThrow(
-    /lease reads are on, but the leader lease is off/,
+test("a rule for two options covers file and flags together", () => {
+  const file = fileWith("slow.json", JSON.stringify({ ...minimal, raft: { heartbeatMs: 40 } }));
+  const timeouts = (range: string) => flags("--raft-election-timeout-ms", range);
+  expect(loadConfig(file, timeouts("120,240")).config.raft).toMatchObject({ heartbeatMs: 40 });
+  expect(() => loadConfig(file, timeouts("100,200"))).toThrow(
+    /minimum election timeout 100 ms is less than 3 heartbeats of 40 ms/,
   );
 });
 

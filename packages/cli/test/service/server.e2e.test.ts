@@ -236,18 +236,6 @@ test("the log has the warnings from the start of a node, such as a certificate t
   });
 });
 
-test("the configuration's lease reads reach the node", async () => {
-  await using server = await start({
-    raft: { electionTimeoutMs: [30, 60], heartbeatMs: 10, leaseReads: true },
-  });
-  await increment(server);
-  const response = await eventually("a read is served under the lease", async () => {
-    const read = await fetch(`${server.url}/v1/counters/hits?consistency=lease`);
-    return read.headers.get("raft-consistency") === "lease" ? read.json() : undefined;
-  });
-  expect(response).toMatchObject({ name: "hits", value: 1 });
-});
-
 test("the configuration's policy for snapshots and its limits reach the node", async () => {
   await using server = await start({
     snapshots: { everyEntries: 5, retainEntries: 0, retainBytes: 0 },

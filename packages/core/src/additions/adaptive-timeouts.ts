@@ -5,7 +5,7 @@
 // its leader announces (leader-pace.ts). It drops the extension when there is evidence that the
 // leader has failed.
 //
-// No timeout is ever shorter than the configured minimum, because lease reads depend on that.
+// No timeout is ever shorter than the configured minimum.
 
 import { votersOf } from "../data/configuration.ts";
 import type { HeartbeatRequest } from "../data/message.ts";

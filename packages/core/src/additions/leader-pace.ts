@@ -104,10 +104,9 @@ export class LeaderPace {
     this.#restMs = Math.ceil(dueAt - this.#idleAt);
   }
 
-  /** Heartbeats renew the lease, so a leader that serves lease reads is never idle. */
   #isIdle({ options, now }: ServerView): boolean {
     const { adaptive, heartbeatMs } = options.timing;
-    if (!adaptive || options.reads.lease) return false;
+    if (!adaptive) return false;
     return now - this.#activeAt >= HEARTBEATS_UNTIL_IDLE * heartbeatMs;
   }
 

@@ -21,7 +21,7 @@ export type ServerView = {
   readonly role: { readonly name: Role };
   readonly leaderId: NodeId | undefined;
   readonly commitIndex: number;
-  readonly log: Pick<RaftLog, "lastIndex" | "lastTerm" | "isAtMostAsUpToDateAs">;
+  readonly log: Pick<RaftLog, "lastIndex" | "lastTerm" | "termAt" | "isAtMostAsUpToDateAs">;
   readonly durability: Pick<Durability, "durableIndex" | "waitingSince" | "isStoringVote">;
   readonly configuration: Configuration;
   readonly configurations: Pick<

@@ -78,7 +78,7 @@ export const raftMessageFields: FieldsByType<Message> = {
   },
   appendResponse: {
     accepted: {
-      true: { matchIndex: "count" },
+      true: { matchIndex: "count", holderId: "count?" },
       false: { prevLogIndex: "count", hintIndex: "count", hintTerm: "count" },
     },
   },
@@ -88,7 +88,7 @@ export const raftMessageFields: FieldsByType<Message> = {
     nextWithinMs: "count?",
     matchIncarnation: "name?",
   },
-  heartbeatResponse: { round: "count", promiseMs: "count?", slowWriteMs: "count?" },
+  heartbeatResponse: { round: "count", slowWriteMs: "count?" },
   timeoutNow: { backoffMs: "count?" },
   snapshotRequest: {
     lastIncludedIndex: "count",
@@ -101,8 +101,8 @@ export const raftMessageFields: FieldsByType<Message> = {
     sequence: "count",
   },
   snapshotResponse: { lastIncludedIndex: "count", receivedBytes: "count", sequence: "count" },
-  readIndexRequest: { requestId: "count" },
-  readIndexResponse: { requestId: "count", index: "count?" },
+  readIndexRequest: { requestId: "count", holderId: "count?" },
+  readIndexResponse: { requestId: "count", index: "count?", leaseIndex: "count?" },
 };
 
 /** All rejections. Binary formats write their positions. */

@@ -95,6 +95,8 @@ export type AppendAccepted = Header & {
   readonly type: "appendResponse";
   readonly accepted: true;
   readonly matchIndex: number;
+  /** The `holderId` of the sender's requests for a lease. Absent before the first such request. */
+  readonly holderId?: number;
 };
 
 /** The sender's log lacks the previous entry, or the leader's term is old. Thesis 3.5. */
@@ -138,11 +140,6 @@ export type HeartbeatRequest = Header & {
 export type HeartbeatResponse = Header & {
   readonly type: "heartbeatResponse";
   readonly round: number;
-  /**
-   * Milliseconds after the heartbeat for which the sender refuses to vote, even if it restarts.
-   * Absent if it promises nothing. Thesis 6.4.1.
-   */
-  readonly promiseMs?: number;
   /** The duration of the sender's latest writes in milliseconds. Absent unless its disk is slow. */
   readonly slowWriteMs?: number;
 };
@@ -194,6 +191,8 @@ export type ReadIndexRequest = Header & {
   readonly type: "readIndexRequest";
   /** Chosen by the sender; one request can cover many reads. */
   readonly requestId: number;
+  /** Asks for a lease too. The number names the sender's process. Not in the thesis. */
+  readonly holderId?: number;
 };
 
 /** The response to a read index request. */
@@ -205,6 +204,8 @@ export type ReadIndexResponse = Header & {
    * the leader, or has too many pending reads.
    */
   readonly index?: number;
+  /** Grants the lease. Reads under it need a state that has applied this index. */
+  readonly leaseIndex?: number;
 };
 
 /** A follower's response to its leader. */

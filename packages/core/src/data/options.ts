@@ -37,8 +37,8 @@ export type TimingOptions = {
   readonly diskStallMs: number;
   /**
    * Extends the timeouts while timers or messages are repeatedly late: by up to 2 s for the
-   * leader's delays, and 2 s for this server's. An idle leader sends a fifth of its heartbeats,
-   * unless lease reads are on. Slow votes extend the timeouts even without this option.
+   * leader's delays, and 2 s for this server's. An idle leader sends a fifth of its heartbeats.
+   * Slow votes extend the timeouts even without this option.
    *
    * Default false in the core. In a node it is true unless `electionTimeoutMs` or `heartbeatMs` is
    * given.
@@ -98,17 +98,13 @@ const protectionRules: Rules<ProtectionOptions> = {
 /** Options of lease reads. */
 export type ReadOptions = {
   /**
-   * Allows lease reads, which rely on the leader's clock. Default false. Requires `leaderLease`. A
-   * leader has a lease only if a majority has this option, because only such voters keep their
-   * promise not to vote across a restart. Thesis 6.4.1.
+   * The maximum drift of two clocks, as a fraction of elapsed time below 1. This server leaves that
+   * share of each of its leases unused. Default 0.1.
    */
-  readonly lease: boolean;
-  /** The maximum drift of two clocks, as a fraction of elapsed time below 1. Default 0.1. */
   readonly maxClockDrift: number;
 };
 
 const readRules: Rules<ReadOptions> = {
-  lease: flag(false),
   maxClockDrift: {
     default: 0.1,
     isValid: (value) => typeof value === "number" && value >= 0 && value < 1,
@@ -272,7 +268,7 @@ function completeGroup<Group>(
   return group as Group;
 }
 
-function checkCombinations({ timing, reads, protection }: Pick<CompleteOptions, GroupName>): void {
+function checkCombinations({ timing }: Pick<CompleteOptions, GroupName>): void {
   const { heartbeatMs } = timing;
   const [min] = timing.electionTimeoutMs;
   if (min < 3 * heartbeatMs) {
@@ -283,13 +279,6 @@ function checkCombinations({ timing, reads, protection }: Pick<CompleteOptions, 
       `use heartbeatMs ${Math.floor(min / 3)} or less, ` +
         `or electionTimeoutMs [${3 * heartbeatMs}, ${6 * heartbeatMs}] or more`,
       { reason: "timeouts" },
-    );
-  }
-  if (reads.lease && !protection.leaderLease) {
-    throw invalid(
-      "lease reads are on, but the leader lease is off: " +
-        "voters could elect another leader at any time",
-      "switch leaderLease on for every server, or switch lease reads off",
     );
   }
 }

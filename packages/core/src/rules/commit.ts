@@ -21,13 +21,18 @@ import { type Leader, progressOf } from "../state/roles.ts";
 import type { Server } from "../state/server.ts";
 import { isReadingForApply, requestLogRead } from "./log-reads.ts";
 
-/** Commits the last entry that a majority has stored, if it belongs to the leader's term. */
+/**
+ * Commits the last entry that a majority has stored, if it belongs to the leader's term. Leases for
+ * reads can delay that by a few milliseconds.
+ */
 export function advanceCommit(server: Server, leader: Leader): void {
   const stored = storedByMajority(server, leader);
-  if (stored <= server.commitIndex || server.log.termAt(stored) !== server.term) return;
-  const sizeBytes = ownCommandBytes(server, leader, stored);
+  for (const peer of leader.peers.values()) peer.lag.update(server.now, peer.matchIndex, stored);
+  const index = leader.leases.limitCommit(server, stored);
+  if (index <= server.commitIndex || server.log.termAt(index) !== server.term) return;
+  const sizeBytes = ownCommandBytes(server, leader, index);
   leader.uncommittedBytes -= sizeBytes;
-  commitUpTo(server, stored);
+  commitUpTo(server, index);
   server.commitNotices.onCommit(server, sizeBytes);
 }
 

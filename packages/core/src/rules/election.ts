@@ -202,14 +202,12 @@ export function becomeLeader(server: Server): void {
 //
 // S1 leads, and only the link between S1 and S2 is cut. S2 times out, and its later term would
 // depose S1 although S1 and S3 work well. So S3 refuses to vote, and keeps its term, for the
-// minimum election timeout after each message of S1. Lease reads (state/lease.ts) rely on such a
-// rejection, but are a separate option.
+// minimum election timeout after each message of S1. Despite the name, no read depends on this:
+// the leases for reads are in additions/read-leases.ts.
 
 /**
- * Returns true if this server must reject the vote because it has an active leader.
- *
- * A transfer is exempt. The leader of the preceding term has given up its lease, and all earlier
- * leases had expired when that leader was elected.
+ * Returns true if this server must reject the vote because it has an active leader. A transfer is
+ * exempt, because that leader has asked for the election.
  */
 function isBoundByLeaderLease(server: Server, message: VoteRequest): boolean {
   return server.options.protection.leaderLease && !message.isTransfer && hasActiveLeader(server);

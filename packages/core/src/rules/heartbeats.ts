@@ -12,11 +12,10 @@ import type { HeartbeatRequest, HeartbeatResponse } from "../data/message.ts";
 import { reachedByMajority } from "../data/quorum.ts";
 import type { IgnoredReason } from "../data/ready.ts";
 import type { NodeId } from "../data/types.ts";
-import { promiseMsOf } from "../state/lease.ts";
 import type { Progress } from "../state/progress.ts";
 import { type Leader, progressOf } from "../state/roles.ts";
 import type { Server } from "../state/server.ts";
-import { commitUpTo } from "./commit.ts";
+import { advanceCommit, commitUpTo } from "./commit.ts";
 import { confirmReads, readIndex, repeatReadRequest } from "./reads.ts";
 import { recognizeLeader, sendEmptyAppend } from "./replication.ts";
 
@@ -32,8 +31,7 @@ export function sendHeartbeats(server: Server, leader: Leader): void {
 
 /** Sends a heartbeat to every peer. The peers echo the number of the round. */
 function startRound(server: Server, leader: Leader): void {
-  const round = leader.reads.startRound(readIndex(server, leader));
-  leader.lease.sent(round, server.now);
+  const round = leader.reads.startRound(readIndex(server, leader), server.now);
   const nextWithinMs = leader.pace.announceNextHeartbeat(server);
   for (const [to, progress] of leader.peers) {
     progress.onHeartbeatSent(server, round);
@@ -81,7 +79,6 @@ export function onHeartbeatRequest(
 }
 
 function sendHeartbeatResponse(server: Server, to: NodeId, round: number): void {
-  const promiseMs = promiseMsOf(server.options);
   const slowWriteMs = server.disk.slowWriteMs(server.now);
   server.send({
     type: "heartbeatResponse",
@@ -89,7 +86,6 @@ function sendHeartbeatResponse(server: Server, to: NodeId, round: number): void 
     to,
     term: server.term,
     round,
-    ...(promiseMs > 0 && { promiseMs }),
     ...(slowWriteMs !== undefined && { slowWriteMs }),
   });
 }
@@ -103,7 +99,6 @@ export function onHeartbeatResponse(
 ): IgnoredReason | undefined {
   if (message.round > leader.reads.lastRound) return "malformed";
   const mayProbe = progress.onHeartbeatResponse(message, server.now);
-  leader.lease.promised(message);
   // Earlier messages may have been lost, so probe again even if the window is full.
   if (mayProbe && progress.matchIndex < server.log.lastIndex) {
     leader.pace.wake(server, leader);
@@ -116,6 +111,7 @@ export function onHeartbeatResponse(
 
 /** Steps down if the leader cannot do its work. Otherwise sends heartbeats when they are due. */
 export function onLeaderTick(server: Server, leader: Leader): void {
+  if (server.now >= leader.leases.deadline) advanceCommit(server, leader);
   if (server.now >= quorumDeadline(server, leader)) {
     const silentMs = Math.round(server.now - quorumContact(server, leader));
     server.stepDown(leader, "quorumLost", `no contact with a majority for ${silentMs} ms`);
@@ -131,6 +127,7 @@ export function onLeaderTick(server: Server, leader: Leader): void {
 export function leaderDeadline(server: Server, leader: Leader): number {
   return Math.min(
     leader.heartbeatDue,
+    leader.leases.deadline,
     quorumDeadline(server, leader),
     leader.transfer?.deadline ?? Number.POSITIVE_INFINITY,
     server.commitNotices.deadline(server.now),

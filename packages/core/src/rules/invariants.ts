@@ -58,8 +58,10 @@ function checkConfiguration({ configurations, log }: Server): void {
   );
 }
 
-/** A leader has advanced the commit index wherever it could. */
+/** A leader has advanced the commit index wherever it could, unless it waits for a lease. */
 function checkCommit(server: Server, leader: Leader): void {
+  const isDelayed = leader.leases.deadline !== Number.POSITIVE_INFINITY;
+  if (isDelayed) return;
   const stored = storedByMajority(server, leader);
   const isDue = stored > server.commitIndex && stored >= leader.firstOwnIndex;
   assert(

@@ -147,7 +147,6 @@ function appendConfiguration(server: Server, leader: Leader, configuration: Conf
   const previous = server.configuration;
   const data = encodeConfiguration(configuration);
   server.append([{ index, term: server.term, kind: "configuration", data }]);
-  leader.lease.restart();
   updatePeers(server, leader, previous);
   // The new majority may have stored more than the old majority.
   advanceCommit(server, leader);

@@ -9,6 +9,9 @@
 //
 // A follower requests the read index from its leader, and takes step 3 itself. If the two are a
 // majority, the request replaces step 2: see `isConfirmedByRequest`.
+//
+// A confirmed read can leave a lease, under which later reads need none of these messages: see
+// additions/read-leases.ts.
 
 import { isFromOtherStore } from "../additions/incarnations.ts";
 import type { ReadIndexRequest, ReadIndexResponse } from "../data/message.ts";
@@ -21,14 +24,13 @@ import type { Server } from "../state/server.ts";
 /** A follower doubles its wait for a read index after each slow request, up to this time. */
 const MAX_WAIT_MS = 10_000;
 
+type NewRead = { readonly readId: number; readonly forward: boolean; readonly lease: boolean };
+
 /**
  * Queues a read. Only a heartbeat round that starts after this call can confirm it. A follower
  * accepts the read only with `forward`.
  */
-export function requestRead(
-  server: Server,
-  { readId, forward }: { readonly readId: number; readonly forward: boolean },
-): ReadIndexResult {
+export function requestRead(server: Server, { readId, forward, lease }: NewRead): ReadIndexResult {
   const { maxPendingReads } = server.options.limits;
   const leader = server.role;
   if (leader.name === "leader") {
@@ -43,6 +45,7 @@ export function requestRead(
   if (forwardedReads.size >= maxPendingReads) return { accepted: false, reason: "busy", leaderId };
   forwardedReads.leaderId = leaderId;
   forwardedReads.waiting.push(readId);
+  forwardedReads.wantsLease ||= lease;
   return { accepted: true, readId };
 }
 
@@ -54,26 +57,16 @@ export function readIndex(server: Server, leader: Leader): number | undefined {
   return server.commitIndex >= leader.firstOwnIndex ? server.commitIndex : undefined;
 }
 
-/** Releases the reads of all rounds that a majority has confirmed, and renews the lease. */
+/** Releases the reads of all rounds that a majority has confirmed. */
 export function confirmReads(server: Server, leader: Leader): void {
   const confirmed = reachedByMajority(server.configuration, (voter) =>
     voter === server.id ? leader.reads.lastRound : progressOf(leader, voter).confirmedRound,
   );
-  leader.lease.renew(server.configuration);
-  for (const { readId, from, index } of leader.reads.confirmUpTo(confirmed)) {
+  for (const { readId, from, holderId, index, askedAt } of leader.reads.confirmUpTo(confirmed)) {
+    server.lease.take(server, { askedAt, index });
     if (from === undefined) server.output.confirmedReads.push({ readId, index });
-    else respond(server, from, { requestId: readId, index });
+    else confirmRequest(server, leader, { from, requestId: readId, holderId, index });
   }
-}
-
-/**
- * Returns the read index for a lease read at `now`, or undefined if the lease does not cover that
- * time. A valid lease replaces the heartbeat round (see state/lease.ts). Thesis 6.4.1.
- */
-export function leaseReadIndex(server: Server, now: number): number | undefined {
-  const leader = server.role;
-  if (!server.options.reads.lease || leader.name !== "leader") return undefined;
-  return leader.lease.isValid(now) ? readIndex(server, leader) : undefined;
 }
 
 // Reads at a follower.
@@ -86,7 +79,7 @@ export function forwardReads(server: Server): void {
   const { forwardedReads: reads, leaderId, now } = server;
   if (reads.size === 0) return;
   if (leaderId === undefined || leaderId !== reads.leaderId) {
-    reject(server, [...reads.closeRequest(), ...reads.waiting.splice(0)], "leaderChanged");
+    reject(server, [...reads.closeRequest(), ...reads.takeWaiting()], "leaderChanged");
     return;
   }
   if (reads.request !== undefined) {
@@ -99,25 +92,22 @@ export function forwardReads(server: Server): void {
   if (reads.waiting.length === 0) return;
   reads.lastRequestId ??= Math.floor(server.options.random() * 2 ** 48);
   reads.lastRequestId += 1;
-  reads.request = {
-    requestId: reads.lastRequestId,
-    readIds: reads.waiting.splice(0),
-    askedAt: now,
-    sentAt: now,
-  };
-  sendRequest(server, leaderId, reads.lastRequestId);
+  const { lastRequestId: requestId, lastWaitMs, wantsLease } = reads;
+  reads.request = { requestId, readIds: reads.takeWaiting(), askedAt: now, sentAt: now };
+  const holderId = wantsLease ? server.lease.ask(server, { requestId, lastWaitMs }) : undefined;
+  sendRequest(server, leaderId, holderId === undefined ? { requestId } : { requestId, holderId });
 }
 
 /**
  * Repeats the pending request after a heartbeat from the leader, in case the request or its
- * response was lost.
+ * response was lost. The repetition asks for no lease, which would have expired by now.
  */
 export function repeatReadRequest(server: Server): void {
   const { request, leaderId } = server.forwardedReads;
   if (request === undefined || leaderId !== server.leaderId || leaderId === undefined) return;
   if (server.now - request.sentAt < server.options.timing.heartbeatMs) return;
   request.sentAt = server.now;
-  sendRequest(server, leaderId, request.requestId);
+  sendRequest(server, leaderId, { requestId: request.requestId });
 }
 
 /** Responds to a follower's request for a read index, or queues it for the next heartbeat round. */
@@ -125,7 +115,7 @@ export function onReadIndexRequest(
   server: Server,
   message: ReadIndexRequest,
 ): IgnoredReason | undefined {
-  const { from, requestId } = message;
+  const { from, requestId, holderId } = message;
   const leader = server.role;
   if (leader.name !== "leader" || leader.reads.size >= server.options.limits.maxPendingReads) {
     respond(server, from, { requestId });
@@ -136,9 +126,9 @@ export function onReadIndexRequest(
   leader.pace.wake(server, leader);
   const index = readIndex(server, leader);
   if (index !== undefined && isConfirmedByRequest(server, message)) {
-    respond(server, from, { requestId, index });
+    confirmRequest(server, leader, { from, requestId, holderId, index });
   } else {
-    leader.reads.add({ readId: requestId, from });
+    leader.reads.add({ readId: requestId, from, holderId });
   }
   return undefined;
 }
@@ -165,6 +155,24 @@ function isConfirmedByRequest(server: Server, request: ReadIndexRequest): boolea
   return tallyOfMajority(server.configuration, witnesses) === "won";
 }
 
+type ConfirmedRequest = {
+  readonly from: NodeId;
+  readonly requestId: number;
+  readonly holderId: number | undefined;
+  readonly index: number;
+};
+
+/** Sends a follower its read index, and a lease if it has asked for one and may have it. */
+function confirmRequest(server: Server, leader: Leader, request: ConfirmedRequest): void {
+  const { from, requestId, holderId, index } = request;
+  const progress = leader.peers.get(from);
+  const leaseIndex =
+    holderId === undefined || progress === undefined
+      ? undefined
+      : leader.leases.grant(server, { id: from, holderId, progress });
+  respond(server, from, { requestId, index, ...(leaseIndex !== undefined && { leaseIndex }) });
+}
+
 /**
  * Confirms the reads of a request. The response is valid in any term, because no later leader had
  * been elected when those reads began.
@@ -173,7 +181,7 @@ export function onReadIndexResponse(
   server: Server,
   message: ReadIndexResponse,
 ): IgnoredReason | undefined {
-  const { requestId, index, term } = message;
+  const { requestId, index, leaseIndex, term } = message;
   const { request } = server.forwardedReads;
   if (request?.requestId !== requestId) return "staleResponse";
   server.forwardedReads.lastWaitMs = server.now - request.askedAt;
@@ -183,6 +191,10 @@ export function onReadIndexResponse(
     return undefined;
   }
   for (const readId of readIds) server.output.confirmedReads.push({ readId, index });
+  // This server may lead a later term by now, and a follower's lease is not safe for a leader.
+  if (leaseIndex !== undefined && term === server.term) {
+    server.lease.take(server, { askedAt: request.askedAt, index: leaseIndex });
+  }
   server.forwardedReads.confirmedAt = server.now;
   server.commitNotices.onReported(server, { index, term });
   return undefined;
@@ -192,14 +204,18 @@ function reject(server: Server, readIds: readonly number[], reason: RejectedRead
   for (const readId of readIds) server.output.rejectedReads.push({ readId, reason });
 }
 
-function sendRequest(server: Server, to: NodeId, requestId: number): void {
-  server.send({ type: "readIndexRequest", from: server.id, to, term: server.term, requestId });
+function sendRequest(
+  server: Server,
+  to: NodeId,
+  request: Pick<ReadIndexRequest, "requestId" | "holderId">,
+): void {
+  server.send({ type: "readIndexRequest", from: server.id, to, term: server.term, ...request });
 }
 
 function respond(
   server: Server,
   to: NodeId,
-  response: Pick<ReadIndexResponse, "requestId" | "index">,
+  response: Pick<ReadIndexResponse, "requestId" | "index" | "leaseIndex">,
 ): void {
   server.send({ type: "readIndexResponse", from: server.id, to, term: server.term, ...response });
 }

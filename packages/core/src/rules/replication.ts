@@ -163,6 +163,7 @@ function truncate(server: Server, fromIndex: number, leaderId: NodeId): void {
 
 /** Acknowledges the leader's log up to `matchIndex` as soon as that part is durable here. */
 export function acknowledge(server: Server, leaderId: NodeId, matchIndex: number): void {
+  const { holderId } = server.lease;
   server.sendWhenDurable({
     type: "appendResponse",
     from: server.id,
@@ -170,6 +171,7 @@ export function acknowledge(server: Server, leaderId: NodeId, matchIndex: number
     term: server.term,
     accepted: true,
     matchIndex,
+    ...(holderId !== undefined && { holderId }),
   });
 }
 
@@ -200,6 +202,7 @@ export function onAppendResponse(
 ): IgnoredReason | undefined {
   if (message.accepted) {
     if (message.matchIndex > server.log.lastIndex) return "malformed";
+    leader.leases.onAcknowledged(message);
     if (progress.onAccepted(message.matchIndex)) advanceCommit(server, leader);
     return undefined;
   }

@@ -39,7 +39,6 @@ export function continueTransfer(server: Server, leader: Leader): void {
   const progress = leader.peers.get(transfer.to);
   if (progress?.matchIndex !== server.log.lastIndex) return;
   transfer.isTargetTold = true;
-  leader.lease.forfeit();
   // Without a backoff, a slow target would give up its election before the votes arrive. This
   // server would also start another election while the target still writes its vote.
   const backoffMs = Math.ceil(progress.speed.transferDelayMs - server.minTimeoutMs);
@@ -49,7 +48,7 @@ export function continueTransfer(server: Server, leader: Leader): void {
 
 /**
  * Starts an election at once, without pre-votes. The leader lease does not apply, because the
- * leader has given it up.
+ * leader itself wants this election.
  */
 export function onTimeoutNow(server: Server, message: TimeoutNow): IgnoredReason | undefined {
   if (message.term < server.term) return "olderTerm";

@@ -3,6 +3,7 @@
 
 import { PeerSilence } from "../additions/adaptive-timeouts.ts";
 import { PeerStore } from "../additions/incarnations.ts";
+import { PeerLag } from "../additions/peer-lag.ts";
 import type { ServerView } from "../additions/server-view.ts";
 import { PeerSpeed } from "../additions/slow-hardware.ts";
 import { assert } from "../data/errors.ts";
@@ -56,6 +57,7 @@ export class Progress {
   #mayProbe = true;
 
   // Additions to the thesis.
+  readonly lag: PeerLag = new PeerLag();
   readonly silence: PeerSilence = new PeerSilence();
   readonly speed: PeerSpeed = new PeerSpeed();
   readonly store: PeerStore = new PeerStore();

@@ -2,11 +2,15 @@
 
 import type { NodeId } from "../data/types.ts";
 
-/** A read that waits at a leader. `from` is set if it is the request of a follower. */
-type QueuedRead = { readonly readId: number; readonly from?: NodeId };
+/** A read that waits at a leader. The request of a follower has `from`, and may have `holderId`. */
+type QueuedRead = {
+  readonly readId: number;
+  readonly from?: NodeId;
+  readonly holderId?: number | undefined;
+};
 
-/** A read that requires the state machine to have applied `index`. */
-type IndexedRead = QueuedRead & { readonly index: number };
+/** A read that requires the state machine to have applied `index`. Its round began at `askedAt`. */
+type IndexedRead = QueuedRead & { readonly index: number; readonly askedAt: number };
 
 /** The reads that wait at a leader, and the heartbeat rounds that confirm them. */
 export class ReadQueue {
@@ -38,11 +42,11 @@ export class ReadQueue {
    * Starts a heartbeat round and returns its number. The round covers all waiting reads at
    * `readIndex`. Without a read index, the reads continue to wait.
    */
-  startRound(readIndex: number | undefined): number {
+  startRound(readIndex: number | undefined, now: number): number {
     this.#lastRound += 1;
     if (readIndex !== undefined) {
       for (const read of this.#waiting) {
-        this.#asked.push({ ...read, round: this.#lastRound, index: readIndex });
+        this.#asked.push({ ...read, round: this.#lastRound, index: readIndex, askedAt: now });
       }
       this.#waiting = [];
     }
@@ -75,6 +79,8 @@ export class ForwardedReads {
   leaderId: NodeId | undefined;
   /** Reads that no request covers yet. */
   readonly waiting: number[] = [];
+  /** True if one of the waiting reads has asked for a lease. */
+  wantsLease = false;
   request: PendingRequest | undefined;
   /** Starts at a random number, so that responses from before a restart do not match. */
   lastRequestId: number | undefined;
@@ -85,6 +91,12 @@ export class ForwardedReads {
 
   get size(): number {
     return this.waiting.length + (this.request?.readIds.length ?? 0);
+  }
+
+  /** Removes and returns the waiting reads. */
+  takeWaiting(): readonly number[] {
+    this.wantsLease = false;
+    return this.waiting.splice(0);
   }
 
   /** Closes the pending request, if there is one, and returns its reads. */

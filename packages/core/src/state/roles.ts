@@ -2,10 +2,10 @@
 
 import { LeaderPace } from "../additions/leader-pace.ts";
 import { LeadershipOffers } from "../additions/preferred-leader.ts";
+import { GrantedLeases } from "../additions/read-leases.ts";
 import type { ServerView } from "../additions/server-view.ts";
 import { required } from "../data/errors.ts";
 import type { NodeId } from "../data/types.ts";
-import { ReadLease } from "./lease.ts";
 import { Progress } from "./progress.ts";
 import { ReadQueue } from "./read-queues.ts";
 
@@ -35,7 +35,6 @@ export type Leader = {
   /** The index of the first entry of this term. */
   readonly firstOwnIndex: number;
   readonly reads: ReadQueue;
-  readonly lease: ReadLease;
   heartbeatDue: number;
   /** The leadership transfer in progress. Proposals are rejected meanwhile. */
   transfer: Transfer | undefined;
@@ -43,6 +42,7 @@ export type Leader = {
   uncommittedBytes: number;
 
   // Additions to the thesis.
+  readonly leases: GrantedLeases;
   readonly pace: LeaderPace;
   readonly offers: LeadershipOffers;
 };
@@ -57,7 +57,8 @@ type Transfer = {
 };
 
 /** Returns the state of a server that has just won an election. Thesis figure 3.1. */
-export function newLeader({ log, now, options }: ServerView, peers: readonly NodeId[]): Leader {
+export function newLeader(server: ServerView, peers: readonly NodeId[]): Leader {
+  const { log, now } = server;
   const nextIndex = log.lastIndex + 1;
   return {
     name: "leader",
@@ -65,10 +66,10 @@ export function newLeader({ log, now, options }: ServerView, peers: readonly Nod
     leaving: new Map(),
     firstOwnIndex: nextIndex,
     reads: new ReadQueue(),
-    lease: new ReadLease(options),
     heartbeatDue: now,
     transfer: undefined,
     uncommittedBytes: 0,
+    leases: new GrantedLeases(server),
     pace: new LeaderPace(now),
     offers: new LeadershipOffers(now),
   };

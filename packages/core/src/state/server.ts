@@ -7,6 +7,7 @@ import { ElectionBackoff } from "../additions/election-backoff.ts";
 import { Bootstrap } from "../additions/bootstrap.ts";
 import { hasLostStore, isVotingStore } from "../additions/incarnations.ts";
 import { FailedOffers } from "../additions/preferred-leader.ts";
+import { HeldLease } from "../additions/read-leases.ts";
 import { Removal } from "../additions/removal.ts";
 import { DiskSpeed } from "../additions/slow-hardware.ts";
 import { membersOf } from "../data/configuration.ts";
@@ -62,10 +63,7 @@ export class Server {
   electionTimerStarted = 0;
   /** When the election timeout expires. Undefined before the first `tick`. */
   electionDeadline: number | undefined;
-  /**
-   * The time of the last accepted message from a leader. Changes of role and term do not reset it.
-   * With lease reads, the first input counts as such a message.
-   */
+  /** When a message from a leader was last accepted. Changes of role and term do not reset it. */
   leaderContactAt: number | undefined;
 
   // Work for the driver.
@@ -83,6 +81,7 @@ export class Server {
   readonly commitNotices: CommitNotices = new CommitNotices();
   readonly disk: DiskSpeed = new DiskSpeed();
   readonly failedOffers: FailedOffers = new FailedOffers();
+  readonly lease: HeldLease = new HeldLease();
   readonly bootstrap: Bootstrap = new Bootstrap();
   readonly removal: Removal;
   /** True while the driver forbids this server to lead. */
@@ -173,6 +172,7 @@ export class Server {
     const previousLeader = this.leaderId;
     this.role = role;
     this.backoff.onRoleChanged();
+    this.lease.onRoleChanged();
     this.removal.onRoleChanged(this);
     if (previousRole !== role.name) {
       this.emit({ type: "roleChanged", role: role.name, previousRole, term: this.term });
@@ -223,8 +223,8 @@ export class Server {
 
   /**
    * The end of this server's promise to its last leader. With `leaderLease`, the server refuses to
-   * vote until then, even for itself, except in a leadership transfer. Lease reads depend on that
-   * promise, so neither a later term nor another role ends it earlier. Thesis 4.2.3.
+   * vote until then, even for itself, except in a leadership transfer. Neither a later term nor
+   * another role ends it earlier. Thesis 4.2.3.
    */
   get promiseEnd(): number {
     return (this.leaderContactAt ?? Number.NEGATIVE_INFINITY) + this.minTimeoutMs;

@@ -129,7 +129,7 @@ describe("the time that a leader announces", () => {
 
 test("a candidate whose log is behind does not start the timer before the first tick", () => {
   const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
-  const options = { id: "n1", configuration, random: () => 0.5, reads: { lease: true } };
+  const options = { id: "n1", configuration, random: () => 0.5 };
   const raft = new Raft(options, restoredFrom(logOf(1), 1));
   raft.ready(0);
   raft.step({ ...preVote, to: "n1", ...emptyLog }, 150);

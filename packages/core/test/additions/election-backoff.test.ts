@@ -69,6 +69,7 @@ describe("the backoff", () => {
     const server = candidate();
     server.tell(vote);
     server.tell({ type: "appendResponse", from: "n3", term: 3, accepted: true, matchIndex: 3 });
+    server.wait(25);
     server.now += 200;
     server.tell({ ...vote, from: "n1" });
     expect(backoffOf(server)).toBe(0);

@@ -43,7 +43,7 @@ type Options = ConstructorParameters<typeof LoneServer>[0];
 const leaderRules: [string, Rule, Options][] = [
   ["commits an entry", commits, {}],
   ["confirms a read", confirmsRead, {}],
-  ["holds a lease", holdsLease, { reads: { lease: true } }],
+  ["holds a lease", holdsLease, {}],
   ["passes CheckQuorum", staysLeader, {}],
   ["rejects a pre-vote", rejectsPreVote, { protection: { checkQuorum: false } }],
 ];
@@ -249,8 +249,8 @@ function confirmsForwardedRead(
 }
 
 function holdsLease(server: LoneServer, responding: readonly NodeId[]): boolean {
-  exchangeHeartbeats(server, responding);
-  return server.raft.leaseReadIndex(server.now) !== undefined;
+  confirmsRead(server, responding);
+  return server.raft.lease !== undefined;
 }
 
 function staysLeader(server: LoneServer, responding: readonly NodeId[]): boolean {
@@ -296,7 +296,7 @@ function respond(server: LoneServer, sent: readonly Message[], responding: reado
   for (const request of sent.filter(({ to }) => responding.includes(to))) {
     const header = { from: request.to, term: request.term };
     if (request.type === "heartbeatRequest") {
-      step(server, { type: "heartbeatResponse", ...header, round: request.round, promiseMs: 150 });
+      step(server, { type: "heartbeatResponse", ...header, round: request.round });
     } else if (request.type === "preVoteRequest") {
       const { campaignTerm } = request;
       step(server, { type: "preVoteResponse", ...header, campaignTerm, granted: true });

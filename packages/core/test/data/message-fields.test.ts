@@ -33,15 +33,15 @@ describe("binary formats", () => {
       "voteRequest lastLogIndex:count lastLogTerm:count isTransfer:flag backoffMs:count?",
       "voteResponse granted:flag reason:rejection? candidateIncarnation:name?",
       "appendRequest prevLogIndex:count prevLogTerm:count leaderCommit:count entries:entries",
-      "appendResponse accepted:flag matchIndex:count",
+      "appendResponse accepted:flag matchIndex:count holderId:count?",
       "heartbeatRequest commitIndex:count round:count nextWithinMs:count? matchIncarnation:name?",
-      "heartbeatResponse round:count promiseMs:count? slowWriteMs:count?",
+      "heartbeatResponse round:count slowWriteMs:count?",
       "timeoutNow backoffMs:count?",
       "snapshotRequest lastIncludedIndex:count lastIncludedTerm:count configuration:bytes " +
         "sizeBytes:count checksum:count? offsetBytes:count data:bytes sequence:count",
       "snapshotResponse lastIncludedIndex:count receivedBytes:count sequence:count",
-      "readIndexRequest requestId:count",
-      "readIndexResponse requestId:count index:count?",
+      "readIndexRequest requestId:count holderId:count?",
+      "readIndexResponse requestId:count index:count? leaseIndex:count?",
     ]);
   });
 

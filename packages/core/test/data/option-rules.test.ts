@@ -8,7 +8,7 @@ const required = { id: "n1", configuration: { voters: ["n1"], learners: [] }, ra
 const defaults = {
   timing: { electionTimeoutMs: [150, 300], heartbeatMs: 50, diskStallMs: 1_000, adaptive: false },
   protection: { preVote: true, leaderLease: true, checkQuorum: true },
-  reads: { lease: false, maxClockDrift: 0.1 },
+  reads: { maxClockDrift: 0.1 },
   membership: { readmission: "automatic" },
   limits: {
     maxCommandBytes: 1_114_112,
@@ -77,13 +77,6 @@ describe.each<{ group: string; name: string; valid: unknown[]; wrong: unknown[];
   },
   {
     group: "reads",
-    name: "lease",
-    valid: [true, false],
-    wrong: [1, null],
-    hint: "use true or false",
-  },
-  {
-    group: "reads",
     name: "maxClockDrift",
     valid: [0, 0.99],
     wrong: [-0.01, 1, "0.1"],
@@ -134,18 +127,6 @@ test("the minimum election timeout is at least three heartbeats", () => {
         "one lost heartbeat could cause an election",
       "use heartbeatMs 49 or less, or electionTimeoutMs [150, 300] or more",
       { reason: "timeouts" },
-    ),
-  );
-});
-
-test("only lease reads require the leader lease", () => {
-  const protection = { leaderLease: false };
-  expect(() => complete({ protection })).not.toThrow();
-  expect(() => complete({ protection, reads: { lease: true } })).toThrow(
-    rejection(
-      "lease reads are on, but the leader lease is off: " +
-        "voters could elect another leader at any time",
-      "switch leaderLease on for every server, or switch lease reads off",
     ),
   );
 });

@@ -9,9 +9,16 @@ const constants = new Set(["options"]);
 
 /**
  * Fields that are copied but not serialized, because they do not affect the search: a cached slice,
- * the lease (lease reads are off), and the id of a log read (log reads complete at once).
+ * the id of a log read (log reads complete at once), and the state of leases (no server reads).
  */
-const withoutInfluence = new Set([...constants, "hidden_sharedSlice", "lease", "lastLogReadId"]);
+const withoutInfluence = new Set([
+  ...constants,
+  "hidden_sharedSlice",
+  "lastLogReadId",
+  "lease",
+  "leases",
+  "lag",
+]);
 
 /** Returns a deep copy that shares only constants with the original. */
 export function copyOf<T>(original: T): T {

@@ -2,6 +2,7 @@
 // its inputs, so each pair of state and input is computed once for all states of the cluster.
 
 import type { Configuration, Entry, LogWrite, Message, Raft } from "../../src/index.ts";
+import { READ_LEASE_MS } from "../../src/internal.ts";
 import { bytes, restoredFrom } from "../support/lone-server.ts";
 import { copyOf, textOf } from "./copying.ts";
 import type { Scope } from "./scope.ts";
@@ -179,12 +180,12 @@ export class ServerStates {
       for (const entry of committed) promise(state, entry);
       const last = committed.at(-1);
       if (last !== undefined) state.raft.applied(last.index);
-      isBusy = committed.length + logReads.length > 0 || write !== undefined;
+      const isElected = noteElection(state);
+      isBusy = committed.length + logReads.length > 0 || write !== undefined || isElected;
     }
-    const { role, term, configuration } = state.raft.status();
+    const { configuration } = state.raft.status();
     const isNew = state.usedConfigurations.every((used) => textOf(used) !== textOf(configuration));
     if (isNew) state.usedConfigurations.push(configuration);
-    if (role === "leader" && !state.ledTerms.includes(term)) state.ledTerms.push(term);
     return sent;
   }
 
@@ -284,6 +285,19 @@ export class MessageNumbers {
     if (message === undefined) throw new Error(`no message ${number}`);
     return message;
   }
+}
+
+/**
+ * Returns true if the server has just become leader, and then ends its wait for earlier leases. That
+ * wait only delays commits, as a slow network does, and would hide a commit that comes too early.
+ */
+function noteElection(state: ServerState): boolean {
+  const { role, term } = state.raft.status();
+  if (role !== "leader" || state.ledTerms.includes(term)) return false;
+  state.ledTerms.push(term);
+  state.now += READ_LEASE_MS;
+  state.raft.tick(state.now);
+  return true;
 }
 
 function commandAt(index: number, term: number, command: string): Entry {

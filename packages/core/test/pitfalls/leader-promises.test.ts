@@ -1,19 +1,18 @@
-// Pitfalls of the promise behind a lease: after a leader's message, a server does not vote for the
-// minimum election timeout. Thesis 4.2.3, 6.4.1.
+// Pitfalls of the promise behind the leader lease: after a leader's message, a server does not vote
+// for the minimum election timeout. Thesis 4.2.3.
 import { describe, expect, test } from "vitest";
 import type { Message } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer } from "../support/lone-server.ts";
 
 const minTimeoutMs = 150;
-const reads = { lease: true, maxClockDrift: 0.1 };
 
 /**
  * The voter n2, which has timed out once and then accepted a heartbeat of n1, the leader of term 1,
  * at this moment.
  */
 function promisingVoter(preVote = true): LoneServer {
-  const voter = new LoneServer({ id: "n2", reads, protection: { preVote } });
+  const voter = new LoneServer({ id: "n2", protection: { preVote } });
   voter.wait(300);
   voter.tell({ type: "heartbeatRequest", from: "n1", term: 1, commitIndex: 0, round: 1 });
   expect(voter.raft.status()).toMatchObject({ role: "follower", leaderId: "n1", term: 1 });
@@ -86,17 +85,18 @@ describe("P81 a voter rejects votes for the minimum election timeout after it ac
   );
 });
 
-test("P81 two followers that are told to campaign do not replace a leader whose lease runs", () => {
-  const cluster = new Cluster({ size: 3, reads });
+test("P81 two followers that are told to campaign keep their promise to the leader", () => {
+  const cluster = new Cluster({ size: 3 });
   cluster.electThis("s1");
   cluster.run(100);
   cluster.isolate("s1");
   for (const follower of ["s2", "s3"]) cluster.campaign(follower);
+  const promiseEnd = cluster.now - (cluster.status("s2").leaderHeardMsAgo ?? 0) + minTimeoutMs;
   cluster.runUntil(() => cluster.leaders().some((id) => id !== "s1"));
-  expect(cluster.raft("s1").leaseReadIndex(cluster.now), "the lease of s1").toBeUndefined();
+  expect(cluster.now).toBeGreaterThanOrEqual(promiseEnd);
 });
 
-describe("a leader that hands over gives its lease up, so the promise to it does not count", () => {
+describe("a leader that hands over releases its followers from their promise", () => {
   const timeoutNow = { type: "timeoutNow", from: "n1", term: 1 } as const;
 
   test("the target campaigns at once, and others vote for it", () => {

@@ -1,160 +1,157 @@
-// Pitfalls of reads that rely on a clock. Thesis 6.4.1.
+// The four rules of leases for reads, in a cluster. Each test ends with the question that a user
+// would ask: could this server now read a state that lacks a committed entry?
 import { describe, expect, test } from "vitest";
-import { Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
-import { LoneServer, logOf } from "../support/lone-server.ts";
 
-const reads = { lease: true, maxClockDrift: 0.1 };
-/** The minimum election timeout of 150 ms, less a tenth. */
-const leaseMs = 135;
-
-/**
- * A leader at time 225. Its first entry is committed, and the heartbeat round of that time is
- * confirmed.
- */
-function leader(): LoneServer {
-  const server = new LoneServer({ reads });
-  server.elect();
-  server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
-  server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1, promiseMs: 150 });
-  return server;
+/** Returns a cluster that s1 leads, in which `holder` has just received a lease. */
+function withHolder(holder: string, size = 3): Cluster {
+  const cluster = new Cluster({ size, stores: true });
+  cluster.electThis("s1");
+  cluster.run(100);
+  askForLease(cluster, holder);
+  cluster.runUntil(() => mayRead(cluster, holder), 10);
+  return cluster;
 }
 
-describe("P67 the lease", () => {
-  test("P67 counts from when the confirmed heartbeat was sent, less the clock drift", () => {
-    const server = new LoneServer({ reads });
-    server.elect();
-    server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
-    const sentAt = server.now;
-    server.wait(40);
-    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1, promiseMs: 150 });
-    expect(server.raft.leaseReadIndex(sentAt + leaseMs - 1)).toBe(1);
-    expect(server.raft.leaseReadIndex(sentAt + leaseMs)).toBeUndefined();
-  });
+function askForLease(cluster: Cluster, id: string): void {
+  cluster.raft(id).tick(cluster.now);
+  cluster.readIndex(id, { forward: true, lease: true });
+}
 
-  test("P67 does not cover the moment after a pause of the leader, however the response was computed", () => {
-    const server = leader();
-    expect(server.raft.leaseReadIndex(server.now), "before the read").toBe(1);
-    expect(
-      server.raft.leaseReadIndex(server.now + 600),
-      "after a pause in the middle of it",
-    ).toBeUndefined();
-  });
+function mayRead(cluster: Cluster, id: string): boolean {
+  const { lease } = cluster.raft(id);
+  if (lease === undefined) return false;
+  return cluster.now < lease.until && lease.index <= cluster.status(id).lastApplied;
+}
 
-  test("P67 is renewed by every confirmed round", () => {
-    const server = leader();
-    for (let round = 2; round < 20; round++) {
-      server.wait(50);
-      server.tell({ type: "heartbeatResponse", from: "n3", term: 1, round, promiseMs: 150 });
-      expect(server.raft.leaseReadIndex(server.now)).toBe(1);
-    }
-  });
+/** Runs until `writer` has applied "x". Returns for how long `holder` may then read without it. */
+function oldReadMs(cluster: Cluster, { writer, holder }: { writer: string; holder: string }) {
+  cluster.runUntil(() => cluster.applied(writer).includes("x"), 100);
+  const committedAt = cluster.now;
+  cluster.runUntil(() => !mayRead(cluster, holder) || cluster.applied(holder).includes("x"));
+  return cluster.now - committedAt;
+}
 
-  test("P67 ends before another leader can be elected", () => {
-    const cluster = new Cluster({ size: 3, reads });
-    const old = cluster.elect();
-    cluster.run(200);
-    cluster.isolate(old);
-    let leaseEnd = 0;
-    const another = () => cluster.leaders().find((id) => id !== old);
-    for (let ms = 0; ms < 2_000 && another() === undefined; ms++) {
-      if (cluster.raft(old).leaseReadIndex(cluster.now) !== undefined) leaseEnd = cluster.now;
-      cluster.run(1);
-    }
-    expect(another()).toBeDefined();
-    expect(leaseEnd).toBeGreaterThan(0);
-    expect(leaseEnd).toBeLessThan(cluster.now);
-  });
-
-  test("P64 is not used before the leader has committed an entry of its own term", () => {
-    const server = new LoneServer({ reads, term: 1, log: logOf(1, 1) });
-    server.elect();
-    server.tell({ type: "heartbeatResponse", from: "n2", term: 2, round: 1, promiseMs: 150 });
-    expect(server.raft.leaseReadIndex(server.now)).toBeUndefined();
-  });
-});
-
-describe("with different settings on the members", () => {
-  const timing = { electionTimeoutMs: [1000, 2000] } as const;
-
-  test.each([
-    { promise: { promiseMs: 150 }, lastsMs: 135 },
-    { promise: { promiseMs: 5000 }, lastsMs: 900 },
-    { promise: {}, lastsMs: 0 },
-  ])("the lease lasts $lastsMs ms after the promise $promise", ({ promise, lastsMs }) => {
-    const server = new LoneServer({ reads, timing });
-    server.elect();
-    server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
-    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1, ...promise });
-    const valid = Array.from({ length: 2000 }, (_, ms) => server.now + ms).filter(
-      (now) => server.raft.leaseReadIndex(now) !== undefined,
-    );
-    expect(valid).toHaveLength(lastsMs);
+describe("rule 1: a holder counts from before it asked", () => {
+  test.each(["s1", "s3"])("P67 so a late confirmation leaves %s no lease", (holder) => {
+    const cluster = new Cluster({ size: 3, delayMs: 12 });
+    cluster.electThis("s1");
+    cluster.run(100);
+    askForLease(cluster, holder);
+    cluster.runUntil(() => cluster.confirmedReads(holder).length > 0);
+    expect(mayRead(cluster, holder)).toBe(false);
   });
 
   test.each([
-    { options: { reads, timing }, promiseMs: 1000 },
-    { options: { timing }, promiseMs: undefined },
-  ])("a follower states a promise of $promiseMs ms", ({ options, promiseMs }) => {
-    const heartbeat = { type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0 } as const;
-    const [response] = new LoneServer(options).tell({ ...heartbeat, round: 1 });
-    expect(response?.type === "heartbeatResponse" && response.promiseMs).toBe(promiseMs);
+    { maxClockDrift: 0, lastsMs: 25 },
+    { maxClockDrift: 0.2, lastsMs: 20 },
+  ])("P67 and uses $lastsMs ms with a drift of $maxClockDrift", ({ maxClockDrift, lastsMs }) => {
+    const cluster = new Cluster({ size: 3, reads: { maxClockDrift } });
+    cluster.electThis("s1");
+    cluster.run(100);
+    const askedAt = cluster.now;
+    askForLease(cluster, "s3");
+    cluster.run(5);
+    expect(cluster.raft("s3").lease).toEqual({ index: 1, until: askedAt + lastsMs });
   });
 });
 
-test("P68 a leader that has sent timeoutNow has no lease for the rest of its term", () => {
-  const server = leader();
-  server.raft.transferLeadership("n2");
-  server.messages();
-  expect(server.raft.leaseReadIndex(server.now)).toBeUndefined();
-  for (let round = 2; round < 12; round++) {
-    server.wait(50);
-    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round, promiseMs: 150 });
-  }
-  expect(server.raft.status(), "the transfer was given up").toMatchObject({
-    role: "leader",
-    transferringTo: undefined,
+describe("rule 2: a new leader commits nothing for the length of a lease", () => {
+  test("P68 so a holder that misses a transfer reads nothing old", () => {
+    const cluster = withHolder("s3");
+    cluster.isolate("s3");
+    cluster.transferLeadership("s1", "s2");
+    cluster.runUntil(() => cluster.leader() === "s2");
+    cluster.propose("s2", "x");
+    expect(mayRead(cluster, "s3")).toBe(true);
+    expect(oldReadMs(cluster, { writer: "s2", holder: "s3" })).toBe(0);
   });
-  expect(server.raft.leaseReadIndex(server.now), "but the order may still arrive").toBeUndefined();
+
+  test("P68 so a leader that misses its own replacement reads nothing old", () => {
+    const cluster = withHolder("s1");
+    cluster.transferLeadership("s1", "s2");
+    cluster.run(1);
+    cluster.isolate("s1");
+    cluster.runUntil(() => cluster.leader() === "s2");
+    cluster.propose("s2", "x");
+    expect(mayRead(cluster, "s1")).toBe(true);
+    expect(oldReadMs(cluster, { writer: "s2", holder: "s1" })).toBe(0);
+  });
+
+  test("so a leader may forget its grants in a restart", () => {
+    const cluster = new Cluster({ size: 3, protection: { leaderLease: false, preVote: false } });
+    cluster.electThis("s1");
+    cluster.run(100);
+    askForLease(cluster, "s3");
+    cluster.run(2);
+    cluster.isolate("s3");
+    cluster.crash("s1");
+    cluster.restart("s1");
+    cluster.campaign("s1");
+    cluster.runUntil(() => cluster.leader() === "s1");
+    cluster.propose("s1", "x");
+    expect(mayRead(cluster, "s3")).toBe(true);
+    expect(oldReadMs(cluster, { writer: "s1", holder: "s3" })).toBe(0);
+  });
 });
 
-test("a membership change ends the lease: it was granted by another majority", () => {
-  const server = leader();
-  server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n4" }] });
-  expect(server.raft.leaseReadIndex(server.now)).toBeUndefined();
+describe("rule 3: a commit waits for each holder", () => {
+  test.each([3, 5])("so a holder that is cut off from %i servers reads nothing old", (size) => {
+    const cluster = withHolder("s3", size);
+    const cutAt = cluster.now;
+    cluster.isolate("s3");
+    cluster.propose("s1", "x");
+    expect(oldReadMs(cluster, { writer: "s1", holder: "s3" })).toBe(0);
+    expect(cluster.now - cutAt, "the delay of the write").toBeLessThanOrEqual(25);
+  });
+
+  test("even for a holder that the leader removes", () => {
+    const cluster = withHolder("s3");
+    cluster.isolate("s3");
+    cluster.proposeConfiguration("s1", { changes: [{ type: "remove", id: "s3" }] });
+    cluster.propose("s1", "x");
+    expect(oldReadMs(cluster, { writer: "s1", holder: "s3" })).toBe(0);
+  });
+
+  test("but no longer than until the holder has stored the entry", () => {
+    const cluster = withHolder("s3");
+    cluster.propose("s1", "x");
+    cluster.run(2);
+    expect(cluster.applied("s1")).toEqual(["x"]);
+  });
+
+  test("but not for a follower whose read has asked for no lease", () => {
+    const cluster = withHolder("s2");
+    cluster.readIndex("s3", { forward: true });
+    cluster.run(2);
+    cluster.isolate("s3");
+    cluster.propose("s1", "x");
+    cluster.run(2);
+    expect(cluster.applied("s1")).toEqual(["x"]);
+    expect(cluster.raft("s3").lease).toBeUndefined();
+  });
 });
 
-test("a voter that has just started may have forgotten a leader that counts on it: it rejects votes for a while", () => {
-  const server = new LoneServer({ reads, term: 3 });
-  const request = {
-    type: "voteRequest",
-    from: "n2",
-    term: 4,
-    lastLogIndex: 9,
-    lastLogTerm: 3,
-  } as const;
-  server.wait(149);
-  expect(server.tell({ ...request, isTransfer: false })).toMatchObject([
-    { granted: false, reason: "hearsLeader" },
-  ]);
-  server.wait(1);
-  expect(server.tell({ ...request, isTransfer: false })).toMatchObject([{ granted: true }]);
-});
+describe("rule 4: a holder must have applied all that it has stored", () => {
+  test("so it reads nothing old while the news of a commit is on its way", () => {
+    const cluster = withHolder("s3");
+    cluster.propose("s1", "x");
+    cluster.run(1);
+    cluster.cutOneWay("s1", "s3");
+    expect(oldReadMs(cluster, { writer: "s1", holder: "s3" })).toBe(0);
+  });
 
-test("lease reads are off unless asked for, and rejected without the leader lease", () => {
-  const server = new LoneServer();
-  server.elect();
-  server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
-  server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1, promiseMs: 150 });
-  expect(server.raft.leaseReadIndex(server.now)).toBeUndefined();
+  test("and reads again under the same lease once it has applied the entry", () => {
+    const cluster = withHolder("s3");
+    cluster.propose("s1", "x");
+    cluster.runUntil(() => cluster.applied("s3").includes("x"));
+    expect(mayRead(cluster, "s3")).toBe(true);
+  });
 
-  const options = {
-    id: "n1",
-    configuration: { voters: ["n1"], learners: [] },
-    random: Math.random,
-  };
-  const unsafe = () =>
-    new Raft({ ...options, reads: { lease: true }, protection: { leaderLease: false } });
-  expect(unsafe).toThrow(/lease reads are on, but the leader lease is off/);
-  expect(() => new Raft({ ...options, reads: { maxClockDrift: 1 } })).toThrow(/maxClockDrift is 1/);
+  test("but a leader reads while its own entries are uncommitted", () => {
+    const cluster = withHolder("s1");
+    cluster.isolate("s1");
+    cluster.propose("s1", "x");
+    expect(mayRead(cluster, "s1")).toBe(true);
+  });
 });

@@ -184,6 +184,7 @@ describe("joint consensus", () => {
       server.tell({ type: "voteResponse", from, term: 2, granted: true });
     }
     expect(server.raft.status().role).toBe("leader");
+    server.wait(25);
     acknowledge(server, "n2", "n4");
     expect(server.raft.status().configuration).toEqual({ voters: ["n1", "n4"], learners: [] });
   });

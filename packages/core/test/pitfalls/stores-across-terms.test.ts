@@ -24,6 +24,12 @@ function exchange(
 
 const timeOut = (server: LoneServer) => server.wait(server.raft.nextDeadline() - server.now);
 
+/** Elects the first server, and lets it wait for the leases of earlier leaders. */
+function electLater(leader: LoneServer, voter: LoneServer): void {
+  exchange([leader, voter], timeOut(leader));
+  exchange([leader, voter], leader.wait(25));
+}
+
 /** n1 leads term 1. It does not notice that n2 and n3 have stopped waiting for it. */
 function clusterWithSilentLeader(): readonly [LoneServer, LoneServer, LoneServer] {
   const [n1, n2, n3] = [start("n1", "a"), start("n2", "a"), start("n3", "a")];
@@ -48,7 +54,7 @@ function readmittedBy(deposed: LoneServer): LoneServer {
 test("P55 a new store applies no entry of a deposed leader because its old store had that index", () => {
   const [n1, n2, oldN3] = clusterWithSilentLeader();
   n1.raft.propose(bytes("never committed"));
-  exchange([n2, oldN3], timeOut(n2));
+  electLater(n2, oldN3);
   expect(n2.raft.status()).toMatchObject({ role: "leader", term: 2, commitIndex: 2 });
   const n3 = readmittedBy(n1);
 
@@ -96,7 +102,7 @@ test("P86 a slow first election bootstraps no second cluster with a store that w
   const requestOfN2 = delayed.splice(-1);
   exchange([oldN1, n2, n3], delayed, ({ to }) => to === "n1");
   oldN1.wait(1_000);
-  for (let round = 0; round < 2; round++) exchange([oldN1, n3], timeOut(oldN1));
+  for (let round = 0; round < 2; round++) electLater(oldN1, n3);
   expect(oldN1.raft.status()).toMatchObject({ role: "leader", term: 3, commitIndex: 2 });
 
   exchange([start("n1", "b"), n2], requestOfN2);
@@ -106,7 +112,8 @@ test("P86 a slow first election bootstraps no second cluster with a store that w
 
 test("P55 a new store does not take the entries of its old store for entries that it has lost", () => {
   const [n1, n2, oldN3] = clusterWithSilentLeader();
-  exchange([n2, oldN3], timeOut(n2));
+  electLater(n2, oldN3);
+  n2.wait(10);
   n2.raft.propose(bytes("committed with the old store"));
   const notices = exchange([n2, oldN3], n2.messages());
   const n3 = readmittedBy(n1);

@@ -6,7 +6,7 @@ import { ForwardedReads, ReadQueue } from "../../src/state/read-queues.ts";
 function duringRound(): ReadQueue {
   const queue = new ReadQueue();
   queue.add({ readId: 1 });
-  queue.startRound(5);
+  queue.startRound(5, 0);
   queue.add({ readId: 2 });
   return queue;
 }

@@ -9,6 +9,7 @@ import {
   type RestoredState,
   type TermRun,
 } from "../../src/index.ts";
+import { READ_LEASE_MS } from "../../src/internal.ts";
 
 /** Encodes a readable command. */
 export function bytes(command: string): Uint8Array {
@@ -146,9 +147,19 @@ export class LoneServer {
   }
 
   /**
+   * Like `win`, and then lets the leases of earlier leaders end. During that wait, a test that
+   * expects no commit would pass for the wrong reason.
+   */
+  elect(stores?: ReadonlyMap<string, string>): void {
+    const hadLeader = this.raft.status().lastIndex > 0;
+    this.win(stores);
+    if (hadLeader) this.wait(READ_LEASE_MS);
+  }
+
+  /**
    * Makes the core leader of the next term with all votes. `stores` names the voters' incarnations.
    */
-  elect(stores: ReadonlyMap<string, string> = new Map()): void {
+  win(stores: ReadonlyMap<string, string> = new Map()): void {
     this.wait(this.raft.nextDeadline() - this.now);
     const { configuration } = this.raft.status();
     const others = configuration.voters.filter((voter) => voter !== this.id);

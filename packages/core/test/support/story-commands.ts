@@ -29,7 +29,6 @@ function optionsOf(settings: string): Partial<RaftOptions> {
       leaderLease: has("leader lease"),
       checkQuorum: has("check-quorum"),
     },
-    reads: { lease: has("lease reads") },
     limits: has("one entry per message") ? { maxAppendBytes: 1 } : {},
   };
 }
@@ -101,6 +100,7 @@ const commands: readonly Command[] = [
     pattern: /^(n\d) reads$/,
     act: (world, id = "") => world.act(id, (raft) => raft.readIndex(), report(world, id)),
   },
+  { pattern: /^(n\d) reads, and asks for a lease$/, act: readWithLease },
   { pattern: /^(n\d) has a read lease\?$/, act: askLease },
   {
     pattern: /^(n\d) transfers leadership to (n\d)$/,
@@ -199,9 +199,14 @@ function propose(world: StoryWorld, id = "", command = ""): void {
   world.act(id, (raft) => raft.propose(bytes(command)), report(world, id));
 }
 
+function readWithLease(world: StoryWorld, id = ""): void {
+  world.act(id, (raft) => raft.readIndex({ forward: true, lease: true }), report(world, id));
+}
+
 function askLease(world: StoryWorld, id = ""): void {
-  const index = world.server(id).raft.leaseReadIndex(world.now);
-  world.tell(id, index === undefined ? "has no lease now" : `may read as of ${index}`);
+  const { lease } = world.server(id).raft;
+  const isValid = lease !== undefined && world.now < lease.until;
+  world.tell(id, isValid ? `may read as of ${lease.index}` : "has no lease now");
 }
 
 function change(world: StoryWorld, id = "", what = "", force = ""): void {

@@ -242,13 +242,14 @@ describe("6.4 read-only queries", () => {
     expect(cluster.confirmedReads(follower)).toMatchObject([{ index: 2 }]);
   });
 
-  test("6.4.1 a lease read needs no message: it trusts that no other server can win before the lease ends", () => {
-    const server = new LoneServer({ reads: { lease: true, maxClockDrift: 0.1 } });
+  test("6.4.1 a lease read needs no message: a confirmed read stays good until the lease ends", () => {
+    const server = new LoneServer();
     server.elect();
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 1 });
-    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1, promiseMs: 150 });
-    expect(server.raft.leaseReadIndex(server.now + 134)).toBe(1);
-    expect(server.raft.leaseReadIndex(server.now + 135)).toBeUndefined();
+    server.raft.readIndex();
+    server.messages();
+    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 2 });
+    expect(server.raft.lease).toEqual({ index: 1, until: server.now + 22.5 });
     expect(server.messages()).toEqual([]);
   });
 });

@@ -5,6 +5,7 @@
 //   RemoteRaft (remote-raft.ts)      <------>  RaftHost (raft-host.ts)
 //   LocalReplica (local-replica.ts)  <-------  RemoteMachine (remote-machine.ts): committed entries
 //   Mirror (mirror.ts)               <-------  Reporter (reporter.ts): status and measurements
+//   LeaseReader (shared-lease.ts)    <-------  LeaseWriter: the lease for reads, in shared memory
 //
 // The call layer relies on the order of role events, applied entries and the ends of
 // proposals. All of them use one channel (channel.ts), which keeps that order.
@@ -29,6 +30,7 @@ import type { AnyNodeOptions, Readings } from "@quorate/raft/internal";
 import type * as api from "@quorate/raft";
 import type { SharedLongWork } from "./long-work.ts";
 import type { StoreMethods } from "./remote-store.ts";
+import type { SharedLease } from "./shared-lease.ts";
 
 /** The options of `RaftNode.start` that are plain data, and those of the worker. */
 export type HostSettings = Pick<
@@ -48,6 +50,7 @@ export type HostSettings = Pick<
   readonly snapshots: api.SnapshotTuning;
   readonly hangMs: number;
   readonly longWork: SharedLongWork;
+  readonly lease: SharedLease;
   /** How far the option `wallClock` is ahead of the system's. */
   readonly wallClockAheadMs: number;
 };

@@ -20,6 +20,7 @@ import { withOwnBuffer } from "./port-values.ts";
 import { RemoteMachine } from "./remote-machine.ts";
 import { storeMethods } from "./remote-store.ts";
 import { Reporter } from "./reporter.ts";
+import { LeaseWriter } from "./shared-lease.ts";
 import { rejectingTransfers, Watchdog } from "./watchdog.ts";
 
 export type Adapters = {
@@ -103,12 +104,13 @@ export class RaftHost {
   }
 
   async #start(settings: protocol.HostSettings): Promise<protocol.Started> {
-    const { hangMs, longWork, wallClockAheadMs, ...options } = settings;
+    const { hangMs, longWork, lease, wallClockAheadMs, ...options } = settings;
     const { clock, random } = this.#parts;
     const { storage, store, transport, archive } = await this.#parts.loadAdapters();
     const channel = this.#channel;
     const wallClock = () => clock.wallTime() + wallClockAheadMs;
     const reporter = new Reporter(channel, clock, wallClock);
+    const leaseWriter = new LeaseWriter(lease);
     this.#machine.snapshots = store;
     const raft = await RaftNode.start<undefined, undefined, undefined>({
       ...options,
@@ -124,6 +126,7 @@ export class RaftHost {
       clock,
       wallClock,
       onCall: (data) => channel.call("handlePeerCall", withOwnBuffer(data)),
+      onLease: (current) => leaseWriter.write(current),
       onEvent: ({ type }) => {
         if (type === "failed") this.#stopTimers();
       },

@@ -6,17 +6,27 @@
 
 import type { Clock, Outcome } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
-import type { CallOptions, Proposed, Queried, QueryOptions } from "@quorate/raft";
-import { busy, outcomeUnknown, readTimeout, tooOld, Waiting } from "@quorate/raft/internal";
+import type { CallOptions, Consistency, Proposed, Queried, QueryOptions } from "@quorate/raft";
+import {
+  busy,
+  outcomeUnknown,
+  ReadBudget,
+  readTimeout,
+  tooOld,
+  Waiting,
+} from "@quorate/raft/internal";
 import type { Call } from "@quorate/state";
 import { emptyQuery } from "@quorate/state/protocol";
 import type { LocalReplica, Task } from "./local-replica.ts";
 import { scalarsOf, withOwnBuffer } from "./port-values.ts";
 import type { Confirmed, ToWorker } from "./protocol.ts";
+import type { LeaseReader } from "./shared-lease.ts";
 
 type CallsParts = {
   readonly id: () => string;
   readonly maxPendingReads: () => number;
+  readonly isLeader: () => boolean;
+  readonly lease: LeaseReader;
   readonly replica: LocalReplica;
   readonly channel: ToWorker;
   readonly clock: Clock;
@@ -34,10 +44,12 @@ type Decided<Value> = {
 /** Its methods are like those of `RaftNode`, with checked arguments. */
 export class RemoteCalls {
   readonly #parts: CallsParts;
+  readonly #budget: ReadBudget;
   #waitingCalls = 0;
 
   constructor(parts: CallsParts) {
     this.#parts = parts;
+    this.#budget = new ReadBudget(parts.clock);
   }
 
   async propose(data: Uint8Array, options: CallOptions): Promise<Proposed<undefined>> {
@@ -54,16 +66,29 @@ export class RemoteCalls {
     });
   }
 
-  /** Only a stale read without `maxAgeMs` needs no message. */
+  /** A stale read without `maxAgeMs` needs no message, and neither does a read under the lease. */
   query(query: Call, options: QueryOptions): Queried<unknown> | Promise<Queried<unknown>> {
+    if (!this.#isLocal(options)) return this.#askWorker(query, options);
     const { replica } = this.#parts;
-    const { consistency, minIndex = 0, maxAgeMs } = options;
-    const isDirect = consistency === "stale" && maxAgeMs === undefined;
-    if (!isDirect || !replica.isCurrent || replica.last.index < minIndex) {
-      return this.#askWorker(query, options);
-    }
+    const { consistency = "linearizable" } = options;
     const { index, term } = replica.last;
     return { result: replica.query(query), index, term, consistency };
+  }
+
+  /** True if a read of this level that begins now may use the present state, without any wait. */
+  isCurrent(consistency: Consistency): boolean {
+    const { replica, lease } = this.#parts;
+    return (
+      replica.isCurrent && lease.covers(replica.last.index, consistency) && this.#budget.take()
+    );
+  }
+
+  #isLocal(options: QueryOptions): boolean {
+    const { replica, isLeader } = this.#parts;
+    const { consistency = "linearizable", forward = consistency === "lease" } = options;
+    if (replica.last.index < (options.minIndex ?? 0)) return false;
+    if (consistency === "stale") return options.maxAgeMs === undefined && replica.isCurrent;
+    return (forward || isLeader()) && this.isCurrent(consistency);
   }
 
   async #askWorker(query: Call, options: QueryOptions): Promise<Queried<unknown>> {

@@ -26,6 +26,7 @@ import type * as protocol from "./protocol.ts";
 import { scalarsOf, withOwnBuffer } from "./port-values.ts";
 import { RemoteCalls } from "./remote-calls.ts";
 import { remoteStore } from "./remote-store.ts";
+import { LeaseReader, newSharedLease, type SharedLease } from "./shared-lease.ts";
 
 /** A thread in which a `RaftHost` runs. */
 export type Thread = Port & {
@@ -42,6 +43,7 @@ export class RemoteRaft implements StateRaft {
   readonly peerCalls: StateRaft["peerCalls"];
   /** The worker's snapshot store. */
   readonly store: SnapshotStore;
+  readonly sharedLease: SharedLease = newSharedLease();
   readonly #setup: RemoteSetup;
   readonly #thread: Thread;
   readonly #channel: protocol.ToWorker;
@@ -78,6 +80,8 @@ export class RemoteRaft implements StateRaft {
     this.#calls = new RemoteCalls({
       id: () => this.#id,
       maxPendingReads: () => this.limits.maxPendingReads,
+      isLeader: () => this.#mirror.report.status.role === "leader",
+      lease: new LeaseReader(this.sharedLease, clock),
       replica: this.#replica,
       channel,
       clock,
@@ -135,6 +139,12 @@ export class RemoteRaft implements StateRaft {
     }
     const operation = this.#operations[options.consistency ?? "linearizable"];
     return measure(operation, () => this.#calls.query(query, options)).catch(rethrowAtCaller);
+  }
+
+  admitsLocalRead(consistency: api.Consistency): boolean {
+    const isAdmitted = this.#calls.isCurrent(consistency);
+    if (isAdmitted) this.#operations[consistency].succeededAtOnce();
+    return isAdmitted;
   }
 
   async takeSnapshot(): Promise<EntryId | undefined> {
@@ -266,6 +276,7 @@ export class RemoteRaft implements StateRaft {
       snapshots: setup.snapshots,
       hangMs: setup.hangMs,
       longWork: setup.machine.longWork.share(),
+      lease: this.sharedLease,
       wallClockAheadMs: wallClock() - clock.wallTime(),
     };
     const started = await this.#channel.call("start", settings, { signal });

@@ -5,6 +5,7 @@ import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import type { AdapterModules } from "./adapters.ts";
 import { withModules } from "./options.ts";
 import type { Thread } from "./remote-raft.ts";
+import { clockOriginMs } from "./thread-clock.ts";
 
 /** The data from which main.ts starts. */
 export type WorkerData = {
@@ -55,11 +56,6 @@ export function startThread(
       await worker.terminate();
     },
   };
-}
-
-/** Returns the origin of this thread's `performance.now()` on the clock that all threads share. */
-export function clockOriginMs(): number {
-  return Number(process.hrtime.bigint()) / 1e6 - performance.now();
 }
 
 function mainUrl(): string {

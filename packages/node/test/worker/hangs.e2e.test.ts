@@ -85,8 +85,9 @@ test("the time of an idle leader runs exactly as fast as its clock", async () =>
 });
 
 test("a lease read that begins after a block does not rest on the old lease", async () => {
-  const cluster = await ThreadedCluster.start({ raft: { leaseReads: true } });
+  const cluster = await ThreadedCluster.start();
   const [leader, follower] = cluster.roles;
+  await cluster.settle(cluster.node(leader).read.counters.get("hits", { consistency: "lease" }));
   cluster.thread(leader).application.block();
   cluster.isLost = ({ from, to }) => from === leader || to === leader;
   await cluster.settle(cluster.node(follower).call.counters.add(hit));

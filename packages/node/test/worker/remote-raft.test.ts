@@ -12,7 +12,7 @@ import { ThreadedCluster } from "../support/threads.ts";
 const getHits = { path: "counters.get", input: "hits" };
 
 test("every node takes calls, and reads them at every level", async () => {
-  const cluster = await ThreadedCluster.start({ raft: { leaseReads: true } });
+  const cluster = await ThreadedCluster.start();
   for (const id of members) await cluster.settle(cluster.node(id).call.counters.add(hit));
   for (const consistency of ["linearizable", "lease", "stale"] as const) {
     const reads = members.map((id) => cluster.node(id).read.counters.get("hits", { consistency }));

@@ -18,11 +18,8 @@ import { initialConfiguration, placementOf } from "../members/peers/placement.ts
 
 /** The core's options in one flat object. Each option but `adaptive` has the core's default. */
 export type RaftTuning = Partial<
-  TimingOptions & ProtectionOptions & Omit<ReadOptions, "lease"> & MembershipOptions
-> & {
-  /** Serves lease reads from the leader's clock: the option `reads.lease` of the core. */
-  readonly leaseReads?: ReadOptions["lease"];
-};
+  TimingOptions & ProtectionOptions & ReadOptions & MembershipOptions
+>;
 
 /**
  * The limits of a node's queues and messages, with the core's defaults. The node lowers
@@ -100,11 +97,6 @@ export const tuningOptions: OptionTable<keyof RaftTuning> = {
     onOrOff,
     "a leader without contact to a majority steps down",
   ),
-  leaseReads: rowOf(
-    reads.lease,
-    onOrOff,
-    "serve lease reads without a round trip, if a majority sets this key",
-  ),
   maxClockDrift: rowOf(
     reads.maxClockDrift,
     share,
@@ -179,7 +171,7 @@ function coreGroups(tuning: RaftTuning = {}) {
   return {
     timing: { ...tuning, adaptive: tuning.adaptive ?? hasDefaultTimeouts },
     protection: tuning,
-    reads: { ...tuning, lease: tuning.leaseReads ?? false },
+    reads: tuning,
     membership: tuning,
   };
 }

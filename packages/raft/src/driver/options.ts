@@ -19,6 +19,7 @@ import {
   type OptionTable,
   row,
 } from "@quorate/contracts/internal";
+import type { ReadLease } from "@quorate/core";
 import type { NodeEvent, SnapshotOptions, SnapshotTuning } from "../api.ts";
 import { bootstrapUntilSchema } from "../members/bootstrap/bootstrap-until.ts";
 import {
@@ -181,6 +182,13 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
      */
     readonly onCall?: (data: Uint8Array) => Promise<Uint8Array>;
     /**
+     * Receives the core's lease before any message or committed entry leaves this node, so that
+     * other threads can read under it.
+     *
+     * @internal
+     */
+    readonly onLease?: (lease: ReadLease | undefined) => void;
+    /**
      * The source of timeouts and ids. Default: `Math.random` for timeouts, and `crypto` for ids.
      */
     readonly random?: Random;
@@ -218,6 +226,7 @@ const snapshotOptions: OptionTable<keyof SnapshotOptions> = {
 type OwnName =
   | "stateMachine"
   | "onCall"
+  | "onLease"
   | "measuresProposals"
   | "forwardsChanges"
   | "isIdleEntry"
@@ -280,6 +289,7 @@ const raftNodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknow
   ...sharedOptions,
   stateMachine: { check: stateMachineSchema, isRequired: true },
   onCall: { check: callback },
+  onLease: { check: callback },
   isIdleEntry: { check: callback },
   restoreCommands: { check: callback },
   measuresProposals: row.flag,

@@ -31,6 +31,7 @@ import type {
   CallOptions,
   Changed,
   ChangeOptions,
+  Consistency,
   NodeEvent,
   NodeStatus,
   Proposed,
@@ -44,7 +45,7 @@ import { closeAfter, closeAll, failedEvent, failureOf, stopped, storageFull } fr
 import { parseBootstrapUntil } from "../members/bootstrap/bootstrap-until.ts";
 import type { Leaving } from "../members/announcements/announcement.ts";
 import { secureRandom } from "../members/identity/random-id.ts";
-import { Members } from "../members/members.ts";
+import { type Admitted, Members } from "../members/members.ts";
 import { checkDiscovery } from "../members/peers/placement.ts";
 import { reportConditions } from "../monitor/condition-events.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
@@ -182,6 +183,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
 
   /** Performs the outputs of the core. */
   #perform(ready: Ready, now: number): void {
+    this.#shareLease();
     this.#options.monitor?.onReady(ready, now);
     this.#members.perform(ready, now);
 
@@ -216,6 +218,20 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#readyCalls.perform(ready);
     this.#statuses.afterTurn(ready, this.#replica.last.index, this.#raft.isLeader);
     this.#statuses.onAwaitingVoters(this.#members.isAwaitingVoters);
+  }
+
+  /** Sends a message outside of `#perform`. It may report a commit of the present turn. */
+  #send(message: Admitted): void {
+    this.#shareLease();
+    this.#members.send(message);
+  }
+
+  /**
+   * Once an acknowledgement or a commit has left, a write can complete. A thread that still read
+   * with the previous index of the lease would miss that write.
+   */
+  #shareLease(): void {
+    this.#options.onLease?.(this.#state === "running" ? this.#raft.lease : undefined);
   }
 
   /** Reports applied entries to the core, so that it hands over the next committed entries. */
@@ -328,7 +344,8 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    * - `linearizable`, the default, first confirms the leadership with a majority. With `forward`, a
    *   follower asks its leader to do so. Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`,
    *   `QUORATE_BUSY` or `QUORATE_READ_TIMEOUT`.
-   * - `lease` needs no messages while the leader's lease is valid. Otherwise it is `linearizable`.
+   * - `lease` works on every node, and needs no messages for 25 ms after a confirmed read. Without
+   *   such a lease it is `linearizable`.
    * - `stale` responds from this node's state. It rejects with `QUORATE_STALE_TOO_OLD` if that
    *   state may be older than `maxAgeMs`.
    *
@@ -346,6 +363,19 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     const run = () => this.#reads.run(this.#zeroCopy ? query : copyValue(query), options);
     const result = measure(this.#operations?.[consistency], run);
     return result.catch(rethrowAtCaller);
+  }
+
+  /**
+   * Returns true, and counts a read, if a read of this level that begins now may use the present
+   * state. It is a fast path for callers that read the state themselves. After false, use `query`.
+   *
+   * @internal
+   */
+  admitsLocalRead(consistency: Consistency): boolean {
+    this.#run();
+    const isAdmitted = this.#state === "running" && this.#reads.isCurrent(consistency);
+    if (isAdmitted) this.#operations?.[consistency].succeededAtOnce();
+    return isAdmitted;
   }
 
   /**
@@ -670,7 +700,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       transport,
       clusterId: () => this.#members.storedClusterId,
       descent: () => this.#members.descent,
-      send: (message) => this.#members.send(message),
+      send: (message) => this.#send(message),
       input: (input) => this.#input(input),
       onStorageFailed: (error) => this.#input({ type: "storageFailed", error }),
       scheduleTurn: () => this.#turns.scheduleTurn(),
@@ -711,7 +741,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     return new PeerCalls({
       nodeId: this.#identity.nodeId,
       raft: this.#raft,
-      send: (message) => this.#members.send(message),
+      send: (message) => this.#send(message),
       onCall: this.#options.onCall,
       clock: this.#loop.clock,
       random,
@@ -759,6 +789,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
 
   #stop(state: "failed" | "closed"): void {
     this.#state = state;
+    this.#shareLease();
     this.#turns.stop();
     this.#members.onStopped();
     this.#replica.stop(this.#stoppedError("none"));

@@ -2,7 +2,8 @@
 //
 // A linearizable read has two waits. First it is unconfirmed, until a majority has confirmed the
 // leader. Then it is confirmed, and waits until the state machine has applied the index that was
-// committed at its arrival. Lease reads and stale reads skip the first wait, and often the second.
+// committed at its arrival. Stale reads and reads under a lease skip the first wait, and often the
+// second. A `lease` read without a lease is linearizable, and asks for a lease for later reads.
 
 import { QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
@@ -11,6 +12,7 @@ import type { Consistency, Condition, Queried, QueryOptions } from "../api.ts";
 import { busy, notLeader, readTimeout, tooOld } from "../errors.ts";
 import { LeaseClock } from "./lease-clock.ts";
 import type { Loop } from "./loop.ts";
+import { ReadBudget } from "./read-budget.ts";
 import type { Replica } from "./replica.ts";
 import { Waiting } from "./waiting.ts";
 
@@ -19,7 +21,6 @@ type PendingRead<Query, Result> = {
   readonly consistency: Consistency;
   /** The index that the caller requires to be applied; 0 by default. */
   readonly minIndex: number;
-  readonly forward: boolean;
   readonly caller: Waiting<Queried<Result>>;
 };
 
@@ -36,6 +37,7 @@ export class PendingReads<Query, Result> {
   /** They tell a caller why a suspended node has no leader. */
   readonly #conditions: () => readonly Condition[];
   readonly #leaseClock: LeaseClock;
+  readonly #budget: ReadBudget;
   readonly #unconfirmed = new RecentMap<PendingRead<Query, Result>>();
   /** The reads that wait until the state machine has applied `index` and is not busy. */
   #confirmed: { readonly index: number; readonly read: PendingRead<Query, Result> }[] = [];
@@ -48,7 +50,8 @@ export class PendingReads<Query, Result> {
     this.#loop = loop;
     this.#conditions = conditions;
     this.#replica = replica;
-    this.#leaseClock = new LeaseClock(loop.clock, loop.raft.options);
+    this.#leaseClock = new LeaseClock(loop.clock);
+    this.#budget = new ReadBudget(loop.clock);
   }
 
   get size(): number {
@@ -60,18 +63,21 @@ export class PendingReads<Query, Result> {
    */
   run(query: Query, options: QueryOptions): Queried<Result> | Promise<Queried<Result>> {
     const { consistency = "linearizable" } = options;
-    switch (consistency) {
-      case "linearizable":
-        return this.#linearizable(query, options);
-      case "lease": {
-        const underLease = this.#replica.isBusy
-          ? this.#leasedLater(query, options)
-          : this.#underLease(query, options);
-        return underLease ?? this.#linearizable(query, options);
-      }
-      case "stale":
-        return this.#stale(query, options);
+    if (consistency === "stale") return this.#stale(query, options);
+    const { forward = consistency === "lease", minIndex = 0 } = options;
+    const { raft } = this.#loop;
+    const index = forward || raft.isLeader ? this.#leasedIndex(consistency) : undefined;
+    if (index === undefined) return this.#linearizable(query, options);
+    if (this.#mayServeAtOnce(Math.max(index, minIndex))) {
+      return this.#replica.serve(query, consistency);
     }
+    return this.#waitFor(index, query, { ...options, consistency });
+  }
+
+  /** True if a read of this level that begins now may use the present state, without any wait. */
+  isCurrent(consistency: Consistency): boolean {
+    const index = this.#leasedIndex(consistency);
+    return index !== undefined && this.#mayServeAtOnce(index);
   }
 
   /**
@@ -131,35 +137,27 @@ export class PendingReads<Query, Result> {
   }
 
   /** Asks the core to confirm the leader with a majority. Returns the id of that read. */
-  #requestConfirmation({ forward }: Pick<QueryOptions, "forward">): number {
+  #requestConfirmation(options: QueryOptions): number {
     const { raft } = this.#loop;
-    const result = raft.readIndex({ forward: forward === true });
+    const lease = options.consistency === "lease";
+    const result = raft.readIndex({ forward: options.forward ?? lease, lease });
     if (result.accepted) return result.readId;
     if (result.reason === "busy") throw busy("reads");
     throw notLeader({ ...raft.status(), conditions: this.#conditions() });
   }
 
-  /**
-   * Responds at once under the lease, or returns undefined. The lease is checked before and after
-   * the query, because the process may be suspended at any point in between.
-   */
-  #underLease(query: Query, { minIndex = 0 }: QueryOptions): Queried<Result> | undefined {
+  /** Returns the index that a read under the lease must see, or undefined if the read must ask. */
+  #leasedIndex(consistency: Consistency): number | undefined {
     const { raft } = this.#loop;
-    const index = raft.leaseReadIndex(this.#leaseClock.now());
-    if (index === undefined || this.#replica.last.index < Math.max(index, minIndex)) {
-      return undefined;
-    }
-    const queried = this.#replica.serve(query, "lease");
-    return raft.leaseReadIndex(this.#leaseClock.now()) === undefined ? undefined : queried;
+    const { lease } = raft;
+    if (lease === undefined || !this.#leaseClock.covers(lease, consistency)) return undefined;
+    // A read must not wait for a stored entry, which may never be committed.
+    return lease.index <= raft.lastCommitted.index ? lease.index : undefined;
   }
 
-  /**
-   * Responds after the `apply` in progress, if the lease lasts. Returns undefined without a lease.
-   */
-  #leasedLater(query: Query, options: QueryOptions): Promise<Queried<Result>> | undefined {
-    const index = this.#loop.raft.leaseReadIndex(this.#leaseClock.now());
-    if (index === undefined) return undefined;
-    return this.#waitFor(index, query, options);
+  #mayServeAtOnce(index: number): boolean {
+    const { isBusy, last } = this.#replica;
+    return !isBusy && last.index >= index && this.#budget.take();
   }
 
   #stale(query: Query, options: QueryOptions): Queried<Result> | Promise<Queried<Result>> {
@@ -217,13 +215,12 @@ export class PendingReads<Query, Result> {
     consistency: Consistency,
     options: QueryOptions,
   ): PendingRead<Query, Result> {
-    const { minIndex = 0, forward = false } = options;
+    const { minIndex = 0 } = options;
     this.#loop.scheduleTurn();
     return {
       query,
       consistency,
       minIndex,
-      forward,
       caller: new Waiting(this.#loop.clock.now(), options, "none"),
     };
   }
@@ -233,23 +230,10 @@ export class PendingReads<Query, Result> {
     const { query, consistency, caller } = read;
     if (caller.isSettled) return;
     try {
-      const queried = this.#replica.serve(query, consistency);
-      if (consistency === "lease" && !this.#hasLease()) this.#confirmInstead(read);
-      else caller.resolve(queried);
+      caller.resolve(this.#replica.serve(query, consistency));
     } catch (error) {
       caller.reject(error);
     }
-  }
-
-  #hasLease(): boolean {
-    return this.#loop.raft.leaseReadIndex(this.#leaseClock.now()) !== undefined;
-  }
-
-  /** Turns a lease read into a linearizable read, because the lease has ended while it waited. */
-  #confirmInstead(read: PendingRead<Query, Result>): void {
-    const readId = this.#requestConfirmation(read);
-    this.#unconfirmed.set(readId, { ...read, consistency: "linearizable" });
-    this.#loop.scheduleTurn();
   }
 
   #rejectIfOlder(maxAgeMs: number | undefined): void {

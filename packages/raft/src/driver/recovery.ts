@@ -20,7 +20,6 @@ import { clusterIdInMetadata, type Metadata, parseMetadata } from "../members/id
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
 import type { AnyNodeOptions } from "./options.ts";
-import { outlastEarlierPromise } from "./vote-promise.ts";
 
 /** The stored state from which a node continues. */
 export type Recovered = {
@@ -106,10 +105,9 @@ async function recordNewRun(loaded: Loaded, options: AnyNodeOptions): Promise<Me
   // id.
   const clusterId = clusterIdOf(stored, snapshot) ?? randomId(random);
   const history = withNewRun(previous?.history, random);
-  const promiseMs = await outlastEarlierPromise(options, identity, previous?.promiseMs);
   const { incarnation } = identity;
   const descent = clusterId === previous?.clusterId ? previous.descent : undefined;
-  const metadata = { peers: [], ...previous, clusterId, descent, incarnation, history, promiseMs };
+  const metadata = { peers: [], ...previous, clusterId, descent, incarnation, history };
   // The new run is durable before peers learn of it, so that they can distinguish it from a start
   // on an older copy of the store.
   await storage.writeMetadata(JSON.stringify(metadata));

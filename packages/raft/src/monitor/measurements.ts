@@ -25,6 +25,10 @@ export class Operation {
     addTo(this.durationsMs, this.clock.now() - startMs, calls);
   }
 
+  succeededAtOnce(calls = 1): void {
+    addTo(this.durationsMs, 0, calls);
+  }
+
   failed(error: unknown, calls = 1): void {
     const code = codeOf(error) ?? "other";
     const key = this.errors.has(code) || this.errors.size < MAX_CODES ? code : "other";

@@ -2,6 +2,7 @@
 // must do no harm.
 
 import type { Clock } from "@quorate/contracts";
+import type { ReadLease } from "@quorate/core";
 import { expect, test } from "vitest";
 import { LeaseClock } from "../../src/driver/lease-clock.ts";
 
@@ -33,53 +34,72 @@ class TwoClocks implements Clock {
   }
 }
 
-const options = {
-  timing: { electionTimeoutMs: [150, 300], heartbeatMs: 50, diskStallMs: 1_000, adaptive: false },
-  reads: { lease: true, maxClockDrift: 0.1 },
-} as const;
+/** Returns a clock for leases whose first 25 ms, in which it trusts no lease, are over. */
+function started(clocks: TwoClocks): LeaseClock {
+  const clock = new LeaseClock(clocks);
+  clocks.pass(25);
+  return clock;
+}
 
-test("P87 while both clocks run, the time of leases is monotonic time", () => {
+function leaseFor(clocks: TwoClocks, leftMs: number): ReadLease {
+  return { index: 1, until: clocks.monotonicMs + leftMs };
+}
+
+test("P87 while both clocks run, a lease ends by the monotonic clock", () => {
   const clocks = new TwoClocks();
-  const lease = new LeaseClock(clocks, options);
+  const clock = started(clocks);
   for (let reading = 0; reading < 1_000; reading++) {
     clocks.pass(7.3);
-    expect(lease.now()).toBeGreaterThanOrEqual(clocks.monotonicMs);
-    expect(lease.now()).toBeLessThan(clocks.monotonicMs + 1);
+    expect(clock.covers(leaseFor(clocks, 1), "lease")).toBe(true);
+    expect(clock.covers(leaseFor(clocks, 0), "lease")).toBe(false);
   }
 });
 
-test.each([
-  { what: "a suspension", byMs: 16 },
-  { what: "a long suspension", byMs: 3_600_000 },
-  { what: "a wall clock that is set back", byMs: -16 },
-])("P87 $what ends all leases for a minimum election timeout", ({ byMs }) => {
+test("a linearizable read uses only the endless lease, which needs no clock", () => {
   const clocks = new TwoClocks();
-  const lease = new LeaseClock(clocks, options);
+  const clock = started(clocks);
+  expect(clock.covers(leaseFor(clocks, 20), "linearizable")).toBe(false);
+  clocks.wallMs += 3_600_000;
+  expect(clock.covers(leaseFor(clocks, Infinity), "linearizable")).toBe(true);
+  expect(clock.covers(leaseFor(clocks, Infinity), "lease")).toBe(true);
+});
+
+test.each([
+  { what: "a suspension", byMs: 3 },
+  { what: "a long suspension", byMs: 3_600_000 },
+  { what: "a wall clock that is set back", byMs: -3 },
+])("P87 after $what, no lease counts until all earlier leases have ended", ({ byMs }) => {
+  const clocks = new TwoClocks();
+  const clock = started(clocks);
   clocks.wallMs += byMs;
-  expect(lease.now()).toBe(Number.POSITIVE_INFINITY);
-  clocks.pass(149);
-  expect(lease.now()).toBe(Number.POSITIVE_INFINITY);
+  expect(clock.covers(leaseFor(clocks, 20), "lease")).toBe(false);
+  clocks.pass(24);
+  expect(clock.covers(leaseFor(clocks, 20), "lease")).toBe(false);
   clocks.pass(1);
-  expect(lease.now()).toBe(clocks.monotonicMs);
+  expect(clock.covers(leaseFor(clocks, 20), "lease")).toBe(true);
+});
+
+test("P87 a thread that begins to read trusts no earlier lease", () => {
+  const clocks = new TwoClocks();
+  const clock = new LeaseClock(clocks);
+  clocks.pass(24);
+  expect(clock.covers(leaseFor(clocks, 20), "lease")).toBe(false);
 });
 
 test("P87 a suspension within the margin makes the lease as much shorter", () => {
   const clocks = new TwoClocks();
-  const lease = new LeaseClock(clocks, options);
-  clocks.wallMs += 15;
-  expect(lease.now()).toBe(clocks.monotonicMs + 15);
+  const clock = started(clocks);
+  clocks.wallMs += 2;
+  expect(clock.covers(leaseFor(clocks, 2), "lease")).toBe(false);
+  expect(clock.covers(leaseFor(clocks, 2.5), "lease")).toBe(true);
 });
 
-test.each([1, 2, 3])(
-  "P87 a suspension between two readings of the clocks is found too (after reading %i)",
-  (reading) => {
-    const clocks = new TwoClocks();
-    let readings = 0;
-    clocks.afterReading = () => {
-      readings += 1;
-      if (readings === reading) clocks.wallMs += 1_000;
-    };
-    const lease = new LeaseClock(clocks, options);
-    expect(lease.now()).toBe(Number.POSITIVE_INFINITY);
-  },
-);
+test("P87 a suspension between the two readings of a read is found too", () => {
+  const clocks = new TwoClocks();
+  const clock = started(clocks);
+  clocks.afterReading = () => {
+    clocks.afterReading = () => {};
+    clocks.wallMs += 1_000;
+  };
+  expect(clock.covers(leaseFor(clocks, 20), "lease")).toBe(false);
+});

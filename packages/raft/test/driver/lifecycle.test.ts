@@ -234,11 +234,12 @@ test.each([
 
 test("a leader whose process was stopped asks a majority before it serves any read", async () => {
   cluster = new TestCluster(3);
-  for (const id of cluster.ids) await cluster.start(id, { raft: { leaseReads: true } });
+  for (const id of cluster.ids) await cluster.start(id);
   await cluster.clock.run(500);
   const leaderId = await cluster.elect();
   await cluster.clock.run(60);
   const leader = cluster.node(leaderId);
+  await cluster.clock.settle(leader.query("all"));
   await expect(leader.query("all", { consistency: "lease" })).resolves.toMatchObject({
     consistency: "lease",
   });

@@ -86,88 +86,6 @@ test("a query that the state machine cannot serve is rejected, and the node cont
   expect((await read).result).toEqual([]);
 });
 
-test("a lease read is served at once while the lease lasts, and reports its level", async () => {
-  cluster = new TestCluster(3);
-  for (const id of cluster.ids) await cluster.start(id, { raft: { leaseReads: true } });
-  const id = await cluster.elect();
-  await cluster.clock.run(60);
-  const leader = cluster.node(id);
-  expect(await leader.query("all", { consistency: "lease" })).toMatchObject({
-    consistency: "lease",
-    result: [],
-  });
-
-  cluster.isolate(id);
-  await cluster.clock.run(140);
-  const late = rejectionOf(leader.query("all", { consistency: "lease" }));
-  await cluster.clock.run(300);
-  expect(await late, "the lease is over, and nobody confirms").toMatchObject({
-    code: "QUORATE_NO_LEADER",
-  });
-});
-
-test("a lease read without lease reads is served as a linearizable read, and reports that level", async () => {
-  cluster = await TestCluster.started(3);
-  const leader = cluster.node(await cluster.elect());
-  const read = leader.query("all", { consistency: "lease" });
-  await cluster.clock.run(5);
-  expect(await read).toMatchObject({ consistency: "linearizable" });
-});
-
-test("P67 a leader that is stopped while it computes a lease read does not hand out the result", async () => {
-  cluster = new TestCluster(3);
-  const machines = new Map(cluster.ids.map((id) => [id, new WordList()]));
-  for (const id of cluster.ids) {
-    await cluster.start(id, {
-      raft: { leaseReads: true },
-      stateMachine: machines.get(id) ?? new WordList(),
-    });
-  }
-  const id = await cluster.elect();
-  await cluster.clock.run(60);
-  const machine = machines.get(id);
-  if (machine !== undefined) {
-    machine.query = () => {
-      cluster.clock.skip(1_000);
-      return ["old"];
-    };
-  }
-  cluster.isolate(id);
-  const read = rejectionOf(cluster.node(id).query("all", { consistency: "lease" }));
-  await cluster.clock.run(400);
-  expect(await read).toMatchObject({ code: "QUORATE_NO_LEADER" });
-});
-
-test.each([
-  { what: "that was suspended", byMs: 5_000 },
-  { what: "whose wall clock was set back", byMs: -5_000 },
-])(
-  "P87 a leader $what asks a majority, before and while it computes a lease read",
-  async ({ byMs }) => {
-    cluster = new TestCluster(1);
-    const machine = new WordList();
-    await cluster.start("n1", { raft: { leaseReads: true }, stateMachine: machine });
-    const leader = cluster.node(await cluster.elect());
-    const read = async (): Promise<unknown> => {
-      const result = leader.query("all", { consistency: "lease" });
-      await cluster.clock.run(5);
-      return (await result).consistency;
-    };
-    await cluster.clock.run(60);
-    expect(await read()).toBe("lease");
-    cluster.clock.moveWallTime(byMs);
-    expect(await read(), "before").toBe("linearizable");
-    await cluster.clock.run(150);
-    expect(await read()).toBe("lease");
-    const query = machine.query.bind(machine);
-    machine.query = () => {
-      cluster.clock.moveWallTime(byMs);
-      return query();
-    };
-    expect(await read(), "meanwhile").toBe("linearizable");
-  },
-);
-
 test("a stale read can wait for an index, to see one's own write on any node", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
@@ -194,7 +112,7 @@ test.each(["linearizable", "lease"] as const)(
   "a %s read waits for an index as well, and is not served before it is there",
   async (consistency) => {
     cluster = new TestCluster(3);
-    for (const id of cluster.ids) await cluster.start(id, { raft: { leaseReads: true } });
+    for (const id of cluster.ids) await cluster.start(id);
     const leader = cluster.node(await cluster.elect());
     await cluster.clock.run(60);
     const { lastApplied } = leader.currentStatus();
@@ -226,7 +144,8 @@ test("reads that wait for an index are bounded", async () => {
     rejectionOf(node.query("all", { consistency: "stale", minIndex: 99, timeoutMs: 50 }));
   const waiting = [wait(), wait()];
   expect(await wait()).toMatchObject({ code: "QUORATE_BUSY" });
-  expect(await rejectionOf(node.query("all"))).toMatchObject({ code: "QUORATE_BUSY" });
+  const linearizable = node.query("all", { minIndex: 99 });
+  expect(await rejectionOf(linearizable)).toMatchObject({ code: "QUORATE_BUSY" });
   await cluster.clock.run(100);
   const notReached = { code: "QUORATE_MEMBER_BEHIND", details: { reason: "minIndex" } };
   expect(await Promise.all(waiting)).toMatchObject([notReached, notReached]);

@@ -119,8 +119,9 @@ describe("while a batch is applied", () => {
   test.each(["stale", "lease", "linearizable"] as const)(
     "a %s read waits, but not for ever under constant load",
     async (consistency) => {
-      const { leader } = await startThree({ raft: { leaseReads: true } });
+      const { leader } = await startThree();
       const { clock } = cluster;
+      await clock.settle(leader.node.query("all"));
       leader.machine.wait = () => new Promise((end) => void clock.schedule(clock.now() + 5, end));
       const results: unknown[] = [];
       for (let ms = 0; ms < 40; ms += 1) {
@@ -133,16 +134,17 @@ describe("while a batch is applied", () => {
     },
   );
 
-  test("a read whose lease ends meanwhile needs a majority", async () => {
-    const { leader } = await startThree({ raft: { leaseReads: true, checkQuorum: false } });
+  test("a read that began under a lease waits for the entries that were committed then", async () => {
+    const { leader } = await startThree();
+    await cluster.clock.settle(leader.node.query("all"));
     leader.machine.hold();
     leader.node.propose(word("a")).catch(() => {});
-    await cluster.clock.run(20);
-    const read = rejectionOf(leader.node.query("all", { consistency: "lease", timeoutMs: 900 }));
+    await cluster.clock.run(10);
+    const read = leader.node.query("all", { consistency: "lease" });
     cluster.isolate(leader.id);
-    await cluster.clock.run(500);
+    await cluster.clock.run(100);
     leader.machine.resume();
-    expect(await after(500, read)).toMatchObject({ outcome: "none" });
+    expect(await after(5, read)).toMatchObject({ result: ["a"], consistency: "lease" });
   });
 
   test("a read with a maximum age waits for the backlog, even between two batches", async () => {

@@ -115,7 +115,7 @@ test("a node that has space again takes commands again, without a restart", asyn
   short.add(leaderId);
   await rejectionOf(cluster.node(leaderId).propose(word("no room")));
   const reading = cluster.node(leaderId).query("all");
-  await cluster.clock.run(20);
+  await cluster.clock.run(300);
   expect((await reading).result).toEqual([]);
   short.clear();
   expect(await proposed(leaderId, "room")).toMatchObject({ result: 1 });

@@ -61,7 +61,7 @@ test("an impossible transfer is rejected with the reason", async () => {
   });
 });
 
-test("after a leader has handed over and closed, the next write commits at once", async () => {
+test("after a leader has handed over and closed, the next write waits only for leases", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   await cluster.clock.run(60);
@@ -73,7 +73,7 @@ test("after a leader has handed over and closed, the next write commits at once"
   await cluster.clock.run(10);
   await closed;
   const written = cluster.node(otherLeader(id) ?? "").propose(word("x"));
-  await cluster.clock.run(10);
+  await cluster.clock.run(25);
   expect((await written).result).toBe(1);
 });
 

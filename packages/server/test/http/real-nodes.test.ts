@@ -209,16 +209,20 @@ test("a transfer to a node that does not respond is aborted, and the old leader 
   expect(await cluster.leader()).toBe(leader);
 });
 
-test.each([
-  { leaseReads: true, label: "lease" },
-  { leaseReads: false, label: "linearizable" },
-])("with leaseReads $leaseReads a lease read is labelled $label", async ({ leaseReads, label }) => {
-  await using cluster = await MemoryCluster.start(3, { leaseReads });
+test("a lease read is labelled with the level that was used, and a follower redirects it", async () => {
+  await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   await cluster.request(leader, "POST", increments, { body: { by: 4 } });
-  const reply = await eventually(`a read labelled ${label}`, async () => {
-    const read = await cluster.request(leader, "GET", "/v1/counters/hits?consistency=lease");
-    return read.headers.get("raft-consistency") === label ? read : undefined;
-  });
-  expect(reply).toMatchObject({ status: 200, json: { value: 4 } });
+  const path = "/v1/counters/hits?consistency=lease";
+  for (const label of ["linearizable", "lease"]) {
+    const reply = await eventually(`a read labelled ${label}`, async () => {
+      const read = await cluster.request(leader, "GET", path);
+      return read.headers.get("raft-consistency") === label ? read : undefined;
+    });
+    expect(reply).toMatchObject({ status: 200, json: { value: 4 } });
+  }
+  const follower = cluster.ids.find((id) => id !== leader) ?? "";
+  const forwarded = await cluster.request(follower, "GET", `${path}&forward=true`);
+  expect(forwarded).toMatchObject({ status: 200, json: { value: 4 } });
+  expect(await cluster.request(follower, "GET", path)).toMatchObject({ status: 307 });
 });

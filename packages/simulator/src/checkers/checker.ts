@@ -59,7 +59,10 @@ export type ClientCommand = {
   readonly isOver: () => boolean;
 };
 
-/** A linearizable read that was served. */
+/** A lease for reads. `untilMs` is the virtual time at which its holder stops using it. */
+export type ObservedLease = { readonly index: number; readonly untilMs: number };
+
+/** A linearizable read or a lease read that was served. */
 export type ClientRead = {
   readonly client: number;
   /** The consistency that the node actually used. */
@@ -118,6 +121,8 @@ export type Hooks = {
   /** A turn has ended with `status`. `node.status` is still the status of the previous turn. */
   onTurn: (node: ObservedNode, status: NodeStatus) => void;
   onApply: (node: ObservedNode, command: CommittedCommand, result: unknown) => void;
+  /** The node has this lease from now on. Precedes the messages and commits of the same turn. */
+  onLease: (node: ObservedNode, lease: ObservedLease | undefined) => void;
   onRead: (node: ObservedNode, read: ClientRead) => void;
   /** The command of a client arrives at a node. */
   onAttempt: (command: ClientCommand) => void;

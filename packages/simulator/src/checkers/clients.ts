@@ -9,7 +9,11 @@ import { ReadRequests } from "./read-requests.ts";
 
 const REMEMBERED_CONFIGURATIONS = 10;
 
-type Response = { readonly atMs: number; readonly incarnation: string | undefined };
+/**
+ * The time of a server's latest response, by incarnation. A read may wait long for its state
+ * machine, and the responses of a new disk must not hide those that have confirmed it.
+ */
+type Responses = Map<string | undefined, number>;
 
 export const clientCheckers: Checkers = {
   // An acknowledged write is committed exactly once, at the acknowledged position. A rejected write
@@ -94,8 +98,8 @@ export const clientCheckers: Checkers = {
   // because only that proves that the leader was not deposed. Thesis 6.4. The only exception is in
   // read-requests.ts.
   "fresh reads": ({ nodes, nowMs, report }) => {
-    /** The latest response of each follower, by receiver and then by sender. */
-    const responses = new Map(nodes.map(({ id }) => [id, new Map<NodeId, Response>()]));
+    /** The responses of each follower, by receiver and then by sender. */
+    const responses = new Map(nodes.map(({ id }) => [id, new Map<NodeId, Responses>()]));
     /** The recent configurations of each node, with the time at which each was replaced. */
     const used = new Map<NodeId, { readonly configuration: Configuration; untilMs: number }[]>();
     /** The latest heartbeat round of each term. */
@@ -109,11 +113,10 @@ export const clientCheckers: Checkers = {
       return [leader, ...inUse].some(({ configuration }) =>
         isQuorum(configuration, (voter) => {
           if (voter === leader.id) return true;
-          const latest = responses.get(leader.id)?.get(voter);
-          return (
-            latest !== undefined &&
-            latest.atMs >= sinceMs &&
-            isCurrent(configuration, voter, latest.incarnation)
+          const latest = responses.get(leader.id)?.get(voter) ?? [];
+          return [...latest].some(
+            ([incarnation, atMs]) =>
+              atMs >= sinceMs && isCurrent(configuration, voter, incarnation),
           );
         }),
       );
@@ -133,7 +136,8 @@ export const clientCheckers: Checkers = {
           );
         }
         if (type !== "heartbeatResponse" && type !== "appendResponse") return;
-        responses.get(to)?.set(id, { atMs: nowMs(), incarnation });
+        const received = responses.get(to);
+        if (received !== undefined) getOrInsert(received, id, new Map()).set(incarnation, nowMs());
       },
       onTurn: ({ id, configuration }) => {
         const history = used.get(id) ?? [];
@@ -152,7 +156,7 @@ export const clientCheckers: Checkers = {
               `but a client had already seen index ${seenBefore}`,
           );
         }
-        // A lease read needs no messages; its freshness was checked above.
+        // A lease read needs no messages. leases.ts checks its lease.
         if (consistency !== "linearizable") return;
         if (requests.confirms(node, arrivedMs)) return;
         if ((isForwarded ? nodes : [node]).some((leader) => isConfirmed(leader, arrivedMs))) return;
@@ -160,29 +164,6 @@ export const clientCheckers: Checkers = {
           `${node.id} served a read of client ${client}, ` +
             "but no majority has responded to a leader since the read arrived",
         );
-      },
-    };
-  },
-
-  // A leader serves a lease read only while a majority has promised not to vote. Thesis 6.4.1.
-  //
-  // This checks the promises instead of the results. A stale result also needs an election and a
-  // write before the lease ends, and random runs produce that too rarely.
-  "promised leases": ({ nowMs, fastestClockRate, report }) => {
-    /** The end of the latest promise, by leader and voter. */
-    const promisedUntilMs = new Map<string, number>();
-    return {
-      onSend: ({ id }, message) => {
-        if (message.type !== "heartbeatResponse" || message.promiseMs === undefined) return;
-        const key = `${message.to} ${id}`;
-        const untilMs = nowMs() + message.promiseMs / fastestClockRate;
-        promisedUntilMs.set(key, Math.max(untilMs, promisedUntilMs.get(key) ?? 0));
-      },
-      onRead: ({ id, configuration }, { consistency, arrivedMs }) => {
-        const hasPromised = (voter: NodeId): boolean =>
-          voter === id || arrivedMs <= (promisedUntilMs.get(`${id} ${voter}`) ?? 0);
-        if (consistency !== "lease" || isQuorum(configuration, hasPromised)) return;
-        report(`${id} served a lease read while a majority was free to vote`);
       },
     };
   },

@@ -119,10 +119,17 @@ export function countReads(
         reached.termsPastPromises += 1;
       }
     },
-    onRead: ({ status }, { isForwarded, consistency }) => {
+    onRead: ({ id, status, configuration }, { isForwarded, consistency }) => {
       reached.readsServed += 1;
-      if (isForwarded && status?.role !== "leader") reached.readsForwarded += 1;
       if (consistency === "lease") reached.leaseReads += 1;
+      if (status?.role === "leader") return;
+      if (consistency !== "lease") {
+        if (isForwarded) reached.readsForwarded += 1;
+      } else if (configuration.voters.includes(id)) {
+        reached.followerLeaseReads += 1;
+      } else {
+        reached.nonVoterLeaseReads += 1;
+      }
     },
   };
 }

@@ -137,51 +137,37 @@ export const electionCheckers: Checkers = {
   },
 
   // A server that has responded to a heartbeat does not vote for the minimum election timeout after
-  // the heartbeat arrived, whatever its role and term are by then. Thesis 4.2.3, 6.4.1.
+  // the heartbeat arrived, whatever its role and term are by then. Thesis 4.2.3.
   //
-  // A promise in the response also binds the server after a restart with other settings, because
-  // the leader relies on it for lease reads. Votes in a leadership transfer are exempt.
+  // A restart ends this promise. Votes in a leadership transfer are exempt.
   "leader lease": ({ nowMs, fastestClockRate, report }) => {
     /** The arrival times of the latest term's heartbeats, by server and round. */
     const heartbeats = new Map<
       NodeId,
       { readonly term: number; readonly arrivals: Map<number, number> }
     >();
-    /** Each server's longest promise: `implied` by its settings, and `stated` in a response. */
-    const implied = new Map<NodeId, VotePromise>();
-    const stated = new Map<NodeId, VotePromise>();
+    const promises = new Map<NodeId, VotePromise>();
     const transfers = new Set<string>();
-    const recordPromise = (
-      node: ObservedNode,
-      { term, round, promiseMs = 0 }: HeartbeatResponse,
-    ): void => {
+    const recordPromise = (node: ObservedNode, { term, round }: HeartbeatResponse): void => {
       const known = heartbeats.get(node.id);
       const arrivedMs = known?.term === term ? known.arrivals.get(round) : undefined;
       if (arrivedMs === undefined) return;
-      const keep = (promises: Map<NodeId, VotePromise>, ms: number): void => {
-        const untilMs = arrivedMs + ms / fastestClockRate;
-        if (untilMs <= (promises.get(node.id)?.untilMs ?? -Infinity)) return;
-        promises.set(node.id, { term, arrivedMs, untilMs });
-      };
-      keep(implied, leaderLeaseMsOf(node));
-      keep(stated, promiseMs);
+      const untilMs = arrivedMs + leaderLeaseMsOf(node) / fastestClockRate;
+      if (untilMs <= (promises.get(node.id)?.untilMs ?? -Infinity)) return;
+      promises.set(node.id, { term, arrivedMs, untilMs });
     };
     const vote = (voter: NodeId, candidate: NodeId, term: number): void => {
       if (transfers.has(`${candidate} ${term}`)) return;
-      for (const promise of [implied.get(voter), stated.get(voter)]) {
-        // A vote that waited for the disk may be sent after the response to a heartbeat of its
-        // term.
-        if (promise === undefined || promise.term >= term) continue;
-        if (nowMs() >= promise.untilMs - ROUNDING_MS) continue;
-        const sinceMs = Math.round(nowMs() - promise.arrivedMs);
-        const when = `${sinceMs} ms after a heartbeat of term ${promise.term} that it acknowledged`;
-        report(`${voter} voted for ${candidate} in term ${term}, ${when}`);
-        return;
-      }
+      const promise = promises.get(voter);
+      // A vote that waited for the disk may be sent after the response to a heartbeat of its term.
+      if (promise === undefined || promise.term >= term) return;
+      if (nowMs() >= promise.untilMs - ROUNDING_MS) return;
+      const sinceMs = Math.round(nowMs() - promise.arrivedMs);
+      const when = `${sinceMs} ms after a heartbeat of term ${promise.term} that it acknowledged`;
+      report(`${voter} voted for ${candidate} in term ${term}, ${when}`);
     };
     return {
-      onStart: ({ id }) => implied.delete(id),
-      onWipe: ({ id }) => stated.delete(id),
+      onStart: ({ id }) => promises.delete(id),
       onReceive: ({ id }, message) => {
         if (message.type !== "heartbeatRequest") return;
         const known = heartbeats.get(id);

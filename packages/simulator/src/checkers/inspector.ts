@@ -9,6 +9,7 @@ import type { CommittedEntry, Hooks, ObservedNode, Observer, CheckerContext } fr
 import { clientCheckers } from "./clients.ts";
 import { electionCheckers } from "./elections.ts";
 import { identityCheckers } from "./identity.ts";
+import { leaseCheckers } from "./leases.ts";
 import { replicationCheckers } from "./replication.ts";
 import { serverCheckers } from "./servers.ts";
 
@@ -19,6 +20,7 @@ const checkers = {
   ...replicationCheckers,
   ...serverCheckers,
   ...clientCheckers,
+  ...leaseCheckers,
 };
 
 /** The properties that compare servers by index or term. Only they may read `committed`. */

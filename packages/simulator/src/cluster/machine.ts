@@ -8,6 +8,8 @@ import {
   rootCauseOf,
   type StateMachine,
 } from "@quorate/contracts";
+import type { ReadLease } from "@quorate/core";
+import { READ_LEASE_MS } from "@quorate/core/internal";
 import type { NodeEvent, NodeStatus, RaftNodeOptions } from "@quorate/raft";
 import type { SimulatedNode } from "../builds/build.ts";
 import type { Rollout } from "../builds/rollout.ts";
@@ -397,7 +399,24 @@ export class Machine implements ObservedNode {
       random: this.#random.next,
       ...this.settings,
       onEvent: (event) => this.#onEvent(boot, event),
+      onLease: (lease) => this.#onLease(boot, lease),
     };
+  }
+
+  /** Reports the lease to the checkers, if a read of this run may use it. */
+  #onLease(boot: Boot, lease: ReadLease | undefined): void {
+    if (this.running !== boot) return;
+    const { inspector, settings } = this.#cluster;
+    const { clock } = boot;
+    // Without lease reads, the clocks may drift by more than the nodes assume.
+    const isUsed = lease !== undefined && (settings.leaseReaders > 0 || lease.until === Infinity);
+    // The node must notice a suspension when it reads. "fresh reads" checks that.
+    if (!isUsed || clock.wasSuspendedSince(lease.until - READ_LEASE_MS)) {
+      inspector.notify("onLease", this, undefined);
+      return;
+    }
+    const untilMs = clock.virtualTimeOf(lease.until);
+    inspector.notify("onLease", this, { index: lease.index, untilMs });
   }
 
   /** Allows the node to stop if it has correctly rejected its store. */

@@ -93,6 +93,7 @@ export const faultClasses: readonly FaultClass[] = [
     "a client retries an operation that got no response": ["retries"],
     "a client retries an operation after its session has expired": ["expiredSessions"],
     "reads reach followers and deposed leaders": ["readsForwarded", "readsLost"],
+    "followers and learners read under leases": ["followerLeaseReads", "nonVoterLeaseReads"],
     "followers forward proposals, and lose their leader or receive a snapshot": [
       "proposalsForwarded",
       "forwardedUnknown",

@@ -22,7 +22,8 @@ export function expandOptions(
   const tuningSource = random.fork();
   const snapshotSource = random.fork();
   const faults = expandFaults(options.faults ?? "swarm", faultSource);
-  const drawnRaft = drawTuning(tuningSource, faults);
+  const leaseReaders = options.leaseReaders ?? drawLeaseReaders(options, faultSource);
+  const drawnRaft = drawTuning(tuningSource, { faults, leaseReaders });
   const drawnSpares = faults.membership > 0 ? tuningSource.integer(3) : 0;
   const drawnSnapshots = drawSnapshots(snapshotSource);
   const {
@@ -52,6 +53,7 @@ export function expandOptions(
     forwardsProposals: expandForwarding(options, tuningSource),
     snapshots,
     clients,
+    leaseReaders,
     thinkMs,
     maxMessageBytes,
   };
@@ -69,6 +71,7 @@ function checkSettings(settings: Settings): void {
   checkOption("durationMs", settings.durationMs, [0, 1e9]);
   checkOption("recoveryMs", settings.recoveryMs, [1, 1e9]);
   checkOption("clients", settings.clients, [0, 1000]);
+  checkOption("leaseReaders", settings.leaseReaders, [0, 1000]);
   checkOption("thinkMs", settings.thinkMs, [0, 1e9]);
   if (snapshots !== false) {
     checkOption("snapshots.ballastBytes", snapshots.ballastBytes ?? 0, [0, 2 ** 24]);
@@ -76,6 +79,15 @@ function checkSettings(settings: Settings): void {
   checkOption("maxMessageBytes", settings.maxMessageBytes, [8192, 2 ** 30]);
   checkOption("stretch", settings.stretch ?? 1, [1, 1000]);
   if (script !== undefined) checkScript(script);
+}
+
+/** A given `raft` may not allow for the drift of the clocks, so it gets no lease reads unasked. */
+function drawLeaseReaders(
+  { faults = "swarm", raft }: Pick<AnyOptions, "faults" | "raft">,
+  random: SeededRandom,
+): number {
+  const isPreset = faults === "swarm" || faults === "all";
+  return isPreset && raft === undefined && random.chance(0.5) ? 1 + random.integer(3) : 0;
 }
 
 /** Fills in `mixedSettings` and `lastingDelay`. */

@@ -23,18 +23,19 @@ type ClusterSettings = {
   readonly raft: RaftTuning;
   readonly mixedSettings: boolean;
   readonly faults: FaultOptions;
+  readonly leaseReaders: number;
 };
 
 /** Returns the settings for the next start of a node. It may keep its `previous` settings. */
 export function settingsOfNextStart(
-  { raft, mixedSettings, faults }: ClusterSettings,
+  { raft, mixedSettings, faults, leaseReaders }: ClusterSettings,
   random: SeededRandom,
   previous: NodeSettings | undefined,
 ): NodeSettings {
   if (!mixedSettings) return { raft: { adaptive: false, ...raft } };
   if (previous !== undefined && random.chance(0.5)) return previous;
   const tuning = {
-    ...drawTuning(random, faults, 0.9),
+    ...drawTuning(random, { faults, leaseReaders }),
     ...random.pick(timeouts),
     checkQuorum: random.chance(0.8),
     diskStallMs: random.pick([1000, 3000]),
@@ -48,22 +49,19 @@ export function settingsOfNextStart(
   return { raft: tuning, limits };
 }
 
-/**
- * Chooses pre-vote, the leader lease, lease reads and the kind of timing. `leaseShare` is the
- * probability of lease reads, given that the leader lease is on.
- */
+/** Chooses pre-vote, the leader lease, the assumed drift of clocks and the kind of timing. */
 export function drawTuning(
   random: SeededRandom,
-  { clockDrift }: FaultOptions,
-  leaseShare = 0.4,
+  { faults: { clockDrift }, leaseReaders }: Pick<ClusterSettings, "faults" | "leaseReaders">,
 ): RaftTuning {
   const preVote = random.chance(0.7);
   const leaderLease = random.chance(0.7);
-  const leaseReads = random.chance(leaseShare) && leaderLease;
+  // Only lease reads may depend on clocks. In other runs, they may drift by more than is assumed.
+  const allowsForDrift = random.chance(0.4) || leaseReaders > 0;
   // One clock may be fast by this factor while the other is slow by it.
   const neededDrift = 1 - 1 / (1 + clockDrift) ** 2;
   const maxClockDrift = Math.min(0.99, neededDrift + random.pick([0.001, 0.001, 0.2]));
   const adaptive = random.chance(ADAPTIVE_SHARE);
   const tuning = { preVote, leaderLease, checkQuorum: true, adaptive };
-  return leaseReads ? { ...tuning, leaseReads, maxClockDrift } : tuning;
+  return allowsForDrift ? { ...tuning, maxClockDrift } : tuning;
 }

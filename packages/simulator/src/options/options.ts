@@ -42,7 +42,7 @@ export type SimulationOptions<Query, QueryResult, Result> = {
   readonly stretch?: number;
   /**
    * The protocol options of all nodes. Timing is fixed unless `adaptive` is set. By default, the
-   * seed chooses the kind of timing, pre-vote, the leader lease and lease reads.
+   * seed chooses the kind of timing, pre-vote, the leader lease and `maxClockDrift`.
    */
   readonly raft?: RaftTuning;
   /**
@@ -51,6 +51,12 @@ export type SimulationOptions<Query, QueryResult, Result> = {
    * chooses.
    */
   readonly mixedSettings?: boolean;
+  /**
+   * The number of readers that repeat the clients' queries at random nodes with the level `lease`,
+   * 0 to 1000. Every second read of a client then has that level too. Default: the seed chooses
+   * up to 3 if `faults` is `swarm` or `all` and `raft` is not given, else 0.
+   */
+  readonly leaseReaders?: number;
   /**
    * Clients send every second write to a random node, with the option `forward`. Default: the seed
    * chooses if it chooses the faults, and otherwise false.
@@ -115,6 +121,7 @@ type Sizes =
   | "durationMs"
   | "recoveryMs"
   | "clients"
+  | "leaseReaders"
   | "thinkMs"
   | "maxMessageBytes";
 

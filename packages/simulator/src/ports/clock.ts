@@ -27,6 +27,8 @@ export class ProcessClock implements Clock {
   #suspendedMs: number | undefined;
   /** The total time of all suspensions. Only the wall clock includes it. */
   #missedMs = 0;
+  /** The reading at which the latest suspension ended. */
+  #wokeAtMs = -Infinity;
 
   /** `originMs` is the first reading. `rate` is the ms of this clock per ms of virtual time. */
   constructor(
@@ -68,6 +70,17 @@ export class ProcessClock implements Clock {
     this.#startedMs += missedMs;
     this.#missedMs += missedMs * this.#rate;
     this.#suspendedMs = undefined;
+    this.#wokeAtMs = this.#reading();
+  }
+
+  /** Returns true if the clock has stood still at the reading `atMs` or at a later one. */
+  wasSuspendedSince(atMs: number): boolean {
+    return this.#wokeAtMs >= atMs;
+  }
+
+  /** Returns the virtual time at which the clock shows `atMs`, if it keeps running as it does. */
+  virtualTimeOf(atMs: number): number {
+    return this.#startedMs + (atMs - this.#originMs) / this.#rate;
   }
 
   schedule(atMs: number, callback: () => void): () => void {

@@ -14,6 +14,7 @@ import { getOrInsert } from "../world/get-or-insert.ts";
 import type { SeededRandom } from "../world/random.ts";
 import { FORWARDING_HOPS, proposeAnywhere } from "./forwarding.ts";
 import type { HistoryEvent } from "./history.ts";
+import { LeaseReaders } from "./lease-readers.ts";
 import type { Json, Operation, Workload } from "./operation.ts";
 
 /** The timeout that a client passes to the node. */
@@ -77,6 +78,7 @@ export class Clients {
   readonly #cluster: Cluster;
   readonly #workload: Workload<unknown, unknown, unknown>;
   readonly #clients: readonly Client[];
+  readonly #leaseReaders: LeaseReaders;
   readonly #open = new Set<Call>();
   /** The next unused process number. */
   #processes: number;
@@ -101,6 +103,12 @@ export class Clients {
     });
     this.#processes = this.#clients.length;
     this.#numbers = this.#clients.length;
+    const shared = {
+      knownIndexes: () => this.#knownIndexes,
+      learnIndex: (clusterId: string, index: number) => this.#learnIndex(clusterId, index),
+      isClosing: () => this.isClosing,
+    };
+    this.#leaseReaders = new LeaseReaders(cluster, shared, source.fork());
   }
 
   /** The history of each cluster id, in the order in which clients reached them. */
@@ -162,6 +170,7 @@ export class Clients {
     };
     this.#events.set(invocation, call);
     this.#open.add(call);
+    if ("query" in operation) this.#leaseReaders.repeat(operation.query);
     trace.note("invoke", client.target.id, number, `${operation.f} ${operation.key ?? ""}`);
     this.#attempt(call);
   }
@@ -238,17 +247,20 @@ export class Clients {
       inspector.notify("onRead", target, { ...read, ...seen });
       respond(joinCluster(call, target.clusterId) ? { result, index } : "rejected");
     };
-    // If the node allows lease reads, every second read is one.
-    const consistency =
-      target.settings?.raft.leaseReads && call.number % 2 === 0 ? "lease" : "linearizable";
+    const consistency = this.#isLeaseRead(call) ? "lease" : "linearizable";
     const options = { consistency, forward: isForwarded, timeoutMs: CALL_TIMEOUT_MS } as const;
     process.reply(node.query(operation.query, options), onQueried, onError);
   }
 
   /** Returns true for a call that goes to a random node, which may forward it to its leader. */
-  #mayForward({ operation, number }: Call): boolean {
-    if (!("command" in operation)) return number % 3 === 0;
+  #mayForward(call: Call): boolean {
+    const { operation, number } = call;
+    if (!("command" in operation)) return number % 3 === 0 || this.#isLeaseRead(call);
     return this.#cluster.settings.forwardsProposals && number % 2 === 0;
+  }
+
+  #isLeaseRead({ number }: Call): boolean {
+    return this.#cluster.settings.leaseReaders > 0 && number % 2 === 0;
   }
 
   #onError(attempt: Attempt, error: unknown): void {
@@ -336,7 +348,7 @@ export class Clients {
     } else {
       this.counts.ok += 1;
       this.#events.set(this.#eventOf(call, type, value), call);
-      this.#learnIndex(call, index ?? 0);
+      this.#learnIndex(call.clusterId ?? "", index ?? 0);
       this.#latestSuccessBegunMs = Math.max(this.#latestSuccessBegunMs, call.begunMs);
     }
     client.clusterId = call.clusterId;
@@ -350,7 +362,7 @@ export class Clients {
   /**
    * Records the index of a response. Copies the record, because open calls refer to the old one.
    */
-  #learnIndex({ clusterId = "" }: Call, index: number): void {
+  #learnIndex(clusterId: string, index: number): void {
     if (index <= (this.#knownIndexes[clusterId] ?? 0)) return;
     this.#knownIndexes = { ...this.#knownIndexes, [clusterId]: index };
   }

@@ -65,6 +65,10 @@ export const nothingReached = {
   snapshotsOverConflict: 0,
   /** Lease reads that were served without contact with other nodes. */
   leaseReads: 0,
+  /** Those of `leaseReads` that a follower with a vote has served. */
+  followerLeaseReads: 0,
+  /** Those of `leaseReads` that a learner or a removed server has served. */
+  nonVoterLeaseReads: 0,
   /** A node refused to start on a corrupted disk. */
   corruptionRejected: 0,
   /** A node stopped, or did not start, because a peer recognised its store as an older copy. */

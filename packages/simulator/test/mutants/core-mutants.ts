@@ -81,7 +81,7 @@ export const coreMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/commit.ts",
-        find: " || server.log.termAt(stored) !== server.term",
+        find: " || server.log.termAt(index) !== server.term",
         replace: "",
       },
     ],

@@ -7,7 +7,7 @@ import type { Finding } from "./hunt.ts";
 import { plantedMutant } from "./plant.ts";
 
 const [firstSeed = "1", seeds = "100"] = process.argv.slice(2);
-const { workload = "registers", faults = "swarm", deploys } = plantedMutant;
+const { workload = "registers", faults = "swarm", leaseReaders = 0, deploys } = plantedMutant;
 
 async function run(seed: number): Promise<void> {
   if (workload === "ledger") {
@@ -21,7 +21,8 @@ async function run(seed: number): Promise<void> {
   }
   const nodes = seed % 2 === 0 ? 3 : 5;
   const forwardsProposals = workload === "forwarding";
-  await simulate({ seed, nodes, faults, forwardsProposals, shrinkRuns: 0, ...registers() });
+  const options = { seed, nodes, forwardsProposals, leaseReaders, shrinkRuns: 0 };
+  await simulate({ ...options, faults, ...registers() });
 }
 
 let finding: Finding = { found: false, seeds: Number(seeds) };

@@ -1,49 +1,19 @@
-// Mistakes about the time for which a leader may count on its voters. Thesis 4.2.3, 6.4.1.
+// Mistakes in the leases for reads. The rules are those of core/src/additions/read-leases.ts.
 import type { Mutant } from "./mutant.ts";
 
-export const leaseMutants: readonly Mutant[] = [
+const file = "additions/read-leases.ts";
+
+const mistakes: readonly Mutant[] = [
+  // Rule 1.
   {
-    name: "forgets its promise to a leader when its role or term changes",
-    edits: [
-      {
-        file: "rules/election.ts",
-        find: "return now < server.promiseEnd + graceMs;",
-        replace: `const startEnd = (server.startedAt ?? 0) + server.minTimeoutMs;
-  const hasJustStarted = server.options.reads.lease && now < startEnd;
-  return hasJustStarted || (server.leaderId !== undefined && now < server.promiseEnd + graceMs);`,
-      },
-      {
-        file: "raft.ts",
-        find: "if (server.options.reads.lease) server.leaderContactAt ??= server.now;",
-        replace: "server.startedAt ??= server.now;",
-      },
-      {
-        file: "state/server.ts",
-        find: "  leaderContactAt: number | undefined;",
-        replace: "  leaderContactAt: number | undefined;\n  startedAt: number | undefined;",
-      },
-    ],
+    name: "counts its lease from the response, not from its request",
+    faults: { loss: 0.1 },
+    edits: [{ file, find: "askedAt + usableMs(server)", replace: "server.now + usableMs(server)" }],
   },
   {
-    name: "takes its own election timeout for the promise of a follower",
-    edits: [
-      {
-        file: "state/lease.ts",
-        find: "const { from, round, promiseMs } = response;",
-        replace: "const { from, round } = response;\nconst promiseMs = promiseMsOf(this.options);",
-      },
-    ],
-  },
-  {
-    name: "forgets a promise when it restarts with a shorter timeout",
-    edits: [
-      {
-        package: "raft",
-        file: "driver/vote-promise.ts",
-        find: "if (earlierPromiseMs > promiseMs) {",
-        replace: "if (false) {",
-      },
-    ],
+    name: "uses all of its lease although clocks drift",
+    faults: { clockDrift: 0.5, loss: 0.1 },
+    edits: [{ file, find: " * (1 - options.reads.maxClockDrift)", replace: "" }],
   },
   {
     name: "counts on a lease for as long as its machine was suspended",
@@ -57,4 +27,51 @@ export const leaseMutants: readonly Mutant[] = [
       },
     ],
   },
+  // Rule 2.
+  {
+    name: "commits as a new leader before the earlier leases have ended",
+    faults: { transfer: 600, delay: 0.3 },
+    edits: [{ file, find: "isFirstLeader ? now : now + READ_LEASE_MS", replace: "now" }],
+  },
+  // Rule 3.
+  {
+    name: "commits an entry that the holder of a lease has not stored",
+    edits: [{ file, find: "limit = Math.min(limit, storedIndex);", replace: "" }],
+  },
+  {
+    name: "forgets the lease of a member that it removes",
+    faults: { membership: 240, loss: 0.1 },
+    edits: [
+      { file, find: "limitCommit({ now }: Ser", replace: "limitCommit({ now, role }: Ser" },
+      { file, find: "if (now >= until) {", replace: "if (now >= until || !role.peers.has(id)) {" },
+    ],
+  },
+  {
+    name: "counts the acknowledgements of another process for the holder of a lease",
+    faults: { revert: 120, crash: 60 },
+    edits: [{ file, find: " || grant.holderId !== response.holderId", replace: "" }],
+  },
+  // Rule 4.
+  {
+    name: "reads under a lease without the entries that it has stored",
+    edits: [{ file, find: "commitIndex, storedIndex);", replace: "commitIndex);" }],
+  },
+  // The other level.
+  {
+    name: "serves a linearizable read under a lease",
+    edits: [
+      {
+        package: "raft",
+        file: "driver/lease-clock.ts",
+        find: 'consistency === "lease" && ',
+        replace: "",
+      },
+    ],
+  },
 ];
+
+export const leaseMutants: readonly Mutant[] = mistakes.map((mistake) => ({
+  ...mistake,
+  leaseReaders: 8,
+  isFast: true,
+}));

@@ -17,6 +17,8 @@ export type Mutant = {
   readonly deploys?: Omit<DeployOptions, "seed">;
   /** The faults to inject, if those that the seeds choose would need too many runs. */
   readonly faults?: Partial<FaultOptions>;
+  /** Default: 0, because lease reads make a run slower, and help only with mistakes in leases. */
+  readonly leaseReaders?: number;
 };
 
 /**

@@ -4,7 +4,7 @@ import type { LinkName, TimedAction } from "../../src/faults/action.ts";
 import type { AnyOptions } from "../../src/options/options.ts";
 import type { Mutant } from "./mutant.ts";
 
-export type Situation = Pick<AnyOptions, "nodes" | "faults" | "script">;
+export type Situation = Pick<AnyOptions, "nodes" | "durationMs" | "faults" | "script">;
 type ReadMutant = Pick<Mutant, "name" | "edits"> & { readonly situation: Situation };
 
 const file = "rules/reads.ts";
@@ -66,17 +66,14 @@ export const readMutants: readonly ReadMutant[] = [
     name: "takes the new store of a voter for a witness",
     edits: [{ file, find: "if (isFromOtherStore(server, request)) return false;", replace: "" }],
     situation: {
+      // The old leader needs this time to readmit and fill the new store, which then serves reads.
+      durationMs: 4500,
       script: [
         ...n1Leads,
         split(1000, ["n1"], ["n2"]),
         split(1000, ["n1"], ["n3"], 1200),
         split(2150, ["n2"], ["n3"]),
         { atMs: 2150, fault: "wipe", node: "n3", downMs: 10 },
-        // The old leader fills the new store, which can then serve its reads.
-        change(2800, [
-          { type: "remove", id: "n3" },
-          { type: "addLearner", id: "n3" },
-        ]),
       ],
     },
   },
@@ -115,12 +112,6 @@ function split(
 }
 
 function demote(atMs: number, ...ids: readonly string[]): TimedAction {
-  return change(
-    atMs,
-    ids.map((id) => ({ type: "demote", id })),
-  );
-}
-
-function change(atMs: number, changes: readonly MembershipChange[]): TimedAction {
+  const changes = ids.map((id): MembershipChange => ({ type: "demote", id }));
   return { atMs, fault: "membership", node: "n1", changes, force: true };
 }

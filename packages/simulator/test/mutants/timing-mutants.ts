@@ -1,7 +1,18 @@
-// Mistakes that show only on slow disks or links. Thesis 3.9.
+// Mistakes in the times of elections. Thesis 3.9, 4.2.3.
 import type { Mutant } from "./mutant.ts";
 
 export const timingMutants: readonly Mutant[] = [
+  {
+    name: "forgets its promise to a leader when its role or term changes",
+    faults: { hold: 600, transfer: 120, oneWay: 30, isolate: 30 },
+    edits: [
+      {
+        file: "rules/election.ts",
+        find: "return now < server.promiseEnd + graceMs;",
+        replace: "return server.leaderId !== undefined && now < server.promiseEnd + graceMs;",
+      },
+    ],
+  },
   {
     name: "keeps its election timeout however slow the votes are",
     isFast: true,

@@ -11,7 +11,7 @@ export class FakeNode implements ObservedNode {
   readonly hasDiskFailed = false;
   readonly id: string;
   clusterId = "none";
-  readonly incarnation = "first";
+  incarnation = "first";
   readonly settings = undefined;
   readonly log: LogImage = new LogImage();
   readonly durable: LogImage = new LogImage();

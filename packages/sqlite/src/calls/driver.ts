@@ -26,6 +26,9 @@ import { WriteSequence } from "./write-sequence.ts";
 /** With `isKillable`, a read runs in another process, which its timeout or its signal ends. */
 export type ReadOptions = CallOptions & { readonly isKillable?: boolean };
 
+/** The levels of the option `consistency`. `db.stale` is the third. */
+export type SqlConsistency = "lease" | "linearizable";
+
 type Parts = {
   readonly link: LeaderLink;
   readonly engine: SqlEngine;
@@ -34,11 +37,13 @@ type Parts = {
   readonly killable: KillableReads | undefined;
   readonly clock: Clock;
   readonly runId: string;
+  readonly consistency: SqlConsistency;
 };
 
 export class Driver {
   readonly link: LeaderLink;
   readonly clock: Clock;
+  readonly consistency: SqlConsistency;
   readonly gate: StartGate;
   readonly strayWrites: StrayWrites;
   readonly watches: SqlWatches;
@@ -51,10 +56,11 @@ export class Driver {
   readonly #runId: string;
   #idCount = 0;
   /** The confirmation of the leader that the reads of this turn share. */
-  #nextCatchUp: Promise<void> | undefined;
+  #nextConfirmation: Promise<void> | undefined;
 
-  constructor({ link, engine, repair, killable, clock, runId }: Parts) {
+  constructor({ link, engine, repair, killable, clock, runId, consistency }: Parts) {
     this.link = link;
+    this.consistency = consistency;
     this.gate = new StartGate(link, clock);
     this.strayWrites = new StrayWrites(link, clock);
     this.watches = new SqlWatches({ node: link.node, engine, repair, gate: this.gate, clock });
@@ -94,27 +100,35 @@ export class Driver {
     );
   }
 
-  /** Resolves when this node has every write that was acknowledged before the call. */
+  /** Resolves when this node has every write that was acknowledged before the call. Uses no clock. */
   catchUp(options: CallOptions = {}): Promise<void> {
-    return this.gate.pass(options, (remaining) => this.#catchUp(remaining));
+    const { link } = this;
+    return this.gate.pass(options, (remaining) => link.node.catchUp(link.boundsOf(remaining)));
   }
 
-  #catchUp(options: CallOptions): Promise<void> {
-    const { link } = this;
+  /** Like `catchUp`, at the level of this database's reads. Under a lease, it resolves at once. */
+  confirmRead(options: CallOptions = {}): Promise<void> {
+    return this.gate.pass(options, (remaining) => this.#confirmRead(remaining));
+  }
+
+  #confirmRead(options: CallOptions): Promise<void> {
+    const { link, consistency } = this;
+    const isAborted = options.signal?.aborted === true;
+    if (!isAborted && link.node.admitsLocalRead(consistency)) return Promise.resolve();
     if (options.timeoutMs !== undefined || options.signal !== undefined) {
-      return link.node.catchUp(link.boundsOf(options));
+      return link.node.catchUp({ consistency, ...link.boundsOf(options) });
     }
     // A read must not join a confirmation that was requested before that read began.
-    if (this.#nextCatchUp === undefined) {
+    if (this.#nextConfirmation === undefined) {
       const { promise, resolve } = Promise.withResolvers<void>();
       // In a promise's executor, an overflow of the stack would be kept for all later reads.
       this.clock.defer(resolve);
-      this.#nextCatchUp = promise.then(() => {
-        this.#nextCatchUp = undefined;
-        return link.node.catchUp(link.boundsOf({}));
+      this.#nextConfirmation = promise.then(() => {
+        this.#nextConfirmation = undefined;
+        return link.node.catchUp({ consistency, ...link.boundsOf({}) });
       });
     }
-    return this.#nextCatchUp;
+    return this.#nextConfirmation;
   }
 
   /** Returns a transaction. It sends nothing until its first statement. */
@@ -137,7 +151,7 @@ export class Driver {
   /** Returns a read-only transaction on this node's file. */
   beginRead(options: ReadOptions = {}): ReadTransaction {
     return new ReadTransaction(this.#spans.begin(), async () => {
-      await this.catchUp(options);
+      await this.confirmRead(options);
       const bounds = this.link.boundsOf(options);
       const killable = options.isKillable === true ? this.#killable : undefined;
       const open = () => killable?.openView(bounds) ?? this.#engine.openView();
@@ -177,7 +191,7 @@ export class Driver {
   }
 
   async #read(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
-    await this.catchUp(options);
+    await this.confirmRead(options);
     return this.#readFile(statements, options);
   }
 

@@ -46,6 +46,8 @@ export async function runSteps(
     }
   };
 
+  // Which steps are written must not depend on a lease, and so on a clock.
+  await driver.catchUp(patient);
   const [header] = await driver.read([{ sql: HEADER }], patient);
   const [userVersion = 0, applicationId] = header?.rows[0]?.map(Number) ?? [];
   const { catalog } = engine.summary;

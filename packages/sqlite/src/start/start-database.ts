@@ -3,7 +3,7 @@
 
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
-import { Driver } from "../calls/driver.ts";
+import { Driver, type SqlConsistency } from "../calls/driver.ts";
 import { LeaderLink } from "../calls/leader-link.ts";
 import { Database } from "../database.ts";
 import { KillableReads } from "../killable/killable-reads.ts";
@@ -18,6 +18,7 @@ type StartSettings<S extends State> = DatabaseSettings & {
   readonly startNode: (engine: DatabaseEngine) => Promise<StateNode<S>>;
   /** Runs the reads that can be killed. Virtual time cannot wait for a process, and has none. */
   readonly readPool?: ReadPool | undefined;
+  readonly consistency?: SqlConsistency | undefined;
   readonly timeoutMs?: number | undefined;
   readonly statementHangMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -37,7 +38,7 @@ const DEFAULT_STATEMENT_HANG_MS = 300_000;
 export async function startDatabase<S extends State>(
   settings: StartSettings<S>,
 ): Promise<{ readonly database: Database<S>; readonly opened: Promise<void> }> {
-  const { clock, timeoutMs = DEFAULT_TIMEOUT_MS } = settings;
+  const { clock, consistency = "lease", timeoutMs = DEFAULT_TIMEOUT_MS } = settings;
   const { statementHangMs = DEFAULT_STATEMENT_HANG_MS } = settings;
   const engine = new DatabaseEngine(settings);
   const { runId } = engine;
@@ -52,7 +53,7 @@ export async function startDatabase<S extends State>(
   const { repair } = engine;
   const { readPool: pool } = settings;
   const killable = pool && new KillableReads({ node, engine, repair, pool });
-  const driver = new Driver({ link, engine, repair, killable, clock, runId });
+  const driver = new Driver({ link, engine, repair, killable, clock, runId, consistency });
   const database = new Database(node, driver, engine);
   return { database, opened: open(database, settings) };
 }

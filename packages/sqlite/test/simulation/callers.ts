@@ -14,11 +14,14 @@ export const operationWeights = {
   documents: 6,
   schema: 3,
   vacuum: 1,
-  read: 15,
+  read: 10,
+  polling: 8,
   staleRead: 25,
   visit: 8,
 };
 export type Operation = keyof typeof operationWeights;
+
+const POLLING_READS = 12;
 
 type Parts = {
   readonly world: World;
@@ -84,7 +87,9 @@ export class Callers {
       case "vacuum":
         return db.execute("vacuum", [], this.#bounds());
       case "read":
-        return db.execute<View>(VIEW).then(({ rows }) => this.#sawView(rows, call));
+        return this.#read(call);
+      case "polling":
+        return this.#poll(call);
       case "staleRead":
         return this.#staleRead({ ...call, floor: this.#position });
       case "visit":
@@ -158,6 +163,20 @@ export class Callers {
     await change(payee, amount);
     const entry = { ...transfer, kind: "steps", basis } as const;
     return (await tx.execute<Seen>(this.#insertion(call, entry))).rows;
+  }
+
+  async #read(call: Call): Promise<void> {
+    const { rows } = await this.#parts.db.execute<View>(VIEW);
+    this.#sawView(rows, call);
+  }
+
+  /** Single reads are too far apart to find the lease of an earlier read. */
+  async #poll(call: Call): Promise<void> {
+    const { world, history, process } = this.#parts;
+    for (let count = 0; count < POLLING_READS && process.isAlive; count += 1) {
+      await this.#read({ ...call, floor: history.position });
+      await process.sleep(world.chance.between(1, 8));
+    }
   }
 
   async #staleRead(call: Call): Promise<void> {

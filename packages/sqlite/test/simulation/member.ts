@@ -4,6 +4,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { startNode } from "@quorate/node";
 import { VirtualThread } from "@quorate/node/fixtures";
 import type { NodeEvent } from "@quorate/raft";
+import type { SqlConsistency } from "../../src/calls/driver.ts";
 import type { PageLimits } from "../../src/replication/replicated-pages.ts";
 import type { DatabaseEngine } from "../../src/start/database-engine.ts";
 import { startDatabase } from "../../src/start/start-database.ts";
@@ -13,6 +14,7 @@ import { BROKEN, Disk } from "./disk.ts";
 import type { History } from "./history.ts";
 import { Process } from "./process.ts";
 import { disturbProposals } from "./proposals.ts";
+import { countLocalReads } from "./situations.ts";
 import type { World } from "./world.ts";
 
 export const memberIds = ["a", "b", "c"];
@@ -29,7 +31,13 @@ export type Profile = {
 };
 
 type Parts = { readonly world: World; readonly history: History; readonly profile: Profile };
-type Life = { readonly process: Process; node?: Node; db?: Bank; callers?: Callers };
+type Life = {
+  readonly process: Process;
+  readonly consistency: SqlConsistency;
+  node?: Node;
+  db?: Bank;
+  callers?: Callers;
+};
 
 const CALLERS = 3;
 
@@ -89,7 +97,9 @@ export class Member {
   }
 
   #begin(): Life {
-    const life: Life = { process: new Process(this.#parts.world) };
+    const { world } = this.#parts;
+    const consistency = world.chance.happens(0.65) ? "lease" : "linearizable";
+    const life: Life = { process: new Process(world), consistency };
     this.#ended = this.#live(life).catch((error: unknown) => {
       if (life.process.isAlive) this.#onFailed(String(error));
     });
@@ -99,18 +109,20 @@ export class Member {
   /** Resolves when the process has closed its files. */
   async #live(life: Life): Promise<void> {
     const { world, history, profile } = this.#parts;
-    const { process } = life;
+    const { process, consistency } = life;
     const { position } = history;
     const { database: db, opened } = await startDatabase({
       directory: this.disk.directory,
       clock: process,
       random: world.chance.next,
       limits: profile.limits,
+      consistency,
       timeoutMs: 8000,
       setup: (connection) => setUp(connection, world),
       startNode: (engine) => this.#startNode(engine, process),
     });
     life.node = db.node;
+    countLocalReads(db.node, world);
     disturbProposals(db.node, { world, process, probability: () => this.proposalFaults });
     if (!process.isAlive) void db.close({ timeoutMs: 0 });
     await opened;

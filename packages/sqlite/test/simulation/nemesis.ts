@@ -17,6 +17,7 @@ const weights = {
   brokenDisk: 1,
   badProposals: 4,
   pause: 2,
+  suspension: 3,
   transfer: 8,
 };
 export const faultNames = Object.keys(weights);
@@ -94,6 +95,9 @@ export class Nemesis {
       case "pause":
         life.process.pause();
         return () => life.process.resume();
+      case "suspension":
+        // A read can only be old if the others have had the time to elect a leader and to write.
+        return void this.#suspend(victim, 2000 + ms);
       case "transfer":
         return void life.node?.raft.transferLeadership(this.#other(victim)).catch(() => {});
     }
@@ -117,6 +121,28 @@ export class Nemesis {
       if (engine?.hasBacklog === true) return victim.crash(downMs);
       await world.sleep(4);
     }
+  }
+
+  /**
+   * Suspends a machine just after a read, which may have left a lease. Another read is the first
+   * thing that it does afterwards.
+   *
+   * `lease` reads assume that the wall clock reveals a suspension. `linearizable` reads assume
+   * nothing, so their machine loses that time on both clocks.
+   */
+  async #suspend({ life }: Member, durationMs: number): Promise<void> {
+    const world = this.#world;
+    const { process, callers, consistency } = life;
+    if (!process.isAlive || callers === undefined) return;
+    await callers.run("read");
+    if (!process.isAlive || !world.isFaulty) return;
+    process.suspend({ isHidden: consistency === "linearizable" });
+    await world.sleep(durationMs);
+    if (!process.isAlive) return;
+    process.wake();
+    world.count(`${consistency} reads after a suspension`);
+    void callers.run("read");
+    process.resume();
   }
 
   /** The cluster survives the loss of only one disk at a time. */

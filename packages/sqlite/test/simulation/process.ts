@@ -9,25 +9,34 @@ export class Process implements Clock {
   readonly #world: World;
   /** The work that has arrived during a pause. Undefined while the process runs. */
   #held: (() => void)[] | undefined;
+  #suspension: { readonly sinceMs: number; readonly isHidden: boolean } | undefined;
+  /** The time that the monotonic clock has missed in past suspensions. */
+  #missedMs = 0;
+  /** The part of `#missedMs` that the wall clock has counted. */
+  #revealedMs = 0;
 
   constructor(world: World) {
     this.#world = world;
   }
 
   now(): number {
-    return this.#world.clock.now();
+    return (this.#suspension?.sinceMs ?? this.#world.clock.now()) - this.#missedMs;
   }
 
   wallTime(): number {
-    return 1_700_000_000_000 + this.now();
+    return 1_700_000_000_000 + this.now() + this.#revealedMs;
   }
 
   schedule(atMs: number, callback: () => void): () => void {
     let isCancelled = false;
-    const unlessCancelled = (): void => {
-      if (!isCancelled) callback();
+    const arm = () => this.#world.clock.schedule(atMs + this.#missedMs, () => this.#run(onTimer));
+    const onTimer = (): void => {
+      if (isCancelled) return;
+      // After a suspension, the timer is early.
+      if (this.#world.clock.now() < atMs + this.#missedMs) cancel = arm();
+      else callback();
     };
-    const cancel = this.#world.clock.schedule(atMs, () => this.#run(unlessCancelled));
+    let cancel = arm();
     return () => {
       isCancelled = true;
       cancel();
@@ -53,7 +62,23 @@ export class Process implements Clock {
     this.#held ??= [];
   }
 
+  /** Pauses the process and its monotonic clock. With `isHidden`, the wall clock stops too. */
+  suspend({ isHidden }: { readonly isHidden: boolean }): void {
+    this.pause();
+    this.#suspension ??= { sinceMs: this.#world.clock.now(), isHidden };
+  }
+
+  /** Lets the clocks continue. The process stays paused. */
+  wake(): void {
+    if (this.#suspension === undefined) return;
+    const missedMs = this.#world.clock.now() - this.#suspension.sinceMs;
+    this.#missedMs += missedMs;
+    if (!this.#suspension.isHidden) this.#revealedMs += missedMs;
+    this.#suspension = undefined;
+  }
+
   resume(): void {
+    this.wake();
     const held = this.#held ?? [];
     this.#held = undefined;
     for (const work of held) work();

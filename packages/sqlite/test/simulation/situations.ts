@@ -6,6 +6,7 @@ import { Checkpoints } from "../../src/replication/checkpoints.ts";
 import { PendingWrites } from "../../src/replication/pending-writes.ts";
 import { Spool } from "../../src/replication/spool.ts";
 import { Versions } from "../../src/replication/versions.ts";
+import type { Node } from "./bank.ts";
 import type { World } from "./world.ts";
 
 export const situations = {
@@ -15,6 +16,8 @@ export const situations = {
   install: "installs of a newer file",
   spool: "snapshots with parts of a transaction",
   overload: "calls during an overload",
+  leaderLease: "reads under a lease at a leader",
+  followerLease: "reads under a lease at a follower",
 };
 
 /** Returns the function that ends the counting. */
@@ -35,6 +38,18 @@ export function countSituations(world: World): () => void {
     countOverloads(world),
   ];
   return () => restorers.forEach((restore) => restore());
+}
+
+/** Counts the reads that this node serves without a message while faults strike. */
+export function countLocalReads(node: Node, world: World): void {
+  const admitsLocalRead = node.admitsLocalRead.bind(node);
+  node.admitsLocalRead = (consistency) => {
+    const isLocal = admitsLocalRead(consistency);
+    const isLeader = node.machine.layer.leadingTerm !== undefined;
+    const situation = isLeader ? situations.leaderLease : situations.followerLease;
+    if (isLocal && world.isFaulty) world.count(situation);
+    return isLocal;
+  };
 }
 
 function hasPending({ pending, committed }: Versions): boolean {

@@ -20,6 +20,7 @@ import type { State } from "@quorate/state";
 import { seededRandom } from "@quorate/testkit/random";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { onTestFinished } from "vitest";
+import type { SqlConsistency } from "../../src/calls/driver.ts";
 import type { Database } from "../../src/database.ts";
 import type { ReadPool } from "../../src/killable/pool.ts";
 import { databasePath } from "../../src/pages/file-names.ts";
@@ -34,6 +35,7 @@ export type MemberOptions = OfEngine & {
   readonly node?: Partial<Omit<StartNodeOptions<State>, "snapshots">> & {
     snapshots?: SnapshotTuning;
   };
+  readonly consistency?: SqlConsistency;
   readonly timeoutMs?: number;
   /** Real processes. Await their reads without `settle`, which would let their time run out. */
   readonly readPool?: ReadPool;

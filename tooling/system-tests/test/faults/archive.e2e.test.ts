@@ -55,7 +55,7 @@ test("a database is restored from S3 after the loss of all disks", async () => {
   expect([...checker.problems(history)]).toEqual([]);
 
   await restore(url, "--data", cluster.dataOf("n1"), "--id", "n1");
-  expect(await cluster.start("n1").call("read", "linearizable")).toEqual(view);
+  expect(await cluster.start("n1").call("read", "lease")).toEqual(view);
   await cluster.execute("n1", "delete from history");
 });
 

@@ -55,47 +55,26 @@ module additions {
   pure def firstEntryOfTerm(s: Server): Content =
     if (s.log == []) Members({ ...BOOTSTRAP_ENTRY, incarnations: s.votes }) else Empty
 
-  // PROMISED LEASES keep `leaseReadsAreFresh`.
-  // The thesis (6.4.1) assumes one election timeout for all servers. Here each follower states
-  // its own, and the leader counts from the time at which it sent the heartbeat.
+  // LEASES FOR READS are checked with SPIN (spin/models/leases.pml). No read here asks for one.
 
-  /// Also called at each start, because the server may have promised just before it crashed.
-  pure def promise(s: Server, now: int): Server =
-    { ...s, promisedUntil: now + TIMEOUT.get(s.id) }
-
-  /// A leader relies on no promise for longer than its own timeout.
-  pure def endOfPromise(s: Server, round: int, promised: int): int =
-    if (round <= s.leaseAfterRound) 0 else s.rounds[round - 1] + min(promised, TIMEOUT.get(s.id))
-
-  /// Another majority decides after a change of configuration, so the lease begins again.
-  pure def restartLease(s: Server): Server = {
-    ...s,
-    leaseAfterRound: s.rounds.length(),
-    peers: IDS.mapBy(id => { ...s.peers.get(id), promisedUntil: 0 }),
-  }
-
-  /// Thesis 4.2.3.
-  pure def hearsLeader(s: Server, now: int): bool = s.role == Leader or now < s.promisedUntil
-
-  pure def hasCommittedInTerm(s: Server): bool = s.log.idAt(s.commitIndex).term == s.term
-
-  pure def hasLease(s: Server, now: int): bool = and {
-    s.role == Leader,
-    s.hasCommittedInTerm(),
-    // The target of a transfer wins in spite of all promises, and TimeoutNow may arrive late.
-    not(s.hasHandedOver),
-    val own = s.endOfPromise(s.rounds.length(), TIMEOUT.get(s.id))
-    val bound = IDS.filter(id => now < (if (id == s.id) own else s.peers.get(id).promisedUntil))
-    s.log.configuration().isQuorum(bound),
-  }
+  /// A new leader commits nothing for the length of a lease, which is less than a tick. Here that
+  /// time passes in the step of the election. The first leader of a cluster does not wait.
+  pure def waitsForLeases(was: Server, s: Server): bool =
+    s.role == Leader and was.role != Leader and was.log != []
 
   // ADAPTIVE TIMING keeps `promisesAreKept`.
   // Advice moves the election timer, but never to a time before the end of the promise.
 
+  /// Thesis 4.2.3: after each message of a leader, a server refuses to vote for one timeout.
+  pure def promise(s: Server, now: int): Server =
+    { ...s, promisedUntil: now + TIMEOUT.get(s.id) }
+
+  pure def hearsLeader(s: Server, now: int): bool = s.role == Leader or now < s.promisedUntil
+
   /// If the leader has announced a pause, the timer waits longer, but the promise does not grow.
   pure def restartTimer(s: Server): Server = { ...s, timerAt: s.promisedUntil + s.pause }
 
-  /// The connection to the leader has closed. The leader may still run, and rely on its lease.
+  /// The connection to the leader has closed. The leader may still run, and reach the others.
   pure def onDisconnect(s: Server): Server = { ...s, timerAt: s.promisedUntil }
 
   // THE OTHER ADDITIONS only choose a time, a peer or a status, so they need no rule here.

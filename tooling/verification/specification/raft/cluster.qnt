@@ -1,9 +1,10 @@
 // The servers, the network and the clock, and everything that can happen to them.
 // A message may arrive late, twice or never.
 //
-// Not modelled: snapshots, the timeout of a read, clock drift, CheckQuorum, the abort of a
-// transfer, the time of automatic readmissions and promotions, initial voters with different lists,
-// restarts with other options, corrupted or restored disks, and whether the cluster makes progress.
+// Not modelled: snapshots, the timeout of a read, leases for reads, clock drift, CheckQuorum, the
+// abort of a transfer, the time of automatic readmissions and promotions, initial voters with
+// different lists, restarts with other options, corrupted or restored disks, and whether the
+// cluster makes progress.
 module cluster {
   import state.* from "./state"
   import quorum.* from "./quorum"
@@ -66,8 +67,7 @@ module cluster {
       | AppendRejected(_) => t
       | HeartbeatRequest(r) => t.onHeartbeatRequest(m, r.round, r.commitIndex, r.pause, now)
           .afterHeartbeatRequest(m, now)
-      | HeartbeatResponse(r) => t.onHeartbeatResponse(m, r.round, r.promise)
-          .afterHeartbeatResponse(m, r.round)
+      | HeartbeatResponse(round) => t.onHeartbeatResponse(m, round).afterHeartbeatResponse(m, round)
       | ReadRequest(request) => s.onReadRequest(m, request)
       | ReadResponse(r) => s.onReadResponse(m, r.request, r.index)
     }
@@ -128,13 +128,15 @@ module cluster {
       .startWrite().holdMessages()
     val sent = if (event == Persist) s.outbox.union(before.writes.head().waiting) else s.outbox
     val network = match event { | Receive(m) => w.network.exclude(Set(m)) | _ => w.network }
+    val elapsed =
+      match event { | Wait(ticks) => ticks | _ => if (before.waitsForLeases(s)) 1 else 0 }
     {
       servers: w.servers.set(id, { ...s, outbox: Set(), confirmed: Set() }),
       network: network.union(sent),
       sent: sent,
       readCount: if (event == Read) w.readCount + 1 else w.readCount,
       confirmed: s.confirmed,
-      now: match event { | Wait(ticks) => w.now + ticks | _ => w.now },
+      now: w.now + elapsed,
     }
   }
 }

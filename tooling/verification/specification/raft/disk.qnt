@@ -1,7 +1,6 @@
 // Persistence (thesis 3.8). Writes complete in order, and a crash loses those in progress.
 module disk {
   import state.* from "./state"
-  import additions.* from "./additions"
 
   pure val EMPTY_DISK: Stored = { term: 0, votedFor: NOBODY, log: [] }
 
@@ -10,11 +9,11 @@ module disk {
     id: id, incarnation: incarnation, mayBootstrap: mayBootstrap,
     term: stored.term, votedFor: stored.votedFor, log: stored.log, disk: stored, writes: [],
     role: Follower, commitIndex: 0, votedForDisk: 0, votes: Map(), preVotes: Map(),
-    peers: Map(), rounds: [], leaseAfterRound: 0, hasHandedOver: false,
-    promisedUntil: 0, pause: 0, timerAt: 0, outbox: Set(),
+    peers: Map(), rounds: [], hasHandedOver: false,
+    promisedUntil: 0, pause: 0, timerAt: now + TIMEOUT.get(id), outbox: Set(),
     queued: Set(), inRounds: Set(), leader: NOBODY, forwarded: NOTHING_FORWARDED,
     lastRequest: 0, readEntry: { index: 0, term: 0 }, confirmed: Set(),
-  }.promise(now).restartTimer()
+  }
 
   /// These messages report state that a crash must not undo.
   pure def waitsForDisk(m: Message): bool = match m.body {

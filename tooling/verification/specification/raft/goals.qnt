@@ -79,7 +79,6 @@ module goals {
     val holders = IDS.filter(id =>
       leads and s.commitIndex < s.log.length() and s.hasStored(id, s.commitIndex + 1))
     val isPromised = w.now < s.promisedUntil
-    val hasRestarted = s.votedFor != NOBODY and s.votedForDisk == 0
     val goals = Map(
       "an entry of an old term is on a majority, but not committed" -> c.isQuorum(holders),
       "a follower replaces entries" ->
@@ -111,12 +110,6 @@ module goals {
       "a first leader asks for its term again with a new disk" -> received.exists(m =>
         m.isRequestForVote() and m.term == s.term and m.sender == s.votedFor
           and s.votedForDisk > 0 and s.hasVotedForOtherDisk(m)),
-      "a lease ends before the leader's own timeout" ->
-        (leads and s.hasLease(w.now - 1) and not(s.hasLease(w.now))
-          and w.now < s.endOfPromise(s.rounds.length(), TIMEOUT.get(s.id))),
-      "a transfer ends a lease" -> (s.hasHandedOver and was.hasLease(w.now)),
-      "a restarted server keeps a promise" ->
-        (isPromised and hasRestarted and received.exists(isRequestForVote)),
       "a connection closes during a promise" -> (event == Disconnect and isPromised),
       "a server is asked to campaign during a promise" -> (event == Campaign and isPromised),
     )

@@ -50,7 +50,7 @@ module membership {
   pure def forget(s: Server, id: Id): Server =
     { ...s, peers: s.peers.set(id, { ...NO_PROGRESS, sinceRound: s.rounds.length() }) }
 
-  pure def use(s: Server, c: Configuration): Server = s.appendEntry(Members(c)).restartLease()
+  pure def use(s: Server, c: Configuration): Server = s.appendEntry(Members(c))
 
   pure def changeMembers(s: Server, change: Change): Server = {
     val c = s.log.configuration()

@@ -3,6 +3,7 @@
 // attempt an attack that succeeds only if a rule is wrong.
 module plans {
   import state.* from "./state"
+  import quorum.* from "./quorum"
   import additions.* from "./additions"
   import cluster.* from "./cluster"
 
@@ -16,14 +17,20 @@ module plans {
   pure def sharedLength(x: List[Entry], y: List[Entry]): int =
     range(1, x.length() + 1).select(index => y.holds(x.idAt(index))).length()
 
+  /// True if a majority has responded to a round that is younger than the leader's timeout.
+  pure def hearsMajority(s: Server, now: int): bool = {
+    def isRecent(round: int): bool = round > 0 and now < s.rounds[round - 1] + TIMEOUT.get(s.id)
+    s.log.configuration().isQuorum(IDS.filter(id => id == s.id or isRecent(s.peers.get(id).round)))
+  }
+
   /// Where the rules allow a vote or a campaign, the code may still decline: after an announced
-  /// pause, or while it stores a vote. And a leader without a lease may step down and vote. Runs
-  /// avoid these moments, because the code would have two correct results.
+  /// pause, or while it stores a vote. And a leader that hears no majority may step down and vote.
+  /// Runs avoid these moments, because the code would have two correct results.
   pure def hasOneResult(w: Cluster, id: Id, event: Event): bool = {
     val s = w.servers.get(id)
     val isVoteStored = s.disk.term == s.term and s.disk.votedFor == s.votedFor
-    val isLeaseClear =
-      if (s.role == Leader) s.hasLease(w.now) else w.now < s.promisedUntil or w.now >= s.timerAt
+    val isInPause = s.promisedUntil > 0 and s.promisedUntil <= w.now and w.now < s.timerAt
+    val isLeaseClear = if (s.role == Leader) s.hearsMajority(w.now) else not(isInPause)
     def canReceive(m: Message): bool = match m.body {
       | PreVoteRequest(_) => isLeaseClear and isVoteStored
       | VoteRequest(request) => isLeaseClear or request.isTransfer

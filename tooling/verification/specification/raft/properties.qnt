@@ -85,11 +85,6 @@ module properties {
   val oneCluster = history.commits == Set() or servers.forall(s =>
     s.disk.log != [] or not(INITIAL_VOTERS.contains(s.id) and s.mayBootstrap and s.couldWin()))
 
-  /// While a server has a lease, no later leader exists, and the server knows every commit.
-  val leaseReadsAreFresh = servers.forall(s => s.hasLease(world.now) implies
-    (history.leaders.forall(leader => leader.term <= s.term) and s.committed().isComplete()))
-
-  /// While a leader relies on the promise of a server, that server can neither time out nor vote.
-  val promisesAreKept = servers.forall(leader => leader.role == Leader implies servers.forall(s =>
-    leader.peers.get(s.id).promisedUntil <= min(s.timerAt, s.promisedUntil)))
+  /// No timer makes a server campaign while it has promised not to vote.
+  val promisesAreKept = servers.forall(s => s.promisedUntil <= s.timerAt)
 }

@@ -50,14 +50,13 @@ module replication {
   pure def onHeartbeatRequest(
     s: Server, m: Message, round: int, commitIndex: int, pause: int, now: int
   ): Server = {
-    val promised = TIMEOUT.get(s.id)
     // The leader may rely on entries that an earlier disk of this server has acknowledged. Only an
     // entry of the leader's term shows that this log is a part of the leader's log.
     val isVerified = s.log.lastId().term == m.term
-    if (m.term < s.term) s.send(m.sender, HeartbeatResponse({ round: 0, promise: promised }))
+    if (m.term < s.term) s.send(m.sender, HeartbeatResponse(0))
     else { ...s, pause: pause }.follow(m, now)
       .commitTo(if (isVerified) min(commitIndex, s.log.length()) else 0)
-      .send(m.sender, HeartbeatResponse({ round: round, promise: promised }))
+      .send(m.sender, HeartbeatResponse(round))
   }
 
   pure def awaits(s: Server, m: Message): bool =
@@ -83,16 +82,12 @@ module replication {
   pure def lastRound(p: Progress): int = max(p.sinceRound, p.round)
 
   /// Only the response to a new round shows that a learner has another disk now.
-  pure def onHeartbeatResponse(s: Server, m: Message, round: int, promised: int): Server =
+  pure def onHeartbeatResponse(s: Server, m: Message, round: int): Server =
     if (not(s.awaits(m)) or round <= s.peers.get(m.sender).lastRound()) s
     else {
       val known = s.peers.get(m.sender)
       val restarted = { ...NO_PROGRESS, sinceRound: known.lastRound() }
-      s.withProgress(m, {
-        ...(if (s.isFromExpectedDisk(m)) known else restarted),
-        round: round,
-        promisedUntil: s.endOfPromise(round, promised),
-      })
+      s.withProgress(m, { ...(if (s.isFromExpectedDisk(m)) known else restarted), round: round })
     }
 
   /// Thesis 10.2.1: a leader writes in parallel with its followers, and counts only its disk.

@@ -14,14 +14,14 @@ module runs {
   var story: int
   var plan: List[Cue]
   /// The last step, for the comparison with the code.
-  var report: { event: (Id, Event), leaseHolders: Set[Id], goals: Set[str] }
+  var report: { event: (Id, Event), goals: Set[str] }
 
   action begin(index: int): bool = all {
     world' = NEW_CLUSTER,
     history' = NO_HISTORY,
     story' = index,
     plan' = STORIES[index]._2,
-    report' = { event: ("a", Wait(0)), leaseHolders: Set(), goals: Set() },
+    report' = { event: ("a", Wait(0)), goals: Set() },
   }
 
   action happen(id: Id, event: Event, rest: List[Cue]): bool = {
@@ -33,11 +33,7 @@ module runs {
       history' = history.record(was, event, s),
       story' = story,
       plan' = w.upcoming(rest),
-      report' = {
-        event: (id, event),
-        leaseHolders: IDS.filter(other => w.servers.get(other).hasLease(w.now)),
-        goals: goalsOf(w, was, event, s),
-      },
+      report' = { event: (id, event), goals: goalsOf(w, was, event, s) },
     }
   }
 

@@ -28,7 +28,7 @@ module state {
     | AppendAccepted(int)      // the last index that matches the leader's log
     | AppendRejected(int)      // the index of the request's `prev`
     | HeartbeatRequest({ round: int, commitIndex: int, pause: int, matchIncarnation: int })
-    | HeartbeatResponse({ round: int, promise: int })
+    | HeartbeatResponse(int)   // the round of the request
     | TimeoutNow
     | ReadRequest(int)         // the number of the request
     | ReadResponse({ request: int, index: int })
@@ -37,8 +37,7 @@ module state {
   type Role = Follower | PreCandidate | Candidate | Leader
   type Stored = { term: int, votedFor: Id, log: List[Entry] }
   type Write = { stored: Stored, waiting: Set[Message] }
-  type Progress =
-    { matchIndex: int, incarnation: int, sinceRound: int, round: int, promisedUntil: int }
+  type Progress = { matchIndex: int, incarnation: int, sinceRound: int, round: int }
   /// `number` names a read of the leader itself, or the request of a follower.
   type QueuedRead = { asker: Id, number: int }
   type RoundRead = { asker: Id, number: int, round: int, index: int }
@@ -61,7 +60,6 @@ module state {
     preVotes: Id -> int,      // of a candidate: the same for its pre-votes
     peers: Id -> Progress,    // of a leader
     rounds: List[int],        // of a leader: when it sent each round of heartbeats
-    leaseAfterRound: int,     // of a leader: its last round before the latest configuration
     hasHandedOver: bool,      // of a leader: it has sent TimeoutNow in this term
     promisedUntil: int,       // the server rejects votes before this time
     pause: int,               // the pause that the last heartbeat has announced
@@ -76,8 +74,7 @@ module state {
     outbox: Set[Message],
   }
 
-  pure val NO_PROGRESS =
-    { matchIndex: 0, incarnation: 0, sinceRound: 0, round: 0, promisedUntil: 0 }
+  pure val NO_PROGRESS = { matchIndex: 0, incarnation: 0, sinceRound: 0, round: 0 }
   pure val NOTHING_FORWARDED: Forwarded = { leader: NOBODY, unsent: Set(), sent: Set(), sentAt: 0 }
 
   pure def min(x: int, y: int): int = if (x < y) x else y
@@ -91,6 +88,8 @@ module state {
 
   pure def holds(log: List[Entry], id: EntryId): bool =
     id.index <= log.length() and log.idAt(id.index) == id
+
+  pure def hasCommittedInTerm(s: Server): bool = s.log.idAt(s.commitIndex).term == s.term
 
   pure def appendEntry(s: Server, content: Content): Server =
     { ...s, log: s.log.append({ term: s.term, content: content }) }
@@ -107,7 +106,7 @@ module state {
   pure def becomeFollower(s: Server): Server = {
     ...s,
     role: Follower, votes: Map(), preVotes: Map(), queued: Set(), inRounds: Set(),
-    peers: Map(), rounds: [], leaseAfterRound: 0, hasHandedOver: false,
+    peers: Map(), rounds: [], hasHandedOver: false,
   }
 
   /// Thesis 3.3: a server that sees a later term adopts it.

@@ -102,10 +102,14 @@ module stories {
       IDS.inOrder().foldl([], (cues, id) => cues.append(at(id, Permit(false)))),
       [at("a", Wipe)], lead("c", INITIAL_VOTERS),
     ])),
-    ("an initial voter withdraws its pre-vote", [
-      Expire(IDS), at("a", Timeout), deliver("a", "b"), at("a", Timeout), deliver("b", "a"),
-      at("b", Restart), Talk(AB), Talk(AC), at("a", Permit(false)),
+    ("a first campaign loses its permission", [
+      Expire(IDS), at("a", Timeout), Talk(AB), at("a", Permit(false)),
     ]),
+    ("a voter withdraws its pre-vote", inTurn([
+      WITH_LEARNER, act("a", setVoters(IDS), IDS), [Expire(IDS), at("b", Timeout)],
+      [deliver("b", "c"), at("b", Timeout), deliver("c", "b"), at("a", Heartbeat(0))],
+      [deliver("a", "c"), Talk(BC), Talk(Set("b", "d"))],
+    ])),
     ("the first leader loses its disk", inTurn([
       elect("a", INITIAL_VOTERS), [at("a", Wipe)], elect("a", INITIAL_VOTERS), lead("a", INITIAL_VOTERS),
     ])),
@@ -120,23 +124,13 @@ module stories {
       [at("a", Wipe), Expire(IDS), deliver("b", "a"), at("a", Persist)],
       [arrive("a", 2, "b", 2, VOTE), Talk(AB)],
     ])),
-    ("leases with unequal timeouts", inTurn([
-      lead("c", INITIAL_VOTERS), beat("c", BC), [at("a", Wait(1)), at("a", Wait(1))], lead("a", AB),
-      beat("a", AC), spread("a", AC), beat("a", AC), [at("a", Wait(3))],
-      [at("a", Heartbeat(0)), deliver("a", "b"), at("a", Wait(1)), deliver("b", "a")],
-      [at("a", Wait(1))], beat("a", AB), act("a", Reconfigure(AddLearner("d")), AB),
-    ])),
-    ("a restart during a lease", inTurn([
-      BOOTSTRAPPED, [Expire(IDS)], beat("a", AB), [at("b", Restart), at("c", Timeout), Talk(BC)],
-      [Talk(AC)],
-    ])),
-    ("a transfer during a lease", inTurn([
+    ("a transfer during a promise", inTurn([
       BOOTSTRAPPED, beat("a", INITIAL_VOTERS), [at("a", HandOver("b")), at("a", Propose(1))],
       [deliver("a", "b"), Talk(BC), at("b", Reconfigure(AddLearner("d")))],
       [feed("b", "c"), deliver("b", "c"), feed("a", "c")],
       [deliver("a", "c")], spread("b", BC), beat("a", AC),
     ])),
-    ("advice during a lease", inTurn([
+    ("advice during a promise", inTurn([
       BOOTSTRAPPED, [Expire(IDS), at("a", Heartbeat(2)), Talk(AC), at("c", Disconnect)],
       [at("c", Campaign), at("a", Wait(2)), at("c", Timeout), Talk(BC), at("a", Wait(2))],
       [at("c", Timeout), Talk(BC)],

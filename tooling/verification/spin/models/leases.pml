@@ -1,207 +1,331 @@
-// Promised leases: packages/core/src/state/lease.ts, the leader lease in rules/election.ts,
-// rules/transfer.ts, and packages/raft/src/driver/vote-promise.ts.
+// Leases for reads: packages/core/src/additions/read-leases.ts, and the confirmation of a read in
+// rules/reads.ts. The numbers of the rules are those of read-leases.ts.
 //
-// Property: while a leader holds a lease, no leader of a later term has been elected. So no other
-// leader has committed anything that a lease read would miss.
+// Property: a read under a lease sees every committed entry, whichever leader has committed it.
+//
+// The search follows one leadership, that of S0, and one holder: S0 itself, or the follower S1.
+// Other holders could only delay a commit. Entry 1 is the first entry of S0's term, and also stands
+// for all that earlier leaders have committed.
 //
 // Assumptions:
-// - While a leader's clock advances by one tick, no other clock advances by more than two. That is
-//   a `maxClockDrift` of 0.5.
-// - A follower does not campaign before its promise ends. timing.pml checks that.
-// - The members do not change. Every log is up to date, so no vote is rejected because of a log.
+// - While the holder's clock advances by one tick, no other clock advances by more than two. That
+//   is a `maxClockDrift` of 0.5.
+// - Two processes never choose the same `holderId`, or the same number for a request.
+// - A clone neither votes nor completes a majority. Raft itself would not survive that.
+// - The only initial voter of a cluster does not lose its disk. It would bootstrap another cluster.
 //
-// Each server has a minimum election timeout of 2 or 4 ticks, and may restart with the other one.
-// Heartbeats, responses, vote requests and `timeoutNow` take any time. A leader may vote although
-// it hears its followers, and CheckQuorum is off.
+// The model allows more than the code. Any server may campaign and vote at any time, which covers
+// transfers and the election after a restart. Slow and distant followers get leases too. Messages
+// arrive late, twice or never. Another process with the id S1 may ask for a lease and acknowledge
+// any entry at any time: it is a clone, or has run before a restart or the loss of a disk.
 //
-// Bounds: three servers, MAX_TERM terms, MAX_RESTARTS restarts and MAX_TRANSFERS transfers. The
-// search follows one leadership, and one of its heartbeat rounds at a time. Time has no bound.
+// Bounds: three servers, MAX_ENTRIES entries of S0, MAX_CHANGES changes of the members among them,
+// and MAX_WIPES lost disks. S0 stores its entries at once, and a lost disk never votes again after
+// the first election. Time, restarts and later elections have no bound.
 
 #include "common.h"
 
-#define SHORT 2
-#define LONG 4
+#define LEASE 4 // the ticks for which a leader waits
+#define USABLE (planted(IGNORES_DRIFT) -> LEASE : LEASE / 2)
+#define ALL 7
 
-byte term[3];
-mtype role[3] = follower;
-bit hasVoted[3];
-byte timeoutOf[3];
-byte promiseLeft[3]; // the ticks on its own clock until `Server.promiseEnd`
-bit isTransfer[3]; // this candidate campaigns because of `timeoutNow`
-byte toldIn[3]; // the term of a `timeoutNow` to this server, which can arrive at any time
-byte latestLeaderTerm;
+// The log of S0, with the configuration at each index. Index 0 has the initial voters.
+byte lastIndex = 1, commitIndex, configurationIndex;
+byte voters[6], outgoing[6];
+bit isRemoved; // S1 is neither a voter nor a learner
+bit isLeading = true;
 
-// The leadership that the search follows. The servers are alike, so it is one of S0.
-byte holder = NOBODY;
-byte holderTerm;
-byte leaseLeft; // the ticks on the holder's clock
-bit isForfeited;
-#define isHolding (holder != NOBODY && role[holder] == leader && term[holder] == holderTerm)
-#define hasEnded (holder != NOBODY && !isHolding)
+byte stored[3]; // the part of that log on the present disk of each server
+byte acknowledged[3]; // the same for the disk that the configuration records
+byte inLaterTerm, lost; // sets of servers
 
-// Its latest round: the ticks since it was sent, and the promise in each response.
-#define OVER (LONG / 2)
-byte roundAge = OVER;
-byte response[3];
+// The holder, and its latest request.
+byte holder;
+bit isHolderElected; // it leads a later term
+byte leaseLeft, leaseIndex;
+bit isAsking;
+byte requestAge;
+byte confirmers; // the servers that were in S0's term after the holder had asked
+byte response; // its `leaseIndex`, or 0
 
-byte restarts, transfers;
-byte s, other; // the arguments of the action
-hidden byte i, promised;
+// The grant of S0 for the id S1.
+byte grantLeft, grantIndex;
+bit isGrantForHolder; // it has the holder's `holderId`
+
+// The later leader whose wait ends first.
+bit hasSuccessor, hasSuccessorCommitted;
+byte waitLeft;
+
+byte changes, wipes;
+byte s, index, set; // the arguments of the action
 
 #define countDown(ticks, by) ticks = (ticks > by -> ticks - by : 0)
+#define sizeOf(set) (has(set, 0) + has(set, 1) + has(set, 2))
+#define isMajority(set, of) (2 * sizeOf((set) & (of)) > sizeOf(of))
+#define isQuorum(set, at) \
+  (isMajority(set, voters[at]) && (outgoing[at] == 0 || isMajority(set, outgoing[at])))
+#define isJoint (outgoing[lastIndex] != 0)
+#define isVoter(server, at) has(voters[at] | outgoing[at], server)
+#define isLearner (!isRemoved && !isVoter(1, lastIndex))
 
-inline setTerm(newTerm) {
-  when(planted(NEW_TERM_ENDS_PROMISE), promiseLeft[s] = 0);
-  term[s] = newTerm;
-  hasVoted[s] = false;
-  endRole()
-}
-
-inline endRole() {
-  role[s] = follower;
-  isTransfer[s] = false
-}
-
-// One tick of the holder's clock. The other clocks advance as far as they can: a server whose
-// promise ends earlier can only do more.
+// One tick of the holder's clock. The other clocks advance as far as they can: a leader whose wait
+// ends earlier can only do more.
 inline tick() {
   printf("a tick passes\n");
   countDown(leaseLeft, 1);
-  roundAge = min(roundAge + 1, OVER);
-  for (i : 0 .. 2) { countDown(promiseLeft[i], 2) }
+  countDown(grantLeft, 2);
+  countDown(waitLeft, 2);
+  when(isAsking && !planted(COUNTS_FROM_RESPONSE), requestAge++);
+  when(requestAge == USABLE, closeRequest())
 }
 
-// Elections
+// The holder
 
-inline campaign(isTold) {
-  setTerm(term[s] + 1);
-  printf("S%d campaigns in term %d\n", s, term[s]);
-  role[s] = candidate;
-  hasVoted[s] = true;
-  isTransfer[s] = isTold
+inline ask() {
+  printf("S%d asks for a lease\n", holder);
+  closeRequest();
+  isAsking = true;
+  confirmers = ALL & ~inLaterTerm;
+  when(!planted(LOST_DISK_CONFIRMS), confirmers = confirmers & ~lost)
 }
 
-#define isBound (promiseLeft[s] > 0 && !isTransfer[other] && !planted(VOTES_DESPITE_PROMISE))
-#define mayVote (role[other] == candidate && !isBound \
-  && (term[other] > term[s] || (term[other] == term[s] && !hasVoted[s])))
-
-// One vote makes a majority. It arrives at once: a leader that is elected later can only do less.
-inline elect() {
-  printf("S%d votes for S%d, which leads term %d\n", s, other, term[other]);
-  witness(a_transfer_overrides_a_promise, promiseLeft[s] > 0);
-  setTerm(term[other]);
-  hasVoted[s] = true;
-  role[other] = leader;
-  isTransfer[other] = false;
-  latestLeaderTerm = max(latestLeaderTerm, term[other])
+inline closeRequest() {
+  isAsking = false;
+  requestAge = 0;
+  confirmers = 0;
+  response = 0
 }
 
-// Any message of a leader renews the promise: `recognizeLeader`.
-inline hearLeader(leaderTerm) {
-  printf("S%d hears the leader of term %d\n", s, leaderTerm);
-  when(leaderTerm > term[s], setTerm(leaderTerm));
-  endRole();
-  promiseLeft[s] = timeoutOf[s]
+// Rule 1. `HeldLease.take`
+inline takeLease() {
+  printf("S%d takes a lease with index %d\n", holder, response);
+  witness(a_late_response_gives_a_lease, requestAge > 0);
+  leaseLeft = USABLE - requestAge;
+  leaseIndex = response;
+  closeRequest()
 }
 
-// The lease
+#define mayTakeLease (response > 0 \
+  && (!has(inLaterTerm, holder) || planted(TAKES_LEASE_OF_EARLIER_TERM)))
 
-inline startRound() {
-  printf("S%d sends heartbeats\n", s);
-  roundAge = 0;
-  for (i : 0 .. 2) { response[i] = 0 }
+// Rule 4. `HeldLease.current`. A follower may know no commit index at all.
+#define ownIndex (holder == 0 -> commitIndex : \
+  (isHolderElected || planted(IGNORES_STORED_ENTRIES) -> 0 : stored[1]))
+
+// `isOnlyVoter`
+#define isSettled (!isJoint && configurationIndex <= commitIndex)
+#define hasEndlessLease (holder == 0 && isLeading && voters[lastIndex] == only(0) \
+  && (isSettled || planted(ENDLESS_DURING_CHANGE)) \
+  && (commitIndex > 0 || planted(ENDLESS_BEFORE_FIRST_COMMIT)))
+
+// The leader
+
+// A round of heartbeats, or `isConfirmedByRequest`.
+#define isConfirmed (isAsking && commitIndex > 0 && (isQuorum(confirmers, lastIndex) \
+  || (planted(NEW_VOTERS_CONFIRM) && isMajority(confirmers, voters[lastIndex]))))
+
+#define mayGrant(isForHolder) (holder == 1 && commitIndex > 0 && !isRemoved \
+  && (grantLeft == 0 || isGrantForHolder == isForHolder || planted(GRANTS_TO_TWO_PROCESSES)))
+
+// `GrantedLeases.grant`. `index` is the matchIndex of S1, which any process may have raised.
+inline grant(isForHolder) {
+  printf("S0 grants a lease at matchIndex %d (to the holder: %d)\n", index, isForHolder);
+  when(grantLeft == 0, grantIndex = index);
+  isGrantForHolder = isForHolder;
+  grantLeft = LEASE
 }
 
 inline respond() {
-  hearLeader(holderTerm);
-  response[s] = timeoutOf[s]
+  grant(true);
+  witness(a_lease_is_granted_in_a_joint_configuration, isJoint);
+  witness(a_new_disk_is_granted_a_lease, has(lost, 1));
+  witness(the_match_of_another_process_raises_a_lease, grantIndex > max(commitIndex, stored[1]));
+  response = (planted(LEASE_OMITS_MATCH) -> commitIndex : max(commitIndex, grantIndex))
 }
 
-// With the leader's own promise, one response is a majority. `ReadLease.promised`
-inline receiveResponse() {
-  printf("S%d receives the promise of S%d for %d ticks\n", holder, s, response[s]);
-  promised = min(response[s], timeoutOf[holder]);
-  when(planted(ASSUMES_EQUAL_TIMEOUTS), promised = timeoutOf[holder]);
-  when(!planted(IGNORES_DRIFT), promised = promised / 2);
-  when(!planted(COUNTS_FROM_RESPONSE), countDown(promised, roundAge));
-  witness(a_late_response_gives_a_lease, roundAge > 0 && promised > 0);
-  witness(a_shorter_promise_gives_a_lease, response[s] < timeoutOf[holder] && promised > 0);
-  leaseLeft = max(leaseLeft, promised)
+// `GrantedLeases.onAcknowledged`
+inline onAcknowledged(isFromHolder) {
+  printf("S0 receives an acknowledgement of %d (from the holder: %d)\n", index, isFromHolder);
+  witness(a_clone_acknowledges_what_the_holder_lacks,
+    !isFromHolder && leaseLeft > 0 && index > stored[1]);
+  when(isGrantForHolder == isFromHolder || planted(COUNTS_CLONE), grantIndex = index)
 }
 
-// Transfers and restarts
+#define hasAcknowledged(server) (acknowledged[server] >= index -> only(server) : 0)
+#define isOnMajority \
+  isQuorum(hasAcknowledged(0) | hasAcknowledged(1) | hasAcknowledged(2), lastIndex)
 
-inline sendTimeoutNow() {
-  printf("S%d sends timeoutNow to S%d\n", other, s);
-  transfers++;
-  toldIn[s] = term[other];
-  when(other == holder && term[other] == holderTerm && !planted(TRANSFER_KEEPS_LEASE),
-    leaseLeft = 0;
-    isForfeited = !planted(RENEWS_AFTER_TRANSFER))
+// Rule 3. `GrantedLeases.limitCommit`
+#define waitsForHolder (grantLeft > 0 && grantIndex < index \
+  && !(planted(WAITS_ONLY_FOR_VOTERS) && isLearner))
+
+inline commit() {
+  if
+  :: waitsForHolder && !planted(COMMITS_WITHOUT_HOLDER) ->
+    witness(a_commit_waits_for_a_voter, leaseLeft > 0 && isVoter(1, lastIndex));
+    witness(a_commit_waits_for_a_learner, leaseLeft > 0 && isLearner);
+    witness(a_commit_waits_for_a_removed_member, leaseLeft > 0 && isRemoved)
+  :: else ->
+    printf("S0 commits entry %d\n", index);
+    witness(an_entry_is_committed_under_a_lease, leaseLeft > 0 && holder == 1);
+    commitIndex = index
+  fi
 }
 
-#define obeysTimeoutNow (toldIn[s] > 0 && toldIn[s] < MAX_TERM && role[s] != leader \
-  && (toldIn[s] >= term[s] || (planted(OBEYS_OLD_TIMEOUT_NOW) && term[s] < MAX_TERM)))
+inline append() {
+  lastIndex++;
+  printf("S0 appends entry %d\n", lastIndex);
+  voters[lastIndex] = voters[lastIndex - 1];
+  outgoing[lastIndex] = outgoing[lastIndex - 1];
+  stored[0] = lastIndex;
+  acknowledged[0] = lastIndex
+}
 
-// The core rejects votes for its present timeout, and the node first waits for the rest of the
-// earlier one. It hears no leader during that wait.
-#define isRunning (promiseLeft[s] <= timeoutOf[s])
+#define mayAppend (isLeading && lastIndex < MAX_ENTRIES)
+#define isCommittedConfiguration (commitIndex > 0 && configurationIndex <= commitIndex)
+#define mayChange (mayAppend && isCommittedConfiguration && !isJoint && changes < MAX_CHANGES)
 
-inline restart(newTimeout) {
-  printf("S%d restarts with a timeout of %d ticks\n", s, newTimeout);
-  witness(a_server_restarts_under_a_lease, leaseLeft > 0 && s != holder && response[s] > 0);
-  restarts++;
-  endRole();
-  promiseLeft[s] = max(promiseLeft[s], max(timeoutOf[s], newTimeout));
-  when(planted(RESTART_SHORTENS_PROMISE), promiseLeft[s] = newTimeout);
-  when(planted(RESTART_ENDS_PROMISE), promiseLeft[s] = 0);
-  timeoutOf[s] = newTimeout
+// Makes `set` the voters. If S1 is not among them, it is a learner or is removed.
+inline changeMembers(removes) {
+  changes++;
+  append();
+  printf("it makes the set %d the voters\n", set);
+  when(sizeOf(set ^ voters[lastIndex]) > 1, outgoing[lastIndex] = voters[lastIndex]);
+  voters[lastIndex] = set;
+  configurationIndex = lastIndex;
+  isRemoved = removes;
+  when(isRemoved, printf("S1 is removed\n"));
+  when(isRemoved && planted(REMOVAL_DROPS_GRANT), grantLeft = 0)
+}
+
+inline leaveJoint() {
+  append();
+  printf("it ends the joint configuration\n");
+  outgoing[lastIndex] = 0;
+  configurationIndex = lastIndex
+}
+
+inline store() {
+  stored[s]++;
+  printf("S%d stores entry %d\n", s, stored[s]);
+  when(!has(lost, s), acknowledged[s] = stored[s])
+}
+
+// Later leaders
+
+inline adoptTerm() {
+  printf("S%d adopts a later term\n", s);
+  inLaterTerm = inLaterTerm | only(s);
+  when(s == 0, isLeading = false);
+  when(s == holder && !planted(KEEPS_LEASE_IN_NEW_ROLE), leaseLeft = 0)
+}
+
+// A candidate with an empty log needs all initial voters, and cannot tell which disks are new.
+#define voteOf(server) (stored[server] <= stored[s] -> only(server) : 0)
+#define votes (inLaterTerm & (voteOf(0) | voteOf(1) | voteOf(2)))
+#define winsFirstElection (isSubset(voters[0], votes) \
+  || (planted(MAJORITY_BOOTSTRAPS) && isMajority(votes, voters[0])))
+#define wins (has(inLaterTerm, s) && (stored[s] == 0 -> winsFirstElection : \
+  !has(lost, s) && isQuorum(votes & ~lost, stored[s])))
+
+// Rule 2. The constructor of `GrantedLeases`
+inline elect() {
+  printf("S%d is elected with %d entries\n", s, stored[s]);
+  witness(a_leader_is_elected_during_the_lease_of_a_leader, leaseLeft > 0 && holder == 0);
+  witness(a_leader_is_elected_during_the_lease_of_a_follower, leaseLeft > 0 && holder == 1);
+  witness(a_leader_is_elected_again_during_a_lease, leaseLeft > 0 && s == 0);
+  witness(a_joint_configuration_elects_during_a_lease, leaseLeft > 0 && outgoing[stored[s]] != 0);
+  witness(a_first_leader_does_not_wait, stored[s] == 0);
+  when(!hasSuccessor, waitLeft = LEASE);
+  when(stored[s] == 0 || planted(NEW_LEADER_DOES_NOT_WAIT), waitLeft = 0);
+  when(s == 0 && planted(SAME_LEADER_DOES_NOT_WAIT), waitLeft = 0);
+  hasSuccessor = true;
+  when(s == holder, isHolderElected = true)
+}
+
+// Restarts and lost disks
+
+inline restart() {
+  printf("S%d restarts\n", s);
+  witness(a_leader_forgets_a_running_grant, s == 0 && isLeading && holder == 1 && leaseLeft > 0);
+  when(s == 0, isLeading = false);
+  when(s == holder,
+    leaseLeft = 0; closeRequest(); isGrantForHolder = false; isHolderElected = false)
+}
+
+inline wipe() {
+  printf("S%d loses its disk\n", s);
+  wipes++;
+  lost = lost | only(s);
+  stored[s] = 0;
+  inLaterTerm = inLaterTerm & ~only(s);
+  restart()
+}
+
+#define isCurrent(readIndex) (readIndex >= max(1, commitIndex) && !hasSuccessorCommitted)
+
+inline checkReads() {
+  check(a_lease_read_is_current, leaseLeft == 0 || isCurrent(max(leaseIndex, ownIndex)));
+  check(a_read_of_the_only_voter_is_current, !hasEndlessLease || isCurrent(commitIndex));
+  witness(a_change_leaves_an_only_voter, hasEndlessLease && voters[0] != only(0));
+  witness(a_deposed_leader_still_leads, isLeading && hasSuccessorCommitted)
+}
+
+// States that differ only in values that no rule will read are one state.
+inline forgetUnused() {
+  when(!isLeading, grantLeft = 0; confirmers = 0);
+  when(grantLeft == 0, grantIndex = 0; isGrantForHolder = false);
+  when(leaseLeft == 0, leaseIndex = 0);
+  when(response > 0, confirmers = 0);
+  s = 0; index = 0; set = 0
 }
 
 active proctype cluster() {
   atomic {
     readSettings();
-    if :: timeoutOf[0] = SHORT :: timeoutOf[0] = LONG fi;
-    if :: timeoutOf[1] = SHORT :: timeoutOf[1] = LONG fi;
-    if :: timeoutOf[2] = timeoutOf[1] :: timeoutOf[2] = LONG fi;
-    printf("the timeouts are %d, %d and %d ticks\n", timeoutOf[0], timeoutOf[1], timeoutOf[2])
+    if :: holder = 0 :: holder = 1 fi;
+    if :: voters[0] = ALL :: voters[0] = only(0) | only(2) :: voters[0] = only(0) fi;
+    voters[1] = voters[0];
+    stored[0] = 1;
+    acknowledged[0] = 1;
+    printf("the holder is S%d, and the set of voters is %d\n", holder, voters[0])
   }
-end:
   do
   :: atomic {
-    !hasEnded; // After that, nothing can violate the property.
     if
     :: action(true, tick())
+    :: action(isLeading && !has(inLaterTerm, holder), ask())
+    :: action(mayTakeLease, takeLease())
+    :: action(isLeading && holder == 0 && isConfirmed, response = commitIndex; takeLease())
+    :: action(mayAppend, append())
+    :: action(mayAppend && isJoint && isCommittedConfiguration, leaveJoint())
+    :: action(hasSuccessor && waitLeft == 0,
+         printf("a later leader commits\n"); hasSuccessorCommitted = true)
+    :: mayChange -> select(set : 1 .. 7);
+       if
+       :: action(true, changeMembers(false))
+       :: action(!has(set, 1), changeMembers(true))
+       fi
+    :: isLeading -> select(index : 0 .. lastIndex);
+       if
+       :: action(index > commitIndex && isOnMajority, commit())
+       :: action(isConfirmed && mayGrant(true), respond())
+       :: action(mayGrant(true), grant(true)) // for a late copy of an earlier request
+       :: action(mayGrant(false), grant(false))
+       :: action(grantLeft > 0 && index > grantIndex && index <= stored[1], onAcknowledged(true))
+       :: action(grantLeft > 0 && index > grantIndex, onAcknowledged(false))
+       :: else
+       fi
     :: chooseOfThree(s);
        if
-       :: action(role[s] != leader && promiseLeft[s] == 0 && term[s] < MAX_TERM, campaign(false))
-       :: action(obeysTimeoutNow, term[s] = max(term[s], toldIn[s]); campaign(true))
-       :: action(s == holder, startRound())
-       :: action(isHolding && s != holder && holderTerm >= term[s] && isRunning, respond())
-       :: action(isHolding && response[s] > 0 && !isForfeited, receiveResponse())
-       :: action(restarts < MAX_RESTARTS, restart(SHORT))
-       :: action(restarts < MAX_RESTARTS, restart(LONG))
-       :: chooseOfThree(other);
-          if
-          :: action(other != s && mayVote, elect())
-          :: action(other != s && mayVote && other == 0 && holder == NOBODY,
-               elect(); holder = 0; holderTerm = term[0])
-          :: action(term[other] > term[s],
-               printf("S%d adopts term %d\n", s, term[other]); setTerm(term[other]))
-          :: action(other != s && role[other] == leader && term[other] >= term[s] && isRunning,
-               hearLeader(term[other]))
-          :: action(other != s && role[other] == leader && transfers < MAX_TRANSFERS,
-               sendTimeoutNow())
-          :: else
-          fi
+       :: action(s != 0 && stored[s] < lastIndex && !has(inLaterTerm, s), store())
+       :: action(!has(inLaterTerm, s), adoptTerm())
+       :: action(wins, elect())
+       :: action(true, restart())
+       :: action(wipes < MAX_WIPES && voters[0] != only(s), wipe())
        fi
     fi;
-    d_step {
-      check(no_later_leader_during_a_lease,
-        !isHolding || leaseLeft == 0 || latestLeaderTerm == holderTerm);
-      witness(a_deposed_leader_still_leads, isHolding && latestLeaderTerm > holderTerm);
-      s = 0; other = 0
-    }
+    d_step { checkReads(); forgetUnused() }
   }
   od
 }

@@ -3,7 +3,7 @@
 //
 // Properties of one server, whatever the others send and whenever its timer fires:
 // - It never campaigns or votes within the minimum election timeout after a message of a leader,
-//   except in a transfer. leases.pml relies on this promise.
+//   except in a transfer or after a restart. This promise keeps a working leader in office.
 // - While it follows a leader and stays connected, its timer does not end a pause that the leader
 //   has announced.
 //
@@ -141,10 +141,10 @@ inline grantVote() {
   restartTimer()
 }
 
-// With lease reads, the first input counts as a message of a leader.
+// A restart forgets the last leader, and so ends the promise.
 inline restart() {
   printf("it restarts\n");
-  silence = 0;
+  silence = LONG_AGO;
   announced = 0;
   hasLeader = false;
   isDisconnected = false;

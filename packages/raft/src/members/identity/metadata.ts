@@ -33,8 +33,6 @@ export type Metadata = {
   readonly peers: readonly KnownStore[];
   /** With `peers`: the initial voters that this store has chosen while it was empty. */
   readonly choice?: readonly NodeId[];
-  /** How long the latest process has promised to reject votes after a message of its leader. */
-  readonly promiseMs?: number;
   /** Set if a peer has detected that this store is an older copy. The store cannot start again. */
   readonly rejection?: OlderCopy;
   /** Set if this store is a copy of the member at this address. The store cannot start again. */

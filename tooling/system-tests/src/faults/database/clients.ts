@@ -10,6 +10,8 @@ import type { DatabaseProcess } from "./member.ts";
 const PAUSE_MS = 60;
 /** On a slow machine, the clients pause for longer, so that reads leave time for writes. */
 const MAX_PAUSE_MS = 600;
+/** The pause of an eager reader. It is much shorter than a lease. */
+const EAGER_PAUSE_MS = 3;
 const LARGE_EVERY = 25;
 const impatientKinds = ["batch", "interactive", "keyed", "sliced", "undone"] as const;
 /** These limits end calls in every phase, on fast and on slow machines. */
@@ -30,6 +32,8 @@ export class Clients {
   readonly acknowledgedBy: Map<string, number> = new Map();
   /** Adds one client for each of `impatientKinds` to each process. */
   areImpatient = false;
+  /** Adds a reader that keeps a lease to each process, and a read everywhere after each write. */
+  areEager = false;
   /** The latest process of each member. */
   readonly #served = new Map<string, Served>();
   readonly #acknowledgedKinds = new Set<Transfer["kind"]>();
@@ -51,7 +55,7 @@ export class Clients {
     const calls = [
       () => this.#transfer(served, "batch"),
       () => this.#transfer(served, "interactive"),
-      () => this.#read(served, "linearizable"),
+      () => this.#read(served, "lease"),
       () => this.#read(served, "stale"),
     ];
     for (const kind of this.areImpatient ? impatientKinds : []) {
@@ -59,6 +63,7 @@ export class Clients {
     }
     this.#served.set(member.id, served);
     for (const call of calls) this.#loops.push(this.#repeat(member, call));
+    if (this.areEager) this.#loops.push(this.#readEagerly(served));
   }
 
   /** Resolves when the calls in flight have ended. */
@@ -74,6 +79,22 @@ export class Clients {
       const tookMs = performance.now() - startMs;
       await delay(Math.min(MAX_PAUSE_MS, PAUSE_MS + 2 * tookMs));
     }
+  }
+
+  async #readEagerly(served: Served): Promise<void> {
+    while (served.member.isRunning && !this.#isStopped) {
+      await this.#read(served, "lease");
+      await delay(EAGER_PAUSE_MS);
+    }
+  }
+
+  /**
+   * A read at once after a write is the most likely one to miss it. A paused process finds these
+   * reads waiting when it continues.
+   */
+  #readEverywhere(): void {
+    if (this.#isStopped) return;
+    for (const served of this.#served.values()) this.#loops.push(this.#read(served, "lease"));
   }
 
   async #transfer(
@@ -112,6 +133,7 @@ export class Clients {
     this.checker.onAcknowledged(id, position);
     served.ownPosition = Math.max(served.ownPosition, position);
     this.acknowledgedBy.set(member.id, (this.acknowledgedBy.get(member.id) ?? 0) + 1);
+    if (this.areEager) this.#readEverywhere();
     return undefined;
   }
 

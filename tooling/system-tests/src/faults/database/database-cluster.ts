@@ -43,6 +43,8 @@ type Options = {
   readonly archive?: string;
   /** Adds clients that time out, abort, roll back, and retry at another member. */
   readonly hasImpatientClients?: boolean;
+  /** Adds clients that read so often that the members hold leases. */
+  readonly hasEagerReaders?: boolean;
 };
 
 export class DatabaseCluster implements AsyncDisposable {
@@ -61,6 +63,7 @@ export class DatabaseCluster implements AsyncDisposable {
     const cluster = new DatabaseCluster();
     cluster.#options = options;
     cluster.clients.areImpatient = options.hasImpatientClients === true;
+    cluster.clients.areEager = options.hasEagerReaders === true;
     try {
       const ports = await findFreePorts(ids.length);
       for (const [position, id] of ids.entries()) {

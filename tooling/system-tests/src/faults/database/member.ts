@@ -38,10 +38,12 @@ const ordersInFlight: (() => void)[] = [];
  */
 let walBytesWhenFull: number | undefined;
 const idleCallers: AbortController[] = [];
+/** The number of reads that needed no message. */
+let localReads = 0;
 
 const methods = {
   transfer: async (transfer: Transfer) => runTransfer(await opened.promise, transfer),
-  async read(consistency: "linearizable" | "stale") {
+  async read(consistency: "lease" | "stale") {
     const db = await opened.promise;
     const { rows } = await (consistency === "stale" ? db.stale : db).execute<View>(VIEW_QUERY);
     return rows[0];
@@ -81,6 +83,7 @@ const methods = {
     const status = (await started.promise).raft.currentStatus();
     return { commitIndex: status.commitIndex, archive: status.archive };
   },
+  localReads: async () => localReads,
   walBytesWhenFull: async () => walBytesWhenFull,
   async checkpoint() {
     const { raft } = await started.promise;
@@ -121,6 +124,12 @@ const database = await openDatabase({
     reportEvent(event.type, JSON.stringify(event));
   },
 });
+const admitsLocalRead = database.node.admitsLocalRead.bind(database.node);
+database.node.admitsLocalRead = (consistency) => {
+  const isLocal = admitsLocalRead(consistency);
+  if (isLocal) localReads += 1;
+  return isLocal;
+};
 started.resolve(database.node);
 await database.migrate([schema]);
 opened.resolve(database);

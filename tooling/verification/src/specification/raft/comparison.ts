@@ -23,7 +23,6 @@ export const raft: Comparison<State> = {
       "readsAreLinearizable",
       "lostDisksLoseNoCommit",
       "oneCluster",
-      "leaseReadsAreFresh",
       "promisesAreKept",
     ],
     seed: 1,

@@ -16,6 +16,7 @@ export class RealCluster implements System<Spec.State> {
   /** The messages that the cores have sent. They carry advice that the specification omits. */
   readonly #sent = new Map<string, Message>();
   readonly #view: Record<string, ServerView> = {};
+  #now = 0;
 
   constructor(core: Core, { world }: Spec.State) {
     this.#servers = [...world.servers.values()].map((server) => new RealServer(core, server));
@@ -23,13 +24,15 @@ export class RealCluster implements System<Spec.State> {
 
   perform(state: Spec.State): void {
     const [id, event] = state.report.event;
-    const now = state.world.now * TICK_MS;
+    // An event happens at the start of its step. The wait of a new leader passes afterwards.
+    const startedAt = this.#now;
+    this.#now = state.world.now * TICK_MS;
     for (const server of this.#servers) {
       if (server.id === id && event.tag === "Read") server.read(state.world.readCount);
-      const ignored = server.id === id ? this.#pass(event, server, now) : undefined;
+      const ignored = server.id === id ? this.#pass(event, server, startedAt) : undefined;
       const reportsCorruption = ignored !== undefined && CORRUPTION.includes(ignored);
       // Every server ends a turn in every step, and so learns the time.
-      const messages = server.endTurn(now);
+      const messages = server.endTurn(this.#now);
       for (const message of messages) this.#sent.set(describeMessage(message), message);
       this.#view[server.id] = { ...viewOf(server, messages, state), reportsCorruption };
     }
@@ -69,7 +72,6 @@ function viewOf(
     disk: viewOfStored(server.disk),
     writesInProgress: server.writes.length,
     matchIndexes: Object.fromEntries(status.peers.map(({ id, matchIndex }) => [id, matchIndex])),
-    leaseReadIndex: raft.leaseReadIndex(state.world.now * TICK_MS),
     confirmedReads: viewOfReads(server.confirmed),
     messages: viewOfMessages(messages),
     forbiddenRequests: forbidden.map(describeMessage),

@@ -35,11 +35,11 @@ export class RealServer {
   #incarnation = 1;
   #mayBootstrap = true;
 
-  constructor(core: Core, { id, promisedUntil }: Spec.Server) {
+  constructor(core: Core, { id, timerAt }: Spec.Server) {
     this.#core = core;
     this.id = id;
-    // A server of a new cluster has promised one timeout, from the time 0.
-    this.#timeoutMs = promisedUntil * TICK_MS;
+    // The timer of a new server fires after one timeout, from the time 0.
+    this.#timeoutMs = timerAt * TICK_MS;
     this.raft = this.#start(0);
   }
 
@@ -122,7 +122,6 @@ export class RealServer {
           adaptive: true,
         },
         protection: { checkQuorum: false },
-        reads: { lease: true },
         membership: { readmission: "manual" },
       },
       restored(this.disk),

@@ -36,7 +36,7 @@ export type Message = {
         "HeartbeatRequest",
         { round: number; commitIndex: number; pause: number; matchIncarnation: number }
       >
-    | Variant<"HeartbeatResponse", { round: number; promise: number }>
+    | Variant<"HeartbeatResponse", number>
     | Variant<"ReadRequest", number>
     | Variant<"ReadResponse", { request: number; index: number }>
     | Variant<"TimeoutNow">;
@@ -60,6 +60,7 @@ export type Server = Stored & {
   >;
   readonly rounds: readonly number[];
   readonly promisedUntil: number;
+  readonly timerAt: number;
 };
 
 export type Change =
@@ -89,7 +90,6 @@ export type State = {
   };
   readonly report: {
     readonly event: readonly [server: string, event: Event];
-    readonly leaseHolders: readonly string[];
     readonly goals: readonly string[];
   };
 };

@@ -10,7 +10,7 @@ import {
 } from "@quorate/core";
 import type * as Spec from "./trace.ts";
 
-/** One tick of the specification's clock. The allowed drift of a lease is less than a tick. */
+/** One tick of the specification's clock. The wait of a new leader is shorter. */
 export const TICK_MS = 100;
 export const HEARTBEAT_MS = 50;
 export const BOOTSTRAP_ENTRY: Configuration = { voters: ["a", "b", "c"], learners: [] };
@@ -91,10 +91,8 @@ export function toMessage({ sender, receiver, term, incarnation, body }: Spec.Me
       const disk = matchIncarnation > 0 && { matchIncarnation: toIncarnation(matchIncarnation) };
       return { type: "heartbeatRequest", ...header, round, commitIndex, nextWithinMs, ...disk };
     }
-    case "HeartbeatResponse": {
-      const { round, promise } = body.value;
-      return { type: "heartbeatResponse", ...header, round, promiseMs: promise * TICK_MS };
-    }
+    case "HeartbeatResponse":
+      return { type: "heartbeatResponse", ...header, round: body.value };
     case "ReadRequest":
       return { type: "readIndexRequest", ...header, requestId: body.value };
     case "ReadResponse": {

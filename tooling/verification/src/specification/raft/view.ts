@@ -22,7 +22,6 @@ export type ServerView = StoredView & {
   readonly disk: StoredView;
   readonly writesInProgress: number;
   readonly matchIndexes: Readonly<Record<string, number | undefined>>;
-  readonly leaseReadIndex: number | undefined;
   /** The index of each read that this step has confirmed. */
   readonly confirmedReads: Readonly<Record<number, number>>;
   /** The requests for votes and read indexes, and all responses, that have left in this step. */
@@ -58,7 +57,6 @@ function viewOf(server: Spec.Server, { world, report }: Spec.State): ServerView 
     disk: viewOfStored({ ...disk, log: toEntries(disk.log) }),
     writesInProgress: server.writes.length,
     matchIndexes: Object.fromEntries(peers.map(([peer, { matchIndex }]) => [peer, matchIndex])),
-    leaseReadIndex: report.leaseHolders.includes(id) ? commitIndex : undefined,
     confirmedReads: viewOfReads(report.event[0] === id ? world.confirmed : []),
     messages: viewOfMessages(world.sent.filter(({ sender }) => sender === id).map(toMessage)),
     forbiddenRequests: [],

@@ -11,7 +11,7 @@ export const codeMistakes: readonly CodeMistake[] = [
   {
     name: "a leader commits an entry of an old term by counting",
     file: `${CORE}/rules/commit.ts`,
-    correct: " || server.log.termAt(stored) !== server.term",
+    correct: " || server.log.termAt(index) !== server.term",
     wrong: "",
     differs: "commitIndex",
   },
@@ -144,27 +144,13 @@ export const codeMistakes: readonly CodeMistake[] = [
     wrong: "false",
     differs: "role",
   },
-  // Promised leases.
+  // Leases for reads.
   {
-    name: "a leader assumes that all servers have its own timeout",
-    file: `${CORE}/state/lease.ts`,
-    correct: "Math.min(promiseMs, promiseMsOf(this.options))",
-    wrong: "promiseMsOf(this.options)",
-    differs: "leaseReadIndex",
-  },
-  {
-    name: "a lease outlasts a transfer",
-    file: `${CORE}/rules/transfer.ts`,
-    correct: "leader.lease.forfeit();",
-    wrong: "",
-    differs: "leaseReadIndex",
-  },
-  {
-    name: "a restart ends a promise",
-    file: `${CORE}/raft.ts`,
-    correct: "server.leaderContactAt ??= server.now;",
-    wrong: "server.leaderContactAt ??= undefined;",
-    differs: "messages",
+    name: "the first leader waits for earlier leases",
+    file: `${CORE}/additions/read-leases.ts`,
+    correct: "log.lastIndex === 0",
+    wrong: "false",
+    differs: "commitIndex",
   },
   // Adaptive timing, and the other advisers.
   {
@@ -182,18 +168,11 @@ export const codeMistakes: readonly CodeMistake[] = [
     differs: "role",
   },
   {
-    name: "an announced pause extends the lease",
-    file: `${CORE}/rules/heartbeats.ts`,
-    correct: "leader.lease.sent(round, server.now);",
-    wrong: "leader.lease.sent(round, server.now + leader.pace.expectedPauseMs);",
-    differs: "leaseReadIndex",
-  },
-  {
     name: "the backoff replaces the election timeout",
     file: `${CORE}/additions/election-backoff.ts`,
     correct: "return timeoutMs + this.#patienceMs + share",
     wrong: "return this.#patienceMs + share",
-    differs: "timerBreaksPromise",
+    differs: "role",
   },
   {
     name: "a commit notice goes to a peer that lacks the entries",
@@ -258,20 +237,6 @@ export const codeMistakes: readonly CodeMistake[] = [
     correct: 'if (!isNewRound) return "staleResponse";',
     wrong: "",
     differs: "matchIndexes",
-  },
-  {
-    name: "a lease outlasts a change of configuration",
-    file: `${CORE}/rules/membership.ts`,
-    correct: "leader.lease.restart();",
-    wrong: "",
-    differs: "leaseReadIndex",
-  },
-  {
-    name: "a lease outlasts the leader's own timeout",
-    file: `${CORE}/state/lease.ts`,
-    correct: "Math.min(promiseMs, promiseMsOf(this.options))",
-    wrong: "from === this.options.id ? Infinity : promiseMs",
-    differs: "leaseReadIndex",
   },
   // Reads.
   {

@@ -56,17 +56,9 @@ const mistakes = [
     wrong: "ids.isMajority(INITIAL_VOTERS)",
   },
   {
-    property: "leaseReadsAreFresh",
-    name: "a leader assumes that all servers have its own timeout",
-    story: "leases with unequal timeouts",
-    file: "additions.qnt",
-    correct: "min(promised, TIMEOUT.get(s.id))",
-    wrong: "TIMEOUT.get(s.id)",
-  },
-  {
     property: "promisesAreKept",
     name: "a closed connection makes a server campaign during its promise",
-    story: "advice during a lease",
+    story: "advice during a promise",
     file: "additions.qnt",
     correct: "timerAt: s.promisedUntil }",
     wrong: "timerAt: 0 }",

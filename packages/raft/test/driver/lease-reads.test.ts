@@ -1,0 +1,155 @@
+// Reads that a lease serves without a message, on any node and on a node that runs alone.
+import type { Message } from "@quorate/contracts";
+import { rejectionOf } from "@quorate/testkit/rejection";
+import { afterEach, describe, expect, test } from "vitest";
+import type { QueryOptions } from "../../src/index.ts";
+import { TestCluster, word } from "../support/cluster.ts";
+
+let cluster: TestCluster;
+afterEach(() => cluster.close());
+
+const lease = { consistency: "lease" } as const;
+
+/** Starts three nodes, and returns the ids of the leader and of a follower. */
+async function startThree() {
+  cluster = await TestCluster.started(3);
+  const leader = await cluster.elect();
+  await cluster.clock.run(60);
+  return { leader, follower: cluster.ids.find((id) => id !== leader) ?? "" };
+}
+
+function read(id: string, options: QueryOptions = lease) {
+  return cluster.clock.settle(cluster.node(id).query("all", options));
+}
+
+describe.each(["leader", "follower"] as const)("at the %s", (role) => {
+  test("a confirmed lease read lets the next ones do without the network", async () => {
+    const id = (await startThree())[role];
+    expect(await read(id)).toMatchObject({ consistency: "linearizable" });
+    cluster.isolate(id);
+    expect(await cluster.node(id).query("all", lease)).toMatchObject({ ...lease, result: [] });
+  });
+
+  test("P67 a read asks again once the lease has ended, even if no timer has fired", async () => {
+    const id = (await startThree())[role];
+    await read(id);
+    cluster.clock.skip(23);
+    cluster.isolate(id);
+    expect(await rejectionOf(read(id))).toMatchObject({ code: "QUORATE_NO_LEADER" });
+  });
+
+  test("a linearizable read asks despite a lease", async () => {
+    const id = (await startThree())[role];
+    await read(id);
+    cluster.isolate(id);
+    const error = await rejectionOf(read(id, { forward: true }));
+    expect(error).toMatchObject({ code: "QUORATE_NO_LEADER" });
+  });
+
+  test.each([5_000, -5_000])(
+    "P87 a read asks after the wall clock has moved by %i ms",
+    async (ms) => {
+      const id = (await startThree())[role];
+      await read(id);
+      cluster.clock.moveWallTime(ms);
+      expect(await read(id)).toMatchObject({ consistency: "linearizable" });
+      await cluster.clock.run(25);
+      await read(id);
+      expect(await read(id)).toMatchObject(lease);
+    },
+  );
+
+  test("a lease read sees a write that was acknowledged during the lease", async () => {
+    const ids = await startThree();
+    await read(ids[role]);
+    await cluster.clock.settle(cluster.node(ids.leader).propose(word("x")));
+    expect(await read(ids[role])).toMatchObject({ result: ["x"] });
+  });
+});
+
+test("a follower with a lease still rejects a read that must not be forwarded", async () => {
+  const { follower } = await startThree();
+  await read(follower);
+  const error = await rejectionOf(read(follower, { ...lease, forward: false }));
+  expect(error).toMatchObject({ code: "QUORATE_NOT_LEADER" });
+});
+
+test.each([
+  { consistency: "linearizable", waits: false },
+  { consistency: "lease", waits: true },
+] as const)(
+  "a write waits for a cut-off follower after its $consistency read: $waits",
+  async ({ consistency, waits }) => {
+    const { leader, follower } = await startThree();
+    await read(follower, { consistency, forward: true });
+    cluster.isolate(follower);
+    const startMs = cluster.clock.now();
+    await cluster.clock.settle(cluster.node(leader).propose(word("x")));
+    const tookMs = cluster.clock.now() - startMs;
+    expect(tookMs > 20).toBe(waits);
+    expect(tookMs).toBeLessThanOrEqual(25);
+  },
+);
+
+describe.each(["lease", "linearizable"] as const)(
+  "a node that runs alone, at %s,",
+  (consistency) => {
+    test("reads without a turn, whatever its clocks do", async () => {
+      cluster = await TestCluster.started(1);
+      const node = cluster.node(await cluster.elect());
+      await cluster.clock.settle(node.propose(word("x")));
+      cluster.clock.moveWallTime(3_600_000);
+      expect(await node.query("all", { consistency })).toMatchObject({
+        result: ["x"],
+        consistency,
+      });
+    });
+
+    test("lets a write complete for a caller that does nothing but read", async () => {
+      cluster = await TestCluster.started(1);
+      const node = cluster.node(await cluster.elect());
+      const poll = async (): Promise<boolean> => {
+        for (let reads = 0; reads < 100_000; reads += 1) {
+          const { result } = await node.query("all", { consistency });
+          if (result.length > 0) return true;
+        }
+        return false;
+      };
+      const both = Promise.all([poll(), node.propose(word("x"))]);
+      const [hasSeenWrite] = await cluster.clock.settle(both);
+      expect(hasSeenWrite).toBe(true);
+    });
+  },
+);
+
+test("other threads get the lease before an acknowledgement or a commit leaves", async () => {
+  cluster = new TestCluster(3);
+  const shared = new Map<string, number | undefined>();
+  /** For each message that reveals an index: by how much the shared lease was behind it. */
+  const lags: number[] = [];
+  for (const id of cluster.ids) {
+    const transport = cluster.network.transport(id);
+    const send = transport.send.bind(transport);
+    transport.send = (message) => {
+      const [revealed, index] = [revealedIndex(message), shared.get(id)];
+      if (revealed !== undefined && index !== undefined) lags.push(revealed - index);
+      send(message);
+    };
+    await cluster.start(id, { transport, onLease: (now) => void shared.set(id, now?.index) });
+  }
+  const leader = await cluster.elect();
+  await cluster.clock.run(60);
+  for (const id of cluster.ids) await read(id);
+  for (const id of cluster.ids) {
+    await cluster.clock.settle(cluster.node(id).propose(word("x"), { forward: true }));
+  }
+  expect(Math.max(...lags)).toBe(0);
+  await cluster.node(leader).close();
+  expect(shared.get(leader), "a closed node has no lease").toBeUndefined();
+});
+
+function revealedIndex(message: Message): number | undefined {
+  if (message.type === "appendResponse" && message.accepted) return message.matchIndex;
+  if (message.type === "appendRequest") return message.leaderCommit;
+  return "commitIndex" in message ? message.commitIndex : undefined;
+}
