@@ -1513,6 +1513,9 @@ importers:
       '@quorate/archive-directory':
         specifier: workspace:^
         version: link:../../packages/archive-directory
+      '@quorate/better-sqlite3':
+        specifier: workspace:^
+        version: link:../../packages/better-sqlite3
       '@quorate/cli':
         specifier: workspace:^
         version: link:../../packages/cli

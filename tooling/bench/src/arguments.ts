@@ -2,7 +2,7 @@
 import assert from "node:assert";
 import { parseArgs } from "node:util";
 import { loadBenchmarks } from "./all-benchmarks.ts";
-import { type Benchmark, select } from "./measure.ts";
+import { type Benchmark, MIN_PUBLISHED_MS, SAMPLE_LENGTH, select } from "./measure.ts";
 
 export interface Options {
   /** The names as the user wrote them. */
@@ -28,7 +28,8 @@ export interface Options {
 
 const usage = `usage: bench [NAME...] [OPTION...] [--readme]
        bench --against COMMIT [--pairs N] [NAME...] [OPTION...]
-options: --json FILE, --runs N, --sample-ms MS, --keys N (of large-state),
+options: --json FILE, --runs N, --keys N (of large-state),
+         --sample-ms MS (a load on servers lasts ${SAMPLE_LENGTH} times as long),
          --database-mib N (of sqlite-large and archive-large),
          --only-quorate (leaves out etcd, Redis, PostgreSQL)`;
 
@@ -73,6 +74,8 @@ export async function readArguments(): Promise<Options> {
       assert(hasFigures, "--readme needs benchmarks of `service` or `sqlite`");
       assert(against === undefined, "--readme cannot be combined with --against");
       assert(!onlyQuorate, "--readme needs the figures of the other systems");
+      const tooShort = `--readme needs --sample-ms ${MIN_PUBLISHED_MS} or more: loads of a second`;
+      assert(sampleMs >= MIN_PUBLISHED_MS, tooShort);
     }
 
     const selected = select(known, names);

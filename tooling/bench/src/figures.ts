@@ -139,6 +139,8 @@ const keyRows: readonly Row[] = [
 ];
 
 const sqlRows: readonly Row[] = [
+  besidePostgres("Pages of 30 reads, 1 caller on each node", "page-3"),
+  besidePostgres("Page p50, quiet follower", "page-quiet"),
   besidePostgres("Web mix, 48 callers", "web-48"),
   besidePostgres("Web mix, 48 callers, stale reads", "web-stale"),
   besidePostgres("Web mix, 3 callers", "web-3"),
@@ -147,6 +149,7 @@ const sqlRows: readonly Row[] = [
   besidePostgres("Inserts, 48 callers", "insert-48"),
   besidePostgres("Inserts, 1 caller at the leader", "insert-leader"),
   besidePostgres("Inserts, 1 caller at a follower", "insert-follower"),
+  besidePostgres("Inserts, 1 caller beside readers", "insert-beside-readers"),
   besidePostgres("TPC-B as a batch, 12 callers", "tpcb-batch"),
   besidePostgres("TPC-B interactive, 12 callers", "tpcb-12"),
   besidePostgres("TPC-B interactive, 1 caller at a follower", "tpcb-follower"),
@@ -167,12 +170,40 @@ const sqlRows: readonly Row[] = [
     of: "insert-leader",
     against: ["not replicated", "insert-leader-plain"],
   },
+  {
+    title: "Pages without writes beside plain SQLite, one node",
+    of: "alone",
+    against: ["not replicated", "alone-plain"],
+  },
+  { title: "Longest write while a reading follower is paused, worst run", of: "paused", by: max },
+];
+
+const driverRows: readonly Row[] = [
+  driverBesidePostgres("Driver: pages of 30 reads, 1 caller on each node", "page-3"),
+  driverBesidePostgres("Driver: page p50, quiet follower", "page-quiet"),
+  driverBesidePostgres("Driver: inserts, 1 caller beside readers", "insert-beside-readers"),
+  {
+    title: "Driver: pages without writes, one node",
+    of: "alone-driver",
+    against: ["not replicated", "alone-plain"],
+  },
+  {
+    title: "Driver: import of 10,000 rows at the leader",
+    of: "import-leader",
+    against: ["not replicated", "import-plain"],
+  },
+  {
+    title: "Driver: import of 10,000 rows at a follower",
+    of: "import-follower",
+    against: ["not replicated", "import-plain"],
+  },
 ];
 
 /** The tables of the report. The title of a row is unique among all tables. */
 export const sections = [
   { heading: "Keys", prefix: "service", rows: keyRows },
-  { heading: "SQL", prefix: "sqlite", rows: sqlRows },
+  { heading: "SQL, with reads at the level `lease`", prefix: "sqlite", rows: sqlRows },
+  { heading: "The driver for better-sqlite3", prefix: "sqlite", rows: driverRows },
 ] as const;
 
 /** Returns the figures of which both sides were measured. */
@@ -204,4 +235,8 @@ function figureOf(
 
 function besidePostgres(title: string, of: string): Row {
   return { title, of, against: ["PostgreSQL", `${of}-postgres`] };
+}
+
+function driverBesidePostgres(title: string, load: string): Row {
+  return { ...besidePostgres(title, load), of: `${load}-driver` };
 }

@@ -3,6 +3,11 @@
 // not.
 import type { ProgramName } from "@quorate/testkit/programs";
 
+/** The length of the sample of a load, as a multiple of `--sample-ms`. */
+export const SAMPLE_LENGTH = 5;
+/** Below this `--sample-ms`, a run is a trial: a load lasts under a second, and counts are cut. */
+export const MIN_PUBLISHED_MS: number = 1000 / SAMPLE_LENGTH;
+
 export interface Benchmark {
   readonly name: string;
   readonly unit: string;

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import type { Comparison } from "./against.ts";
 import { type Figure, figuresOf, sections } from "./figures.ts";
-import type { Result, Series } from "./measure.ts";
+import { type Result, SAMPLE_LENGTH, type Series } from "./measure.ts";
 
 /** The figures of one command, with a description of its date, machine and programs. */
 export interface Run {
@@ -182,9 +182,11 @@ function markdown([head = [], ...body]: readonly (readonly string[])[]): string 
 function describeConditions({ runs, sampleMs, versions }: Setting): string {
   const date = new Date().toISOString().slice(0, 10);
   const cores = `${availableParallelism()} cores (${cpus()[0]?.model})`;
+  const loadSeconds = (SAMPLE_LENGTH * sampleMs) / 1000;
+  const flag = `\`--sample-ms ${sampleMs}\``;
   const programs = [`Node ${process.versions.node}`, ...versions];
   return [
-    `${date}: medians of ${runs} rounds with \`--sample-ms ${sampleMs}\`.`,
+    `${date}: medians of ${runs} rounds. Loads last at least ${loadSeconds} s (${flag}).`,
     `Servers and load share ${cores}.`,
     `${programs.join(", ")}.`,
   ].join("\n");

@@ -1,20 +1,19 @@
 // Puts load on running servers, and measures its rate, its latencies and its cost.
 import { setTimeout as delay } from "node:timers/promises";
 import { closedLoop, type Load, openLoop, sampleOf, type Sequence } from "./load.ts";
-import type { Sample, Sampler } from "./measure.ts";
+import { type Sample, SAMPLE_LENGTH, type Sampler } from "./measure.ts";
 import type { NativeClient, Plan } from "./native-load.ts";
 import { highestPeakMiB, ownCpuMs } from "./processes.ts";
 import type { Deployment, Member, Store } from "./systems/system.ts";
 
-/** The lengths of a sample and of the warm-up, as multiples of `--sample-ms`. */
-export const SAMPLE_LENGTH = 5;
+/** The length of the warm-up, as a multiple of `--sample-ms`. */
 const WARM_UP_LENGTH = 10;
 
 /**
  * V8 optimises the code that runs once for each log entry only after thousands of entries.
  * Concurrent writes share their entries, so only single writes warm that code up.
  *
- * The count is lower only in trial runs, with `--sample-ms` below 200.
+ * The count is lower only in trial runs, with `--sample-ms` below `MIN_PUBLISHED_MS`.
  */
 export function warmUpWrites(sampleMs: number): Sequence {
   return { count: Math.min(6000, Math.ceil(30 * sampleMs)) };
@@ -23,6 +22,19 @@ export function warmUpWrites(sampleMs: number): Sequence {
 /** The first writes of new processes. The count is lower only in trial runs. */
 export function coldWrites(sampleMs: number): Sequence {
   return { count: Math.min(500, Math.ceil(2.5 * sampleMs)) };
+}
+
+/** The rows of an import. The count is lower only in trial runs. */
+export function importedRows(sampleMs: number): number {
+  return Math.min(10_000, Math.ceil(50 * sampleMs));
+}
+
+/**
+ * The writes of 512 KiB that exceed the 192 MiB of log between two snapshots. The count is lower
+ * only in trial runs.
+ */
+export function writesPerSnapshot(sampleMs: number): number {
+  return Math.min(400, Math.ceil(2 * sampleMs));
 }
 
 /** The writes of a quiet application, whose processes fall asleep between two writes. */

@@ -7,6 +7,7 @@ const client = openPlain(":memory:");
 const shop = new Shop(client);
 await shop.createTables();
 for (const operation of Object.values(shop.operations)) await operation();
+await shop.importOrders(3);
 
 test("correct data passes", async () => {
   await expect(shop.audit(shop.written)).resolves.toBeUndefined();

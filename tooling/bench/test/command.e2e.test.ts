@@ -103,6 +103,7 @@ test.each([
   "--against HEAD --pairs 0",
   "--pairs 3",
   "--readme core",
+  "--readme sqlite --sample-ms 199",
 ])("%s is rejected with the usage", (line) => {
   expect(bench(...line.split(" "))).toMatchObject({
     status: 2,

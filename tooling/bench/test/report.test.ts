@@ -59,6 +59,11 @@ test("every row of the report names benchmarks that exist", () => {
   expect(named.filter((name) => !known.includes(name.replace(detail, "")))).toEqual([]);
 });
 
+test("no two rows have the same title, by which a run replaces them", () => {
+  const titles = sections.flatMap(({ rows }) => rows.map(({ title }) => title));
+  expect(titles).toEqual([...new Set(titles)]);
+});
+
 test("the processor time of the servers is a figure", () => {
   const measured = { "write-servers-cpu": [30], "write-etcd-servers-cpu": [90] };
   expect(figures(measured)).toMatchObject([{ value: 30, other: { value: 90 } }]);

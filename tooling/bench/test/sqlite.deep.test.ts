@@ -10,10 +10,14 @@ const briefly = { runs: 1, sampleMs: 2 };
 const patiently = { timeout: 300_000 };
 const all = sqliteBenchmarks({ usesSources: true });
 const warm = all.filter(({ group }) => group === "sqlite");
+const ofGroup = (name: string) => all.filter(({ group }) => group === name);
 
 test.for([
   { system: "SQLite", benchmarks: warm.filter(({ needs }) => needs === undefined) },
   { system: "PostgreSQL", benchmarks: warm.filter(({ needs }) => needs !== undefined) },
+  { system: "one node", benchmarks: ofGroup("sqlite-alone") },
+  { system: "an importer", benchmarks: ofGroup("sqlite-import") },
+  { system: "a cluster with a paused follower", benchmarks: ofGroup("sqlite-paused") },
 ])("$system runs every load, and passes the audit", patiently, async ({ benchmarks }, { skip }) => {
   const available = await withoutMissingPrograms(benchmarks, (reason) => skip(reason));
   const measured = (await measure(available, briefly)).map(({ name }) => name);

@@ -2,11 +2,11 @@
 // group `embedded`, an application calls its own member. In the group `port`, one client calls the
 // service over the client port. Both groups are short, so that `--against` can repeat them.
 import type { OperationName } from "../embedded-member.ts";
-import { type Benchmark, median, type Sampler } from "../measure.ts";
+import { type Benchmark, median, SAMPLE_LENGTH, type Sampler } from "../measure.ts";
 import { ask, embedded } from "../systems/embedded.ts";
 import { builtCommand, quorate, type ServiceStore } from "../systems/quorate.ts";
 import { type Deployment, sharing } from "../systems/system.ts";
-import { loaded, SAMPLE_LENGTH, warmUpWrites, withCosts } from "../workloads.ts";
+import { loaded, warmUpWrites, withCosts } from "../workloads.ts";
 import { anyKey, singleWrites, writes } from "./service.ts";
 
 interface Calls {

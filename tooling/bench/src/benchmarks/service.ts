@@ -28,6 +28,7 @@ import {
   type Shape,
   warmUpWrites,
 } from "../workloads.ts";
+import { largeValue, withLargeValues } from "./large-values.ts";
 import { coldStart, failover, type Failure, idle, starved } from "./situations.ts";
 
 type Service = System<ServiceStore>;
@@ -38,7 +39,6 @@ type Writer = (cluster: Deployment, sequence: Sequence) => Promise<Load>;
 const KEYS = 1000;
 const MANY_KEYS = 1_000_000;
 const BATCH = 100;
-const largeValue = "v".repeat(512 * 1024);
 const unit = "writes/s";
 
 const usual: Shape = { inFlight: 256, connections: 4 };
@@ -70,6 +70,7 @@ const large = loaded({
   ...fewInFlight,
   operation: (store, caller) => store.put(caller, `key-${caller}`, largeValue),
 });
+const largeToEtcd = loadedBy(etcdWrites(largeValue), fewInFlight);
 const batches = loaded<ServiceStore>({
   ...usual,
   inFlight: 32,
@@ -170,11 +171,10 @@ function otherLoads(ours: Service): readonly Benchmark[] {
   return [
     ...besideEtcd({ group: "steady", unit }, on(ours, steady), { open: on(etcd, steady) }),
     ...besideEtcd({ group: "read", unit: "reads/s" }, on(ours, reads), etcdUnder(etcdReads, usual)),
-    ...besideEtcd(
-      { group: "large", unit },
-      on(ours, large),
-      etcdUnder(etcdWrites(largeValue), fewInFlight),
-    ),
+    ...besideEtcd({ group: "large", unit }, withLargeValues(ours, large), {
+      needs: ["etcd", "h2load"],
+      open: withLargeValues(etcd, largeToEtcd),
+    }),
   ];
 }
 

@@ -1,71 +1,167 @@
 // A replicated database beside PostgreSQL with synchronous standbys, and beside plain SQLite. The
 // systems stay up and take turns. If their data is wrong at the end, no figure is reported.
 import { latencyOf } from "../load.ts";
-import type { Benchmark, Sample } from "../measure.ts";
+import { type Benchmark, type Sample, SAMPLE_LENGTH } from "../measure.ts";
 import type { Engine } from "../sql/application.ts";
 import { type Calls, Installation } from "../sql/installation.ts";
-import { coldWrites, pacedWrites, SAMPLE_LENGTH, warmUpWrites } from "../workloads.ts";
+import { coldWrites, importedRows, pacedWrites, warmUpWrites } from "../workloads.ts";
 
+type Row = Pick<Benchmark, "group" | "name" | "unit">;
 type Open = (engine: Engine["name"]) => Benchmark["open"];
-type Measure = (installation: Installation, sampleMs: number) => Promise<Sample>;
+type Measure = (installation: Installation, sampleMs: number) => Promise<number | Sample>;
 
-const loads: Readonly<Record<string, Calls & { readonly besidePlain?: true }>> = {
-  "insert-leader": { operation: "insert", callers: 1, at: "leader", besidePlain: true },
+interface Workload extends Calls {
+  /** The engines that run the load in addition to `@quorate/sqlite` and PostgreSQL. */
+  readonly also?: "plain" | "driver";
+}
+
+/** How the systems of a group are started. */
+interface Setup {
+  readonly usesSources: boolean;
+  /** The number of nodes of Quorate. Default: 3. */
+  readonly nodes?: number;
+  /** If true, single writes warm each system up before its first sample. */
+  readonly warmsWrites?: boolean;
+}
+
+const loads: Readonly<Record<string, Workload>> = {
+  "page-3": { operation: "page", callers: 3, at: "all", also: "driver" },
+  "insert-beside-readers": {
+    operation: "insert",
+    callers: 1,
+    at: "leader",
+    beside: { operation: "read", callers: 3, at: "all", pauseMs: 5 },
+    also: "driver",
+  },
+  "insert-leader": { operation: "insert", callers: 1, at: "leader", also: "plain" },
   "insert-follower": { operation: "insert", callers: 1, at: "follower" },
   "insert-48": { operation: "insert", callers: 48, at: "all" },
   "read-leader": { operation: "read", callers: 1, at: "leader" },
   "read-follower": { operation: "read", callers: 1, at: "follower" },
   "web-3": { operation: "web", callers: 3, at: "all" },
-  "web-48": { operation: "web", callers: 48, at: "all", besidePlain: true },
+  "web-48": { operation: "web", callers: 48, at: "all", also: "plain" },
   "web-stale": { operation: "staleWeb", callers: 48, at: "all" },
   "tpcb-follower": { operation: "transaction", callers: 1, at: "follower" },
   "tpcb-12": { operation: "transaction", callers: 12, at: "all" },
   "tpcb-batch": { operation: "batch", callers: 12, at: "all" },
 };
 
+/** The pause is longer than a lease, so each page must ask for a new lease. */
+const quietPages: Calls = { operation: "page", callers: 1, at: "follower", pauseMs: 40 };
+const views: Calls = { operation: "view", callers: 1, at: "leader" };
+/** The writer pauses, because a follower that is behind gets no lease. */
+const writesBesideViews: Calls = {
+  operation: "insert",
+  callers: 1,
+  at: "leader",
+  pauseMs: 2,
+  beside: { operation: "view", callers: 3, at: "all", pauseMs: 1 },
+};
+
 export function sqliteBenchmarks({ usesSources = false } = {}): readonly Benchmark[] {
-  const whenWarm = sharingWarmSystems(usesSources);
+  return [
+    ...onWarmSystems(usesSources),
+    ...onOneNode(usesSources),
+    ...imports(usesSources),
+    pausedFollower(usesSources),
+    ...onColdSystems(usesSources),
+  ];
+}
+
+function onWarmSystems(usesSources: boolean): readonly Benchmark[] {
+  const whenWarm = sharingSystems({ usesSources, warmsWrites: true });
   const rates = Object.entries(loads).flatMap(([load, calls]) => {
-    const row = { group: "sqlite", name: `sqlite-${load}`, unit: "calls/s" };
+    const unit = calls.operation === "page" ? "pages/s" : "calls/s";
+    const row = { group: "sqlite", name: `sqlite-${load}`, unit };
     const open = whenWarm((system, sampleMs) => system.measure(calls, SAMPLE_LENGTH * sampleMs));
     const plain = { ...row, name: `${row.name}-plain`, comparedTo: row.name, open: open("plain") };
-    return [...(calls.besidePlain ? [plain] : []), ...besidePostgres(row, open)];
+    return [
+      ...(calls.also === "plain" ? [plain] : []),
+      ...beside("postgres", row, open),
+      ...(calls.also === "driver" ? [driverBeside("postgres", row, open)] : []),
+    ];
   });
+  const quietRow = { group: "sqlite", name: "sqlite-page-quiet", unit: "ms" };
+  const quiet = whenWarm(async (system, sampleMs) =>
+    latencyOf(await system.run(quietPages, SAMPLE_LENGTH * sampleMs)),
+  );
   const paced = whenWarm(async (system, sampleMs) =>
     latencyOf(await system.insertOneByOne(pacedWrites(sampleMs))),
   );
+  return [
+    ...rates,
+    ...beside("postgres", quietRow, quiet),
+    driverBeside("postgres", quietRow, quiet),
+    ...beside("postgres", { group: "sqlite", name: "sqlite-paced", unit: "ms" }, paced),
+  ];
+}
+
+function onOneNode(usesSources: boolean): readonly Benchmark[] {
+  const row = { group: "sqlite-alone", name: "sqlite-alone", unit: "pages/s" };
+  const alone = sharingSystems({ usesSources, nodes: 1 });
+  const open = alone((system, sampleMs) => system.measure(views, SAMPLE_LENGTH * sampleMs));
+  return [...beside("plain", row, open), driverBeside("plain", row, open)];
+}
+
+/** Imports have systems of their own, because their rows would slow the other loads. */
+function imports(usesSources: boolean): readonly Benchmark[] {
+  const shared = sharingSystems({ usesSources });
+  const importAt = (at: "leader" | "follower") =>
+    shared((system, sampleMs) =>
+      system.importOrders(at, { rows: importedRows(sampleMs), forMs: SAMPLE_LENGTH * sampleMs }),
+    );
+  const row = { group: "sqlite-import", unit: "ms" };
+  const driver = { ...row, comparedTo: "sqlite-import-plain" };
+  return [
+    { ...driver, name: "sqlite-import-leader", open: importAt("leader")("driver") },
+    { ...driver, name: "sqlite-import-follower", open: importAt("follower")("driver") },
+    { ...row, name: "sqlite-import-plain", open: importAt("leader")("plain") },
+  ];
+}
+
+/** The longest write while a follower with a lease is paused. It must not exceed 100 ms. */
+function pausedFollower(usesSources: boolean): Benchmark {
+  const open = sharingSystems({ usesSources })((system, sampleMs) =>
+    system.longestWithPausedFollower(writesBesideViews, SAMPLE_LENGTH * sampleMs),
+  );
+  return { group: "sqlite-paused", name: "sqlite-paused", unit: "ms", open: open("quorate") };
+}
+
+function onColdSystems(usesSources: boolean): readonly Benchmark[] {
   const cold: Open = (name) => () => async (sampleMs, isWarmUp) => {
     if (isWarmUp) return Number.NaN;
     await using resources = new AsyncDisposableStack();
     const system = await Installation.start({ name, usesSources }, resources);
     return latencyOf(await system.insertOneByOne(coldWrites(sampleMs)));
   };
-  return [
-    ...rates,
-    ...besidePostgres({ group: "sqlite", name: "sqlite-paced", unit: "ms" }, paced),
-    ...besidePostgres({ group: "sqlite-cold", name: "sqlite-cold", unit: "ms" }, cold),
-  ];
+  return beside("postgres", { group: "sqlite-cold", name: "sqlite-cold", unit: "ms" }, cold);
 }
 
-/** The first sample of a group starts each system and warms it up. The later samples share it. */
-function sharingWarmSystems(usesSources: boolean): (measure: Measure) => Open {
+/** The first sample of a group starts each system. The later samples share it. */
+function sharingSystems({ warmsWrites = false, ...setup }: Setup): (measure: Measure) => Open {
   const running = new Map<Engine["name"], Installation>();
   return (measure) => (name) => (resources) => async (sampleMs) => {
     let system = running.get(name);
     if (system === undefined) {
-      system = await Installation.start({ name, usesSources }, resources);
+      system = await Installation.start({ name, ...setup }, resources);
       running.set(name, system);
       resources.defer(() => void running.delete(name));
-      await system.insertOneByOne(warmUpWrites(sampleMs));
+      if (warmsWrites) await system.insertOneByOne(warmUpWrites(sampleMs));
     }
     return measure(system, sampleMs);
   };
 }
 
-function besidePostgres(row: Omit<Benchmark, "open">, open: Open): readonly Benchmark[] {
-  const theirName = `${row.name}-postgres`;
+function beside(other: "postgres" | "plain", row: Row, open: Open): readonly Benchmark[] {
+  const theirName = `${row.name}-${other}`;
+  const needs = other === "postgres" ? [other] : undefined;
   return [
     { ...row, comparedTo: theirName, open: open("quorate") },
-    { ...row, name: theirName, needs: ["postgres"], open: open("postgres") },
+    { ...row, name: theirName, needs, open: open(other) },
   ];
+}
+
+function driverBeside(other: "postgres" | "plain", row: Row, open: Open): Benchmark {
+  const comparedTo = `${row.name}-${other}`;
+  return { ...row, name: `${row.name}-driver`, comparedTo, open: open("driver") };
 }

@@ -1,21 +1,32 @@
 // One process of an application that generates its own SQL load: `application SETTINGS_AS_JSON`.
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
 import { serveActions } from "../control-port.ts";
 import { closedLoop, oneByOne, type Sequence } from "../load.ts";
 import { type OperationName, Shop, type SqlClient, type Written } from "./shop.ts";
 
 export type Engine =
-  | { readonly name: "quorate" | "plain" }
+  | { readonly name: "quorate" | "driver" | "plain" }
   | { readonly name: "postgres"; readonly url: string };
 
 interface Settings {
   readonly id: string;
   readonly members: Readonly<Record<string, string>>;
   readonly controlPort: number;
+  readonly adminPort: number;
   readonly engine: Engine;
 }
 
+export interface Plan {
+  readonly operation: OperationName;
+  readonly callers: number;
+  readonly forMs: number;
+  /** The time that a caller waits after each operation. It is not a part of the latency. */
+  readonly pauseMs: number | undefined;
+}
+
 export type Actions = typeof actions;
+
+const writes: ReadonlySet<OperationName> = new Set(["insert", "transaction", "batch"]);
 
 const settings: Settings = JSON.parse(process.argv[2] ?? "");
 const client = await openClient(settings);
@@ -29,18 +40,21 @@ const actions = {
   /** Waits until stale reads see all acknowledged writes. */
   catchUp: () => shop.operations.read(),
   insertOneByOne: (sequence: Sequence) => oneByOne(shop.operations.insert, sequence),
+  importOrders: ({ rows, forMs }: { rows: number; forMs: number }) =>
+    closedLoop(() => shop.importOrders(rows), 1, forMs),
 
   /** Returns every latency, because the percentiles of several processes cannot be merged. */
-  async load(plan: { operation: OperationName; callers: number; forMs: number }) {
+  async load(plan: Plan) {
     const operation = shop.operations[plan.operation];
-    const isWeb = plan.operation === "web" || plan.operation === "staleWeb";
+    // A real request comes from the event loop. Calls without IO would keep it from running.
+    const mustYield = !writes.has(plan.operation) || settings.engine.name === "driver";
     const latenciesMs: number[] = [];
     const request = async (): Promise<void> => {
       const requestedAtMs = performance.now();
       await operation();
       latenciesMs.push(performance.now() - requestedAtMs);
-      // A real request comes from the event loop. Reads without IO would keep it from running.
-      if (isWeb) await nextTurn();
+      if (plan.pauseMs !== undefined) await delay(plan.pauseMs);
+      else if (mustYield) await nextTurn();
     };
     const startMs = performance.now();
     await closedLoop(request, plan.callers, plan.forMs);
@@ -49,10 +63,12 @@ const actions = {
 };
 
 /** Loads only one client: with `--against`, the other commit may lack the package `pg`. */
-async function openClient({ engine, id, members }: Settings): Promise<SqlClient> {
+async function openClient({ engine, id, members, adminPort }: Settings): Promise<SqlClient> {
   switch (engine.name) {
     case "quorate":
       return (await import("./quorate-client.ts")).openQuorate(id, members);
+    case "driver":
+      return (await import("./driver-client.ts")).openDriver({ id, members, adminPort });
     case "postgres":
       return (await import("./postgres-client.ts")).openPostgres(engine.url);
     case "plain":

@@ -1,11 +1,12 @@
 // The running processes of one SQL system: its applications, and the servers that they need.
+import { setTimeout as delay } from "node:timers/promises";
 import { type Ask, askForAction } from "../control-port.ts";
 import { type Load, loadOf, sampleOf, type Sequence } from "../load.ts";
 import type { Sample } from "../measure.ts";
 import { cpuMs, withChildren } from "../processes.ts";
 import { startPostgres } from "../systems/postgres.ts";
 import { membersOf } from "../systems/sqlite.ts";
-import { Deployment } from "../systems/system.ts";
+import { Deployment, type Roles } from "../systems/system.ts";
 import type { Actions, Engine } from "./application.ts";
 import type { OperationName } from "./shop.ts";
 
@@ -14,6 +15,21 @@ export interface Calls {
   /** The number of callers in all processes together. */
   readonly callers: number;
   readonly at: "leader" | "follower" | "all";
+  /** The time that a caller waits after each operation. */
+  readonly pauseMs?: number;
+  /** Calls that run at the same time, and are not measured. */
+  readonly beside?: Calls;
+}
+
+interface Setup {
+  readonly name: Engine["name"];
+  readonly usesSources: boolean;
+  /** The number of applications. Default: 3. Plain SQLite always has one. */
+  readonly nodes?: number;
+}
+
+interface SqlLoad extends Load {
+  readonly longestMs: number;
 }
 
 const ask: Ask<Actions> = askForAction;
@@ -29,12 +45,14 @@ export class Installation {
 
   /** Starts a system and fills its tables. Disposing of `resources` audits and stops it. */
   static async start(
-    { name, usesSources }: { readonly name: Engine["name"]; readonly usesSources: boolean },
+    { name, usesSources, nodes = 3 }: Setup,
     resources: AsyncDisposableStack,
   ): Promise<Installation> {
     const engine = name === "postgres" ? { name, ...(await startPostgres(resources)) } : { name };
     const system = membersOf("sql/application", { usesSources, engine });
-    const applications = resources.use(await Deployment.start(system, name === "plain" ? 1 : 3));
+    const applications = resources.use(
+      await Deployment.start(system, name === "plain" ? 1 : nodes),
+    );
     const { leader } = await applications.roles();
     await ask(leader, "createTables");
     for (const member of applications.members) await ask(member, "catchUp");
@@ -51,23 +69,60 @@ export class Installation {
     return ask(leader, "insertOneByOne", sequence);
   }
 
-  /** Returns the rate. The detail `cpu` includes the servers and the applications. */
-  async measure({ operation, callers, at }: Calls, forMs: number): Promise<Sample> {
+  /** Repeats an import for `forMs`, and returns its median time. */
+  async importOrders(
+    at: "leader" | "follower",
+    plan: { readonly rows: number; readonly forMs: number },
+  ): Promise<number> {
     const roles = await this.#applications.roles();
-    const members = at === "all" ? this.#applications.members : [roles[at]];
-    const plan = { operation, callers: callers / members.length, forMs };
+    const { latenciesMs } = await ask(roles[at], "importOrders", plan);
+    return latenciesMs.p50;
+  }
+
+  async run(calls: Calls, forMs: number): Promise<Load> {
+    return this.#run(calls, await this.#applications.roles(), forMs);
+  }
+
+  /** Returns the rate. The detail `cpu` includes the servers and the applications. */
+  async measure(calls: Calls, forMs: number): Promise<Sample> {
+    const roles = await this.#applications.roles();
     const pids = withChildren([...this.#applications.pids, ...this.#serverPids]);
 
     const cpuBeforeMs = cpuMs(pids);
-    const results = await Promise.all(members.map((member) => ask(member, "load", plan)));
+    const load = await this.#run(calls, roles, forMs);
     const usedMs = cpuMs(pids) - cpuBeforeMs;
+
+    const { value, details } = sampleOf(load);
+    const cpu = [(1000 * usedMs) / load.completed, "µs/call"] as const;
+    return { value, details: { ...details, longest: [load.longestMs, "ms"], cpu } };
+  }
+
+  /** Pauses a follower during the middle half of the calls. Returns the longest call in ms. */
+  async longestWithPausedFollower(calls: Calls, forMs: number): Promise<number> {
+    const roles = await this.#applications.roles();
+    const pause = async (): Promise<void> => {
+      await delay(forMs / 4);
+      await this.#applications.signal(roles.follower, "SIGSTOP");
+      await delay(forMs / 2);
+      await this.#applications.signal(roles.follower, "SIGCONT");
+    };
+    const [{ longestMs }] = await Promise.all([this.#run(calls, roles, forMs), pause()]);
+    return longestMs;
+  }
+
+  async #run(calls: Calls, roles: Roles, forMs: number): Promise<SqlLoad> {
+    const { operation, callers, at, pauseMs, beside } = calls;
+    const members = at === "all" ? this.#applications.members : [roles[at]];
+    const plan = { operation, callers: callers / members.length, forMs, pauseMs };
+    const [results] = await Promise.all([
+      Promise.all(members.map((member) => ask(member, "load", plan))),
+      beside && this.#run(beside, roles, forMs),
+    ]);
 
     const latenciesMs = results.flatMap((result) => result.latenciesMs);
     const elapsedMs = Math.max(...results.map((result) => result.elapsedMs));
-    const { value, details } = sampleOf(loadOf(latenciesMs, elapsedMs));
     const longestMs = latenciesMs.reduce((longest, each) => Math.max(longest, each));
-    const cpu = [(1000 * usedMs) / latenciesMs.length, "µs/call"] as const;
-    return { value, details: { ...details, longest: [longestMs, "ms"], cpu } };
+    return { ...loadOf(latenciesMs, elapsedMs), longestMs };
   }
 
   async #audit(): Promise<void> {

@@ -29,6 +29,7 @@ const ORDERS = 50_000;
 const CUSTOMERS = 10_000;
 /** The tables of TPC-B that hold a balance, with their numbers of rows. */
 const bank = { branches: 10, tellers: 100, accounts: 100_000 };
+const READS_PER_PAGE = 30;
 const item = "v".repeat(100);
 const filler = "v".repeat(84);
 
@@ -39,10 +40,13 @@ export class Shop {
     read: () => readOrder(this.#client.query),
     web: () => this.#webRequest(this.#client.query),
     staleWeb: () => this.#webRequest(this.#client.staleQuery),
+    view: () => readPage(this.#client.query),
+    page: () => this.#page(),
     transaction: () => this.#transfer(this.#client.transaction),
     batch: () => this.#transfer(this.#client.batch),
   };
   readonly #client: SqlClient;
+  #pages = 0;
 
   constructor(client: SqlClient) {
     this.#client = client;
@@ -50,6 +54,12 @@ export class Shop {
 
   async createTables(): Promise<void> {
     for (const sql of schemaFor(this.#client.dialect)) await this.#client.query({ sql });
+  }
+
+  /** Inserts orders in one transaction, with one statement for each. */
+  async importOrders(rows: number): Promise<void> {
+    await this.#client.transaction(Array.from({ length: rows }, newOrder));
+    this.written.orders += rows;
   }
 
   /** Rejects unless each write of all processes took effect exactly once, and completely. */
@@ -74,9 +84,15 @@ export class Shop {
   }
 
   async #insertOrder(): Promise<void> {
-    const sql = "insert into orders (customer, item) values (?, ?)";
-    await this.#client.query({ sql, values: [anyUpTo(CUSTOMERS), item] });
+    await this.#client.query(newOrder());
     this.written.orders += 1;
+  }
+
+  /** Every tenth page ends with an insert. */
+  async #page(): Promise<void> {
+    await readPage(this.#client.query);
+    this.#pages += 1;
+    if (this.#pages % 10 === 0) await this.#insertOrder();
   }
 
   /** The web mix: 70 % reads by key, 20 % short lists and 10 % inserts. */
@@ -101,6 +117,18 @@ export class Shop {
       { sql: "insert into history values (?, ?, ?, ?)", values: [account, teller, branch, delta] },
     ]);
     this.written.transfers += 1;
+  }
+}
+
+function newOrder(): Statement {
+  const sql = "insert into orders (customer, item) values (?, ?)";
+  return { sql, values: [anyUpTo(CUSTOMERS), item] };
+}
+
+/** Each read waits for the previous one. Every fifth read is a list. */
+async function readPage(query: Query): Promise<void> {
+  for (let read = 1; read <= READS_PER_PAGE; read += 1) {
+    await (read % 5 === 0 ? listOrders(query) : readOrder(query));
   }
 }
 

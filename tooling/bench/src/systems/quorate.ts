@@ -19,12 +19,12 @@ export interface ServiceStore extends Store {
 
 let isBuilt = false;
 
-/** Builds the service, the package for SQLite and the packages that they use, once. */
+/** Builds the service, the packages for SQLite and the packages that they use, once. */
 export function build(): void {
   if (isBuilt) return;
   const turbo = join(root, "node_modules/.bin/turbo");
   const env = { ...process.env, TURBO_TELEMETRY_DISABLED: "1" };
-  const args = ["run", "build", "--filter=@quorate/counter...", "--filter=@quorate/sqlite*..."];
+  const args = ["run", "build", "--filter=@quorate/counter...", "--filter=@quorate/*sqlite*..."];
   execFileSync(turbo, args, { cwd: root, encoding: "utf8", env, stdio: "pipe" });
   isBuilt = true;
 }

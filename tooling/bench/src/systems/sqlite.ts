@@ -24,7 +24,7 @@ export function membersOf(
   { usesSources, from, archive, engine }: MemberOptions,
 ): System {
   return {
-    command({ id, http }, all) {
+    command({ id, http, client }, all) {
       if (!usesSources) build();
       const settings: Settings = {
         id,
@@ -35,7 +35,8 @@ export function membersOf(
       };
       const nodeFlags = usesSources ? ["--conditions=quorate-source"] : [];
       const path = join(import.meta.dirname, `../${program}.ts`);
-      return [process.execPath, ...nodeFlags, path, JSON.stringify({ ...settings, engine })];
+      const argument = JSON.stringify({ ...settings, engine, adminPort: client });
+      return [process.execPath, ...nodeFlags, path, argument];
     },
     status: (member) => ask(member, "status"),
     connect() {
