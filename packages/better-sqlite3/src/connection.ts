@@ -6,8 +6,17 @@ import { rememberFile } from "./file/deletion.ts";
 import { Functions } from "./functions.ts";
 import type { NodeHandle } from "./link/node-handle.ts";
 import { RemoteSession } from "./link/remote-session.ts";
+import type { LocalCaller } from "./local-reads.ts";
 import { nodeFor, release } from "./nodes.ts";
-import type { FunctionTraits, Methods, Target } from "./protocol.ts";
+import type {
+  Column,
+  Executed,
+  Execution,
+  FunctionTraits,
+  Methods,
+  Prepared,
+  Target,
+} from "./protocol.ts";
 
 type Logger = (sql: string) => void;
 
@@ -37,6 +46,22 @@ export class Connection {
     return this.#session.isInTransaction;
   }
 
+  prepare(sql: string): Prepared {
+    const caller = this.#localCaller();
+    return (caller && this.#node.localReads?.prepare(sql, caller)) ?? this.call("prepare", sql);
+  }
+
+  columns(sql: string): Column[] {
+    const caller = this.#localCaller();
+    return (caller && this.#node.localReads?.columns(sql, caller)) ?? this.call("columns", sql);
+  }
+
+  execute(execution: Execution): Executed {
+    const caller = execution.isReadonly ? this.#localCaller() : undefined;
+    const executed = caller && this.#node.localReads?.execute(execution, caller);
+    return executed ?? this.call("execute", execution);
+  }
+
   /** Blocks until the method has ended in the node's thread. */
   call<Method extends keyof Methods>(
     method: Method,
@@ -46,6 +71,7 @@ export class Connection {
     const { value, failure } = this.#session.call({ method, args }, (callback) =>
       this.functions.respond(callback),
     );
+    if (method === "execute" || method === "executeScript") this.#node.onRemoteStatement();
     this.functions.endStatement();
     if (failure !== undefined) throw errorOf(failure);
     // The thread has called the same method.
@@ -92,6 +118,14 @@ export class Connection {
   checkNoIterators(): void {
     if (this.openIterators > 0) throw busy();
   }
+
+  #localCaller(): LocalCaller | undefined {
+    this.checkOpen();
+    const state = this.#session.localState;
+    return state && { saved: state.saved, consistency: state.consistency, borrow: this.#borrow };
+  }
+
+  readonly #borrow: LocalCaller["borrow"] = (need, held) => this.call("borrow", need, held);
 }
 
 function busy(): TypeError {

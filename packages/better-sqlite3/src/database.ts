@@ -44,6 +44,7 @@ export class Database {
       mustExist: booleanOption(given, "fileMustExist") || this.readonly,
       timeoutMs: given.timeout ?? 0,
       beginsImmediate: beginsImmediate(),
+      consistency: given.consistency,
       replicationVariables: replicationVariables(),
       listen: process.env["QUORATE_LISTEN"] || undefined,
     };
@@ -207,7 +208,7 @@ export class Database {
 
 function checkOptions(options: Options): void {
   checkType(options, "object", "second");
-  const { timeout = 0, verbose, nativeBinding } = options;
+  const { timeout = 0, verbose, nativeBinding, consistency = "lease" } = options;
   if ("readOnly" in options) {
     throw new TypeError('Misspelled option "readOnly" should be "readonly"');
   }
@@ -222,6 +223,9 @@ function checkOptions(options: Options): void {
   }
   if (typeof (verbose ?? checkOptions) !== "function") {
     throw new TypeError('Expected the "verbose" option to be a function');
+  }
+  if (consistency !== "lease" && consistency !== "linearizable") {
+    throw new TypeError('Expected the "consistency" option to be "lease" or "linearizable"');
   }
   // The addon may be a build that encrypts, and the data would silently be stored in plain text.
   if (nativeBinding) {

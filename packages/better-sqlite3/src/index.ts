@@ -1,10 +1,11 @@
 // The interface of better-sqlite3 on a replicated database. The node runs in another thread, and
-// each call blocks until that thread responds.
+// each call blocks until that thread responds. Only queries and `prepare` need no such hop.
 //
 //   register.ts, hooks.ts, constructor.ts       the preload, and the choice of the original
 //   nodes.ts, variables.ts, unreplicated.ts     which file is replicated, and when its node runs
 //   database.ts, statement.ts, transaction.ts   the interface for applications
 //   parameters.ts, rows.ts, functions.ts        values, by the rules of better-sqlite3
+//   local-reads.ts                              the calls without a hop
 //   connection.ts, link/, protocol.ts           the blocking calls
 //   supervisor/                                 runs the node, or reaches it in another process
 //   thread/                                     the node's thread

@@ -11,6 +11,11 @@ export type Options = {
   timeout?: number | undefined;
   /** Called with each statement before it runs. */
   verbose?: ((sql: string) => void) | undefined;
+  /**
+   * The level of this connection's reads. With `"linearizable"`, each read of a cluster asks the
+   * leader, and depends on no clock. Default: that of `QUORATE_OPTIONS_FILE`, or `"lease"`.
+   */
+  consistency?: "lease" | "linearizable" | undefined;
   /** Rejected, because the node uses the SQLite of Node. */
   nativeBinding?: string | undefined;
 };

@@ -2,10 +2,17 @@
 // until one arrives.
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
-import type { Origin, SavedSession, Value } from "@quorate/sqlite/internal";
+import type {
+  LentVersion,
+  Loan,
+  Origin,
+  SavedSession,
+  SqlConsistency,
+  Value,
+} from "@quorate/sqlite/internal";
 
 /** Raise it with every change of a message: a command and its server may be different releases. */
-export const PROTOCOL_VERSION = 1;
+export const PROTOCOL_VERSION = 2;
 
 /** The absolute paths of a program's file, and of the directory that holds its database. */
 export type Place = { readonly file: string; readonly directory: string };
@@ -18,6 +25,8 @@ export type Target = {
   readonly mustExist: boolean;
   readonly timeoutMs: number;
   readonly beginsImmediate: boolean;
+  /** Undefined for the level of the node. */
+  readonly consistency: SqlConsistency | undefined;
   readonly replicationVariables: readonly string[];
   /** The value of `QUORATE_LISTEN`, which tells the nodes of one machine apart. */
   readonly listen: string | undefined;
@@ -60,6 +69,11 @@ export type Methods = {
   prepare(sql: string): Promise<Prepared>;
   columns(sql: string): Promise<Column[]>;
   execute(execution: Execution): Promise<Executed>;
+  /**
+   * Lends a version for local-reads.ts. For `rows`, it is current for one read, which has begun.
+   * Returns undefined if the node of another thread has taken over.
+   */
+  borrow(need: "schema" | "rows", held: LentVersion | undefined): Promise<Loan | undefined>;
   executeScript(script: string): Promise<void>;
   /** Returns each statement of `sql`, with the values in place of its parameters. */
   expand(sql: string, values: readonly Value[]): string[];
@@ -117,6 +131,8 @@ export type Response = {
   readonly value?: unknown;
   readonly failure?: Failure;
   readonly session?: SavedSession | undefined;
+  /** Present while the connection may use local-reads.ts: the level of its reads. */
+  readonly localLevel?: SqlConsistency | undefined;
 };
 
 /** The last message of a node that stops in order. It has responded to each call that has run. */
@@ -176,7 +192,12 @@ export function receive({ port, received }: End, otherwise?: () => unknown): unk
 export type NodeData = Place & {
   /** The option `timeout` of the connection for which the node starts, or 0. */
   readonly timeoutMs: number;
+  /** Raised whenever the application's thread must stop reading the version that it was lent. */
+  readonly revocations: Int32Array;
 };
+
+/** A link for the node's thread. A guest shares no memory with that thread. */
+export type Attachment = { readonly end: End; readonly isGuest: boolean };
 
 export type SupervisorData = {
   readonly node: NodeData;

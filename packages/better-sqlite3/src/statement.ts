@@ -1,5 +1,5 @@
-// A prepared statement. It holds only its SQL and its settings, because the node compiles and
-// caches statements wherever they run.
+// A prepared statement. It holds only its SQL and its settings, because statements are compiled
+// and cached wherever they run.
 
 import type { Value } from "@quorate/sqlite/internal";
 import type { Connection } from "./connection.ts";
@@ -36,7 +36,7 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
 
   /** @internal */
   constructor(database: Owner, connection: Connection, source: string) {
-    const prepared = connection.call("prepare", source);
+    const prepared = connection.prepare(source);
     this.database = database;
     this.source = source;
     this.reader = prepared.returnsRows;
@@ -134,7 +134,7 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
 
   columns(): ColumnDefinition[] {
     this.#checkIsForRows("columns");
-    return this.#connection.call("columns", this.source);
+    return this.#connection.columns(this.source);
   }
 
   /** Returns the SQL, with the values of `bind` in place of its parameters. */
@@ -155,7 +155,7 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
   #execute(values: readonly Value[], maxRows: number): Executed {
     const { source: sql, readonly: isReadonly } = this;
     this.#connection.log(sql, values);
-    return this.#connection.call("execute", { sql, values, isReadonly, maxRows });
+    return this.#connection.execute({ sql, values, isReadonly, maxRows });
   }
 
   #valuesOf(args: readonly unknown[]): readonly Value[] {

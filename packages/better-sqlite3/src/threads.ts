@@ -1,8 +1,9 @@
-// Starts the threads of this package, and checks that the runtime can run them.
+// Starts the threads of this package, loads its late module, and checks that the runtime fits.
 
 import { existsSync } from "node:fs";
 import { getEnvironmentData, SHARE_ENV, setEnvironmentData, Worker } from "node:worker_threads";
 import { errorOf } from "./errors.ts";
+import type * as localReads from "./local-reads.ts";
 
 const OWN_THREAD = "quorate.driverThread";
 
@@ -20,6 +21,23 @@ export function startThread(folder: "supervisor" | "thread", workerData: unknown
     return new Worker(scriptFor(folder), options);
   } finally {
     setEnvironmentData(OWN_THREAD, isOwnThread);
+  }
+}
+
+/**
+ * That module needs a large part of @quorate/sqlite. With a static import, every process that
+ * inherits the preload would load it, and an old Node would fail before `checkRuntime`.
+ *
+ * Returns undefined if Node refuses, as while an `import()` is loading one of the same modules.
+ */
+export function loadLocalReads(): typeof localReads | undefined {
+  const { url } = import.meta;
+  // Test runners replace the imported `createRequire` by one that cannot load an ES module.
+  const require = process.getBuiltinModule("node:module").createRequire(url);
+  try {
+    return require(/\.ts(\?.*)?$/.test(url) ? "./local-reads.ts" : "./local-reads.js");
+  } catch {
+    return undefined;
   }
 }
 

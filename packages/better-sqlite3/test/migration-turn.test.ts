@@ -11,7 +11,7 @@ afterEach(() => void vi.useRealTimers());
 
 /** Returns the turns of two nodes, and the state that they share. */
 function twoNodes() {
-  const shared = { isLocked: false, schemaVersion: 0 };
+  const shared = { isLocked: false, schemaVersion: 0, localReadEndsAtMs: -Infinity };
   const release = async () => {
     shared.isLocked = false;
   };
@@ -23,6 +23,7 @@ function twoNodes() {
   const parts = {
     locks: { tryAcquire } as unknown as Locks,
     isInTransaction: () => false,
+    msSinceLocalRead: () => Math.max(0, performance.now() - shared.localReadEndsAtMs),
     schemaVersion: async () => shared.schemaVersion,
     timeoutMs: 15_000,
   };
@@ -65,4 +66,16 @@ test("the wait for the turn fails after its timeout", async () => {
   await keepBusy(first, () => (shared.schemaVersion += 1));
 
   expect(onFailure.mock.calls).toMatchObject([[{ code: "SQLITE_BUSY", outcome: "none" }]]);
+});
+
+test("a node keeps its turn during a long read in the application's thread", async () => {
+  const { shared, first } = twoNodes();
+  await first.take(CREATE);
+  shared.localReadEndsAtMs = performance.now() + 5000;
+
+  await vi.advanceTimersByTimeAsync(6900);
+  expect(shared.isLocked).toBe(true);
+
+  await vi.advanceTimersByTimeAsync(200);
+  expect(shared.isLocked).toBe(false);
 });

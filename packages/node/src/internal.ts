@@ -7,6 +7,7 @@ export { replayDatabase } from "./calls/committed/database-replay.ts";
 export { nodeOptions } from "./options.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";
 export type { RaftSetup } from "./state/state-raft.ts";
+export { LeaseBorrower, type LentLease } from "./worker/lent-lease.ts";
 export { LongWork } from "./worker/long-work.ts";
 export { memoryOfProcess } from "./state/memory.ts";
 export type { DatabaseNode } from "./state-node.ts";

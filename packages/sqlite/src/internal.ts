@@ -1,9 +1,15 @@
 // Sessions and the parts of statements, for @quorate/better-sqlite3. They trust their arguments.
 
+export type { SqlConsistency } from "./calls/driver.ts";
+export type { SetupStep } from "./killable/protocol.ts";
+export { RecordedSetup } from "./killable/recorded-setup.ts";
+export { Borrower } from "./lending/borrower.ts";
+export { Lender, type LentVersion, type Loan } from "./lending/lender.ts";
 export { parametersOf } from "./parameter-check.ts";
 export { controlOf, traitsOfPragma } from "./sessions/control.ts";
 export { splitScript } from "./sessions/script.ts";
 export { type SavedSession, Session } from "./sessions/session.ts";
+export { asksForPreviousWrite, Settings } from "./sessions/settings.ts";
 export { categoryOf, isQuery } from "./sql/categories.ts";
 export type { Setup } from "./sql/connection.ts";
 export {
@@ -12,6 +18,7 @@ export {
   noResult,
   type Origin,
   type Result,
+  type SessionState,
   type Statement,
   type Value,
 } from "./sql/statement.ts";

@@ -2,8 +2,9 @@
 // the exit of the process.
 
 import type { Worker } from "node:worker_threads";
+import type { LocalReads } from "../local-reads.ts";
 import { newCounter, type NodeData, type SupervisorData } from "../protocol.ts";
-import { checkRuntime, notStarted, startThread } from "../threads.ts";
+import { checkRuntime, loadLocalReads, notStarted, startThread } from "../threads.ts";
 import { Link } from "./link.ts";
 
 /** A thread starts within seconds, unless a preloaded module fails in it. */
@@ -17,10 +18,13 @@ export class NodeHandle {
   connectionCount = 0;
   readonly #supervisor: Worker;
   readonly #stopped = newCounter();
+  readonly #revocations = newCounter();
   #link: Link | undefined;
+  #localReads: LocalReads | undefined;
 
-  constructor(node: NodeData, start: "atLoad" | "atFirstCall") {
+  constructor(data: Omit<NodeData, "revocations">, start: "atLoad" | "atFirstCall") {
     checkRuntime();
+    const node = { ...data, revocations: this.#revocations };
     this.directory = node.directory;
     const counters = { started: newCounter(), stopped: this.#stopped };
     this.#supervisor = startSupervisor({ node, isEager: start === "atLoad", ...counters });
@@ -34,10 +38,25 @@ export class NodeHandle {
     return this.#link?.isInCall === true;
   }
 
+  /** All connections share them. Undefined if their module cannot be loaded at this moment. */
+  get localReads(): LocalReads | undefined {
+    if (this.#localReads !== undefined) return this.#localReads;
+    const loaded = loadLocalReads();
+    this.#localReads = loaded && new loaded.LocalReads(this.#revocations);
+    return this.#localReads;
+  }
+
+  /** Call it after each statement that the node has run. */
+  onRemoteStatement(): void {
+    this.#localReads?.onRemoteStatement();
+  }
+
   /** The link that all connections share. After the end of a node, this is a new one. */
   get link(): Link {
     this.#listenLastForExit();
     if (this.#link === undefined || this.#link.ending !== undefined) {
+      // The next node could not start beside a connection to the files of the last one.
+      this.#localReads?.close();
       this.#link?.close();
       this.#link = this.newLink();
     }
@@ -55,6 +74,7 @@ export class NodeHandle {
     if (this.isInCall) return;
     process.off("exit", this.stop);
     process.off("newListener", this.#onNewListener);
+    this.#localReads?.close();
     this.#supervisor.postMessage("stop", []);
     Atomics.wait(this.#stopped, 0, 0, STOP_LIMIT_MS);
   };

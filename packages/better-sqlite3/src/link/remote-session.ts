@@ -4,7 +4,7 @@
 // response is sent again. Only a node can tell from the SQL whether that is safe, so the call says
 // that it may have run.
 
-import type { SavedSession } from "@quorate/sqlite/internal";
+import type { SavedSession, SqlConsistency } from "@quorate/sqlite/internal";
 import type { Call, Ending, FunctionTraits, Response, Target } from "../protocol.ts";
 import type { Link, OnCallback } from "./link.ts";
 import type { NodeHandle } from "./node-handle.ts";
@@ -25,6 +25,7 @@ export class RemoteSession {
   /** The link on which the session is open. */
   #link: Link | undefined;
   #saved: SavedSession | undefined;
+  #localLevel: SqlConsistency | undefined;
 
   constructor(node: NodeHandle, target: Target) {
     lastId += 1;
@@ -35,6 +36,13 @@ export class RemoteSession {
 
   get isInTransaction(): boolean {
     return this.#saved?.transaction !== undefined;
+  }
+
+  /** Undefined while the node must run every statement of this session. */
+  get localState(): { saved: SavedSession; consistency: SqlConsistency } | undefined {
+    const saved = this.#saved;
+    const consistency = this.#localLevel;
+    return saved && consistency && { saved, consistency };
   }
 
   open(): Result {
@@ -50,7 +58,7 @@ export class RemoteSession {
       if (opened?.failure !== undefined) return opened;
       const reply = link.call({ type: "call", id: this.#id, ...call, mayHaveRun }, onCallback);
       hasResponse = reply.type === "response";
-      if (reply.type === "response") this.#saved = reply.session;
+      if (reply.type === "response") this.#adopt(reply);
       else mayHaveRun ||= !link.hasHadGoodbye;
       return reply;
     });
@@ -69,9 +77,14 @@ export class RemoteSession {
     const reply = link.call({ type: "open", id: this.#id, target: this.#target, saved });
     if (reply.type === "response" && reply.failure === undefined) {
       this.#link = link;
-      this.#saved = reply.session;
+      this.#adopt(reply);
     }
     return reply;
+  }
+
+  #adopt({ session, localLevel }: Response): void {
+    this.#saved = session;
+    this.#localLevel = localLevel;
   }
 }
 

@@ -7,7 +7,16 @@ import type { Worker } from "node:worker_threads";
 import { codeOf, messageOf } from "@quorate/contracts";
 import { DatabaseFolder, nodeFileSystem } from "@quorate/storage-file/internal";
 import { rejection } from "../failures.ts";
-import { type End, type Ending, type Failure, newEnds, type NodeData, send } from "../protocol.ts";
+import {
+  type Attachment,
+  type End,
+  type Ending,
+  type Failure,
+  newEnds,
+  type NodeData,
+  raise,
+  send,
+} from "../protocol.ts";
 import { startThread } from "../threads.ts";
 import { replicationVariables } from "../variables.ts";
 import { endedBy, failedWith, type Run, takeover } from "./run.ts";
@@ -40,15 +49,19 @@ export async function becomeHost(node: NodeData): Promise<Run | undefined> {
   try {
     await listenIn(directory, server);
     const thread = startThread("thread", node);
-    const attach = (end: End) => thread.postMessage(end, [end.port]);
+    const post = (link: Attachment) => thread.postMessage(link, [link.end.port]);
+    const attach = (end: End) => post({ end, isGuest: false });
+    const attachGuest = (end: End) => post({ end, isGuest: true });
     // A guest that cannot be accepted, as without a free descriptor, tries again.
     server.on("error", () => {});
     server.on("connection", (socket) => {
       guests.add(socket);
-      void serveGuest(socket, attach).then(() => guests.delete(socket));
+      void serveGuest(socket, attachGuest).then(() => guests.delete(socket));
     });
     const stop = () => thread.postMessage("stop", []);
     const ended = untilEnded(thread).then(async (ending) => {
+      // A crashed node leaves its lease behind, and the next node must not write under it.
+      raise(node.revocations);
       await leave();
       return ending;
     });

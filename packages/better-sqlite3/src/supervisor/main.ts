@@ -32,6 +32,7 @@ parentPort?.on("message", (message: NewLink | "stop") => {
   void (message === "stop" ? stop() : attach(message));
 });
 process.on("exit", () => {
+  raise(node.revocations);
   raise(stopped);
   endLinks(endedBy("it was stopped"));
 });

@@ -2,6 +2,7 @@
 
 import { failureOf, rejection } from "../failures.ts";
 import {
+  type Attachment,
   type Call,
   type End,
   type Goodbye,
@@ -19,6 +20,7 @@ import type { RunningNode, SharedNode } from "./shared-node.ts";
 
 export class Caller {
   readonly #end: End;
+  readonly #isGuest: boolean;
   readonly #node: SharedNode;
   readonly #callbacks: Callbacks;
   readonly #connections = new Map<number, OpenConnection>();
@@ -26,7 +28,8 @@ export class Caller {
   #lastCall: Promise<void> | undefined;
   #isClosed = false;
 
-  constructor(end: End, node: SharedNode) {
+  constructor({ end, isGuest }: Attachment, node: SharedNode) {
+    this.#isGuest = isGuest;
     this.#end = end;
     this.#node = node;
     this.#callbacks = new Callbacks(end);
@@ -59,8 +62,9 @@ export class Caller {
     );
     // The next node can serve this request.
     if (this.#isClosed && request.type !== "call") return;
-    const session = "id" in request ? this.#connections.get(request.id)?.saved : undefined;
-    send(this.#end, { type: "response", ...result, session } satisfies Response);
+    const connection = "id" in request ? this.#connections.get(request.id) : undefined;
+    const state = { session: connection?.saved, localLevel: connection?.localLevel };
+    send(this.#end, { type: "response", ...result, ...state } satisfies Response);
   }
 
   async #serve(request: Request): Promise<unknown> {
@@ -82,7 +86,8 @@ export class Caller {
     const node = await (saved === undefined ? this.#node.open(target) : this.#node.running);
     if (node.hasPeers) this.#turn ??= this.#newTurn(node);
     const caller = { connections: this.#connections, callbacks: this.#callbacks, turn: this.#turn };
-    this.#connections.set(id, new OpenConnection({ ...node, ...caller }, target, saved));
+    const parts = { ...node, ...caller, isGuest: this.#isGuest };
+    this.#connections.set(id, new OpenConnection(parts, target, saved));
   }
 
   #call({ id, method, args, mayHaveRun }: Call): Promise<unknown> {
@@ -93,10 +98,11 @@ export class Caller {
     return this.#callbacks.during(() => Reflect.apply(connection[method], connection, args));
   }
 
-  #newTurn({ database: { driver }, locks }: RunningNode): MigrationTurn {
+  #newTurn({ database: { driver }, locks, lender }: RunningNode): MigrationTurn {
     return new MigrationTurn({
       locks,
       isInTransaction: () => [...this.#connections.values()].some((each) => each.isInTransaction),
+      msSinceLocalRead: () => (this.#isGuest ? Infinity : lender.view.idleMs),
       async schemaVersion() {
         // A failure here must not replace the result of the application's statement.
         const results = await driver.readStale([{ sql: "pragma schema_version" }]).catch(() => []);

@@ -6,8 +6,9 @@
 
 import { randomInt } from "node:crypto";
 import type { DatabaseSync, SQLOutputValue } from "node:sqlite";
+import { isDeepStrictEqual } from "node:util";
 import { messageOf } from "@quorate/contracts";
-import type { Setup } from "@quorate/sqlite/internal";
+import { RecordedSetup, type Setup, type SetupStep } from "@quorate/sqlite/internal";
 import { rejection } from "../failures.ts";
 import type { FunctionTraits } from "../protocol.ts";
 import { Callbacks } from "./callbacks.ts";
@@ -26,6 +27,7 @@ export class FunctionProxies {
   readonly #proxies = new Map<string, FunctionTraits>();
   readonly #readers = new Set<DatabaseSync>();
   #inventory: Inventory | undefined;
+  #recorded: { readonly steps: readonly SetupStep[] | undefined } | undefined;
   /** A read that is repeated after a takeover must not continue the totals of its first run. */
   #lastGroup = randomInt(2 ** 47);
 
@@ -45,20 +47,42 @@ export class FunctionProxies {
     return this.#usersSetup?.(connection);
   };
 
-  add(name: string, traits: FunctionTraits): void {
+  /** What `setup` does for a reader. Undefined if another thread cannot repeat that. */
+  get steps(): readonly SetupStep[] | undefined {
+    this.#recorded ??= { steps: this.#record() };
+    return this.#recorded.steps;
+  }
+
+  /** Returns true if `steps` has changed. */
+  add(name: string, traits: FunctionTraits): boolean {
     const { builtIn, functions } = this.#takeInventory();
-    if (functions.has(name)) return;
+    if (functions.has(name)) return false;
     if (builtIn.has(name)) {
       const message = `${name}() cannot be replaced, because writes would still use that of SQLite`;
       throw rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
     }
+    const isNew = !isDeepStrictEqual(this.#proxies.get(name), traits);
+    if (isNew) this.#recorded = undefined;
     this.#proxies.set(name, traits);
     this.#forgetClosedReaders();
     for (const reader of this.#readers) this.#register(reader, name, traits);
+    return isNew;
   }
 
   hasExtension(path: string): boolean {
     return this.#takeInventory().extensions.has(path);
+  }
+
+  #record(): readonly SetupStep[] | undefined {
+    try {
+      const { steps } = new RecordedSetup((connection) => {
+        for (const [name, traits] of this.#proxies) this.#register(connection, name, traits);
+        this.#usersSetup?.(connection);
+      });
+      return steps;
+    } catch {
+      return undefined;
+    }
   }
 
   #register(reader: DatabaseSync, name: string, { kind, isDirectOnly }: FunctionTraits): void {

@@ -12,7 +12,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
 import { failureOf } from "../failures.ts";
 import { print } from "../print.ts";
-import type { End, Failure } from "../protocol.ts";
+import type { Attachment, Failure } from "../protocol.ts";
 import { Caller } from "./caller.ts";
 import { SharedNode } from "./shared-node.ts";
 
@@ -29,15 +29,15 @@ const node = new SharedNode(workerData, {
 });
 let isStopping = false;
 
-parentPort?.on("message", (message: End | "stop") => {
+parentPort?.on("message", (message: Attachment | "stop") => {
   if (message === "stop") void stop();
   else if (!isStopping) admit(message);
 });
 
-function admit(end: End): void {
-  const caller = new Caller(end, node);
+function admit(link: Attachment): void {
+  const caller = new Caller(link, node);
   callers.add(caller);
-  end.port.on("close", () => void caller.close().then(() => callers.delete(caller)));
+  link.end.port.on("close", () => void caller.close().then(() => callers.delete(caller)));
 }
 
 function stopWith(cause: Failure | "restart"): void {

@@ -22,6 +22,8 @@ const POLL_MS = 100;
 type Parts = {
   readonly locks: Locks;
   readonly isInTransaction: () => boolean;
+  /** The node does not see the reads in the application's thread. 0 while one is running. */
+  readonly msSinceLocalRead: () => number;
   /** Returns a value that changes with the committed schema. */
   readonly schemaVersion: () => Promise<unknown>;
   /** The longest wait for the turn. */
@@ -76,8 +78,14 @@ export class MigrationTurn {
     await lock?.release();
   }
 
-  #endWhenQuiet(): void {
-    this.#timer = setTimeout(() => this.#endUnlessInTransaction(), QUIET_MS).unref();
+  #endWhenQuiet(waitMs = QUIET_MS): void {
+    this.#timer = setTimeout(() => this.#endIfQuiet(), waitMs).unref();
+  }
+
+  #endIfQuiet(): void {
+    const remainingMs = QUIET_MS - this.#parts.msSinceLocalRead();
+    if (remainingMs > 0) this.#endWhenQuiet(remainingMs);
+    else this.#endUnlessInTransaction();
   }
 
   #endUnlessInTransaction(): void {

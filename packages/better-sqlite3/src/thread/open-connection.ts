@@ -7,12 +7,15 @@ import {
   controlOf,
   isBlank,
   keywordOf,
+  type LentVersion,
+  type Loan,
   noResult,
   parametersOf,
   type Result,
   type SavedSession,
   Session,
   splitScript,
+  type SqlConsistency,
   temporaryRoot,
   type Value,
 } from "@quorate/sqlite/internal";
@@ -32,19 +35,21 @@ import type { MigrationTurn } from "./migration-turn.ts";
 import { explainLimit, interruptedWrite, lockedByOwnThread, outdatedRead } from "./remedies.ts";
 import type { RunningNode } from "./shared-node.ts";
 import {
+  binderOf,
   changesSchema,
+  columnsOf,
   isReadonly,
   mayCommit,
   traitsOfControl,
   withImmediateBegin,
   withLiterals,
-  withValues,
 } from "./statements.ts";
 
 /** The node, and what the connections of one caller share. */
 type Parts = RunningNode & {
   readonly connections: ReadonlyMap<number, OpenConnection>;
   readonly callbacks: Callbacks;
+  readonly isGuest: boolean;
   /** Undefined for a node without peers. */
   readonly turn: MigrationTurn | undefined;
 };
@@ -55,6 +60,7 @@ export class OpenConnection implements Methods {
   readonly #parts: Parts;
   readonly #session: Session;
   readonly #beginsImmediate: boolean;
+  readonly #consistency: SqlConsistency;
   readonly #functionNames = new Set<string>();
   /** True if the open transaction has written, or has begun with `BEGIN IMMEDIATE`. */
   #holdsLock = false;
@@ -65,7 +71,9 @@ export class OpenConnection implements Methods {
 
   constructor(parts: Parts, target: Target, saved: SavedConnection | undefined) {
     const { driver } = parts.database;
-    const options = { mayWrite: !target.isReadonly };
+    const { consistency = driver.consistency } = target;
+    const options = { mayWrite: !target.isReadonly, consistency };
+    this.#consistency = consistency;
     this.#parts = parts;
     this.#beginsImmediate = target.beginsImmediate;
     this.#session = saved
@@ -80,6 +88,13 @@ export class OpenConnection implements Methods {
 
   get saved(): SavedSession {
     return this.#session.saved;
+  }
+
+  /** See `Response.localLevel`. The lent version lacks the tables of an open transaction. */
+  get localLevel(): SqlConsistency | undefined {
+    const { isGuest, functions } = this.#parts;
+    const isLocal = !isGuest && !this.#hasOwnSchema && functions.steps !== undefined;
+    return isLocal ? this.#consistency : undefined;
   }
 
   async prepare(sql: string): Promise<Prepared> {
@@ -100,24 +115,30 @@ export class OpenConnection implements Methods {
   }
 
   async columns(sql: string): Promise<Column[]> {
-    const { columns, types, origins } = await this.#compile(sql);
-    return columns.map((name, at) => {
-      const { column = null, table = null, database = null } = origins?.[at] ?? {};
-      return { name, column, table, database, type: types[at] ?? null };
-    });
+    return columnsOf(await this.#compile(sql));
   }
 
   async execute(execution: Execution): Promise<Executed> {
     const { values, maxRows } = execution;
     const sql = this.#rewrite(execution.sql);
     const onlyReads = sql === execution.sql && execution.isReadonly;
-    const statement = withValues(sql, values);
+    const statement = binderOf(sql)(values);
     const limited =
       onlyReads && maxRows < Infinity ? { ...statement, stopsAtFirstRow: true } : statement;
     const result = await this.#run([sql], onlyReads, () => this.#session.execute(limited));
     const { columns, rows, changes } = result ?? noResult;
     const { lastInsertRowid } = this.#session;
     return { columns, rows: rows.slice(0, maxRows), changes, lastInsertRowid };
+  }
+
+  async borrow(need: "schema" | "rows", held: LentVersion | undefined): Promise<Loan | undefined> {
+    const { database, lender, functions, turn, isGuest } = this.#parts;
+    if (isGuest) return undefined;
+    if (need === "rows") {
+      const confirm = () => database.driver.confirmRead({ consistency: this.#consistency });
+      await (turn?.during(confirm) ?? confirm());
+    }
+    return functions.steps && lender.lend(held, functions.steps);
   }
 
   async executeScript(script: string): Promise<void> {
@@ -131,7 +152,9 @@ export class OpenConnection implements Methods {
   }
 
   addFunction(name: string, traits: FunctionTraits): void {
-    this.#parts.functions.add(name, traits);
+    const { functions, lender } = this.#parts;
+    // The connection of the application's thread may have another function with this name.
+    if (functions.add(name, traits)) lender.view.revoke();
     this.#functionNames.add(name);
   }
 
@@ -239,7 +262,7 @@ export class OpenConnection implements Methods {
     // In a deferred transaction, the session would choose its version before the first read.
     const isBeforeWrite = this.#session.isInTransaction && !this.#holdsLock && isReadonly(sql);
     const compiling = isBeforeWrite
-      ? this.#parts.database.driver.read(statements)
+      ? this.#parts.database.driver.read(statements, { consistency: this.#consistency })
       : this.#session.run(statements);
     const [result] = await compiling.catch((error: unknown) => {
       throw explainLimit(error, [sql]);

@@ -6,6 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { QuorateError } from "@quorate/contracts";
 import { type Locks, locks } from "@quorate/locks";
 import { type Database, type DatabaseOptions, openDatabase } from "@quorate/sqlite";
+import { Lender } from "@quorate/sqlite/internal";
 import { cannotOpen } from "../errors.ts";
 import { rejection } from "../failures.ts";
 import { contentOf } from "../file/marker.ts";
@@ -17,6 +18,7 @@ import { loadOptions } from "./options-file.ts";
 export type RunningNode = {
   readonly database: Database;
   readonly functions: FunctionProxies;
+  readonly lender: Lender;
   readonly locks: Locks;
   readonly hasPeers: boolean;
   readonly timeoutMs: number;
@@ -88,7 +90,7 @@ export class SharedNode {
   }
 
   async #start(): Promise<RunningNode> {
-    const { file, directory } = this.#data;
+    const { file, directory, revocations } = this.#data;
     const given = await loadOptions();
     await this.#fileAt(file).check();
     const content = contentOf(file);
@@ -108,9 +110,11 @@ export class SharedNode {
       signal: this.#closing.signal,
       timeoutMs,
     });
-    const { signal } = database;
+    const { signal, driver, engine } = database;
     signal.addEventListener("abort", () => this.#events.onFailure(signal.reason));
-    return { database, functions, locks: locks(database), hasPeers: hasPeers(given), timeoutMs };
+    const lender = new Lender({ driver, engine, revocations });
+    const parts = { database, functions, lender, locks: locks(database) };
+    return { ...parts, hasPeers: hasPeers(given), timeoutMs };
   }
 
   #mayBeginEmpty(): boolean {

@@ -6,12 +6,13 @@ import {
   isQuery,
   keywordOf,
   parametersOf,
+  type Result,
   type Statement,
   tokensOf,
   traitsOfPragma,
   type Value,
 } from "@quorate/sqlite/internal";
-import type { Prepared } from "../protocol.ts";
+import type { Column, Prepared } from "../protocol.ts";
 
 type Traits = Omit<Prepared, "parameters">;
 
@@ -62,18 +63,32 @@ export function concernsSchema(sql: string): boolean {
 }
 
 /** Returns a statement that `node:sqlite` accepts: with a list of values, or with only names. */
-export function withValues(sql: string, values: readonly Value[]): Statement {
+export type Binder = (values: readonly Value[]) => Required<Pick<Statement, "sql" | "args">>;
+
+export function binderOf(sql: string): Binder {
   const { names, all } = parametersOf(sql);
-  if (names.length === 0) return { sql, args: values };
+  if (names.length === 0) return (values) => ({ sql, args: values });
   // `node:sqlite` rejects `:a` beside `@a`. Other names stay, because they may name a column.
   const areDistinct = new Set(names.map((name) => name.slice(1))).size === names.length;
-  const args: Record<string, Value> = {};
+  const positions = new Map<string, number>();
   const named = replaceParameters(sql, (position) => {
     const name = (areDistinct ? all[position] : null) ?? `?${position + 1}`;
-    args[name] = values[position] ?? null;
+    positions.set(name, position);
     return name;
   });
-  return { sql: named, args };
+  return (values) => {
+    const args: Record<string, Value> = {};
+    for (const [name, position] of positions) args[name] = values[position] ?? null;
+    return { sql: named, args };
+  };
+}
+
+/** `result` is that of a statement that was only compiled. */
+export function columnsOf({ columns, types, origins }: Result): Column[] {
+  return columns.map((name, at) => {
+    const { column = null, table = null, database = null } = origins?.[at] ?? {};
+    return { name, column, table, database, type: types[at] ?? null };
+  });
 }
 
 /** Returns the statement with its values as literals, for a log. */

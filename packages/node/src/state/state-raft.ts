@@ -4,6 +4,7 @@
 import type { RaftNode, RaftNodeOptions } from "@quorate/raft";
 import type { Call } from "@quorate/state";
 import type { PeerCalls } from "../peer-calls.ts";
+import type { LentLease } from "../worker/lent-lease.ts";
 import type { ReplicatedState } from "./replicated-state.ts";
 
 /**
@@ -13,6 +14,18 @@ import type { ReplicatedState } from "./replicated-state.ts";
 export type StateRaft = Omit<RaftNode<Call, unknown, undefined>, "peerCalls" | "ready"> & {
   /** @internal */
   readonly peerCalls: PeerCalls;
+  /**
+   * Only with a worker: the last entry that the state of this thread has.
+   *
+   * @internal
+   */
+  readonly appliedIndex?: number;
+  /**
+   * Only with a worker: returns the lease for a further thread.
+   *
+   * @internal
+   */
+  lendLease?(): LentLease;
 };
 
 /** The options of the Raft node under a state, with a machine that has no snapshot store yet. */

@@ -20,13 +20,14 @@ import type * as api from "@quorate/raft";
 import type { Call } from "@quorate/state";
 import type { CommonSetup, StateRaft } from "../state/state-raft.ts";
 import { ActiveTime } from "./active-time.ts";
+import { LeaseLender, type LentLease } from "./lent-lease.ts";
 import { LocalReplica } from "./local-replica.ts";
 import { Mirror } from "./mirror.ts";
 import type * as protocol from "./protocol.ts";
 import { scalarsOf, withOwnBuffer } from "./port-values.ts";
 import { RemoteCalls } from "./remote-calls.ts";
 import { remoteStore } from "./remote-store.ts";
-import { LeaseReader, newSharedLease, type SharedLease } from "./shared-lease.ts";
+import { LeaseReader, newSharedLease } from "./shared-lease.ts";
 
 /** A thread in which a `RaftHost` runs. */
 export type Thread = Port & {
@@ -43,7 +44,8 @@ export class RemoteRaft implements StateRaft {
   readonly peerCalls: StateRaft["peerCalls"];
   /** The worker's snapshot store. */
   readonly store: SnapshotStore;
-  readonly sharedLease: SharedLease = newSharedLease();
+  readonly #lease = newSharedLease();
+  readonly #leaseLender = new LeaseLender(this.#lease);
   readonly #setup: RemoteSetup;
   readonly #thread: Thread;
   readonly #channel: protocol.ToWorker;
@@ -81,7 +83,7 @@ export class RemoteRaft implements StateRaft {
       id: () => this.#id,
       maxPendingReads: () => this.limits.maxPendingReads,
       isLeader: () => this.#mirror.report.status.role === "leader",
-      lease: new LeaseReader(this.sharedLease, clock),
+      lease: new LeaseReader(this.#lease, clock),
       replica: this.#replica,
       channel,
       clock,
@@ -122,6 +124,14 @@ export class RemoteRaft implements StateRaft {
   get limits(): Required<NodeLimits> {
     if (this.#limits === undefined) throw new Error("the worker has not started yet");
     return this.#limits;
+  }
+
+  get appliedIndex(): number {
+    return this.#replica.last.index;
+  }
+
+  lendLease(): LentLease {
+    return this.#leaseLender.lend();
   }
 
   async propose(data: Uint8Array, options: api.CallOptions = {}): Promise<api.Proposed<undefined>> {
@@ -249,6 +259,10 @@ export class RemoteRaft implements StateRaft {
       election: (election) => this.#setup.monitor.record(election),
       ping: () => {
         this.#setup.machine.longWork.endAll();
+        this.#leaseLender.takeReads((consistency, count) => {
+          this.#operations[consistency].succeededAtOnce(count);
+          this.#setup.machine.noteRead();
+        });
         this.#channel.notify("pong", { isRead: this.#setup.machine.takeIsRead() });
         // The next block may begin in this turn, and two short blocks must not count as a hang.
         this.#channel.flush();
@@ -276,7 +290,7 @@ export class RemoteRaft implements StateRaft {
       snapshots: setup.snapshots,
       hangMs: setup.hangMs,
       longWork: setup.machine.longWork.share(),
-      lease: this.sharedLease,
+      lease: this.#lease,
       wallClockAheadMs: wallClock() - clock.wallTime(),
     };
     const started = await this.#channel.call("start", settings, { signal });

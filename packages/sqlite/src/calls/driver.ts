@@ -23,8 +23,12 @@ import { StartGate } from "./start-gate.ts";
 import { LOCAL_CLIENT, type Position, StrayWrites } from "./stray-writes.ts";
 import { WriteSequence } from "./write-sequence.ts";
 
-/** With `isKillable`, a read runs in another process, which its timeout or its signal ends. */
-export type ReadOptions = CallOptions & { readonly isKillable?: boolean };
+export type ReadOptions = CallOptions & {
+  /** If true, a read runs in another process, which its timeout or its signal ends. */
+  readonly isKillable?: boolean;
+  /** Default: the level of the database. */
+  readonly consistency?: SqlConsistency | undefined;
+};
 
 /** The levels of the option `consistency`. `db.stale` is the third. */
 export type SqlConsistency = "lease" | "linearizable";
@@ -107,15 +111,17 @@ export class Driver {
   }
 
   /** Like `catchUp`, at the level of this database's reads. Under a lease, it resolves at once. */
-  confirmRead(options: CallOptions = {}): Promise<void> {
+  confirmRead(options: ReadOptions = {}): Promise<void> {
     return this.gate.pass(options, (remaining) => this.#confirmRead(remaining));
   }
 
-  #confirmRead(options: CallOptions): Promise<void> {
-    const { link, consistency } = this;
+  #confirmRead(options: ReadOptions): Promise<void> {
+    const { link } = this;
+    const { consistency = this.consistency } = options;
     const isAborted = options.signal?.aborted === true;
     if (!isAborted && link.node.admitsLocalRead(consistency)) return Promise.resolve();
-    if (options.timeoutMs !== undefined || options.signal !== undefined) {
+    const hasOwnBounds = options.timeoutMs !== undefined || options.signal !== undefined;
+    if (hasOwnBounds || consistency !== this.consistency) {
       return link.node.catchUp({ consistency, ...link.boundsOf(options) });
     }
     // A read must not join a confirmation that was requested before that read began.

@@ -5,12 +5,14 @@
 // drops no frames while a view is open, and ends all views before a checkpoint changes the file.
 //
 // A pin is a view whose connection is in another process: see killable/.
+// A shared view is one whose connection is in another thread: see lending/.
 
 import type { Versions } from "../replication/versions.ts";
 import { Connection, type Hooks } from "../sql/connection.ts";
 import { transactionLost } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import type { DatabaseFiles } from "../wal/database-files.ts";
+import type { SharedView } from "../wal/shared-view.ts";
 import type { WalHeader } from "../wal/wal-index.ts";
 import { schemaOf } from "./reader.ts";
 
@@ -45,13 +47,17 @@ export class ReadViews {
   readonly #pins = new Set<AbortController>();
   /** How often `closeAll` was called. */
   #closings = 0;
+  /** The committed schema, once a view is shared. */
+  #sharedSchema: string | undefined;
 
   constructor(versions: Versions, hooks: Hooks) {
     this.#versions = versions;
     this.#hooks = hooks;
   }
 
+  /** A shared view counts only during a read, because it stays open while its thread is idle. */
   get isEmpty(): boolean {
+    if (this.#versions.files.index.sharedView?.isReading === true) return false;
     return this.#connections.size === 0 && this.#pins.size === 0;
   }
 
@@ -89,7 +95,21 @@ export class ReadViews {
     return { files, header: committed.header, era, lost: loss.signal, release };
   }
 
+  share(view: SharedView): void {
+    this.#versions.files.index.sharedView = view;
+    this.#sharedSchema ??= schemaOf(this.#versions);
+  }
+
+  /** Another thread would compile for the old schema, and keep the columns of its statements. */
+  onCommit(pages: ReadonlyMap<number, unknown>): void {
+    if (this.#sharedSchema === undefined || !pages.has(1)) return;
+    const schema = schemaOf(this.#versions);
+    if (schema !== this.#sharedSchema) this.#versions.files.index.sharedView?.revoke();
+    this.#sharedSchema = schema;
+  }
+
   closeAll(): void {
+    this.#versions.files.index.sharedView?.revoke();
     this.#closings += 1;
     for (const loss of this.#pins) loss.abort(fileChanged());
     this.#pins.clear();

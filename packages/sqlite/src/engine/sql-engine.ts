@@ -27,6 +27,7 @@ import { emptySummary, type Summary, summaryOfSnapshot } from "../replication/su
 import { sqlErrorOf } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import { isDiskFull } from "../wal/open-file.ts";
+import type { SharedView } from "../wal/shared-view.ts";
 import { Applier, type ApplierSettings, diskFull } from "./applier.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
 import { failed } from "./completions.ts";
@@ -299,6 +300,11 @@ export class SqlEngine implements Engine {
     return this.#open.views.pin();
   }
 
+  /** Revokes `view` from now on, whenever the present files or their schema change. */
+  share(view: SharedView): void {
+    this.#open.views.share(view);
+  }
+
   /** Begins a checkpoint. The snapshot that it belongs to must be taken at the same moment. */
   beginCheckpoint(): Checkpoint {
     this.#open.files.checkInPlace();
@@ -416,7 +422,10 @@ export class SqlEngine implements Engine {
     const name = { directory: settings.directory, generation: this.generation };
     try {
       const replica = new OpenReplica(name, summary, settings);
-      replica.pages.versions.onCommit = (pages) => this.observer?.onCommit(pages);
+      replica.pages.versions.onCommit = (pages) => {
+        replica.views.onCommit(pages);
+        this.observer?.onCommit(pages);
+      };
       return replica;
     } catch (error) {
       throw sqlErrorOf(error).code === "SQLITE_FULL" ? diskFull(name.directory) : error;

@@ -9,7 +9,7 @@ import { Connection } from "../sql/connection.ts";
 import { sqlErrorOf } from "../sql/errors.ts";
 import { BlockingChannel } from "./channel.ts";
 import { PrivateView } from "./private-view.ts";
-import type { Job, Opening, Report, Task } from "./protocol.ts";
+import type { Completion, Job, Opening, Report, Task } from "./protocol.ts";
 import { replaySetup } from "./setup-replay.ts";
 
 // A terminal or systemd signals the whole group, and the node finishes its requests after that.
@@ -54,7 +54,7 @@ function open(task: Task, opening: Opening): void {
   view = new PrivateView(opening);
   view.show(task);
   if (task.job.type === "inspect") return;
-  const setup = opening.setup && replaySetup(opening.setup, channel);
+  const setup = opening.setup && replaySetup(opening.setup, callNode);
   const { rowLimitBytes } = opening;
   connection = new Connection(view.files, "reader", { setup, rowLimitBytes });
   view.removeNames();
@@ -71,4 +71,13 @@ function run(job: Job): Report {
     return { type: "done", output: select(database, job.sql) };
   }
   return { type: "notOpened", reason: "no task has named the files" };
+}
+
+/** Calls a function of `setup` in the node, and waits for the result. */
+function callNode(id: number, args: unknown[]): unknown {
+  channel.send({ type: "call", id, args });
+  // The same release has written it.
+  const completion = channel.receive() as Completion;
+  if (completion.type === "threw") throw new Error("a function of setup has thrown");
+  return completion.type === "promised" ? Promise.resolve() : completion.value;
 }

@@ -1,22 +1,24 @@
-// Repeats the calls of the option `setup` in a read process. Each of its functions becomes a
-// function that calls the node, and waits for the result.
+// Repeats the calls of the option `setup` outside of the node's thread. Its functions stay in that
+// thread, so each becomes a stub.
 
 import type { AggregateOptions, DatabaseSync, SQLInputValue } from "node:sqlite";
 import type { Setup } from "../sql/connection.ts";
-import type { BlockingChannel } from "./channel.ts";
-import type { Completion, RemoteFunction, SetupStep } from "./protocol.ts";
+import type { RemoteFunction, SetupStep } from "./protocol.ts";
 
-export function replaySetup(steps: readonly SetupStep[], channel: BlockingChannel): Setup {
+/** Stands for the function with this id. */
+type CallFunction = (id: number, args: unknown[]) => unknown;
+
+export function replaySetup(steps: readonly SetupStep[], call: CallFunction): Setup {
   return (connection) => {
-    for (const step of steps) replay(step, connection, channel);
+    for (const step of steps) replay(step, connection, call);
   };
 }
 
-function replay(step: SetupStep, connection: DatabaseSync, channel: BlockingChannel): void {
+function replay(step: SetupStep, connection: DatabaseSync, call: CallFunction): void {
   if (step.method === "function") {
-    connection.function(step.name, step.flags, stubOf(step.body, channel));
+    connection.function(step.name, step.flags, stubOf(step.body, call));
   } else if (step.method === "aggregate") {
-    const stubs = Object.entries(step.parts).map(([name, part]) => [name, stubOf(part, channel)]);
+    const stubs = Object.entries(step.parts).map(([name, part]) => [name, stubOf(part, call)]);
     const options: AggregateOptions = { ...step.flags, ...Object.fromEntries(stubs) };
     connection.aggregate(step.name, options);
   } else {
@@ -24,14 +26,8 @@ function replay(step: SetupStep, connection: DatabaseSync, channel: BlockingChan
   }
 }
 
-function stubOf({ id, length }: RemoteFunction, channel: BlockingChannel): () => SQLInputValue {
-  const stub = (...args: unknown[]): unknown => {
-    channel.send({ type: "call", id, args });
-    // The same release has written it.
-    const completion = channel.receive() as Completion;
-    if (completion.type === "threw") throw new Error("a function of setup has thrown");
-    return completion.type === "promised" ? Promise.resolve() : completion.value;
-  };
+function stubOf({ id, length }: RemoteFunction, call: CallFunction): () => SQLInputValue {
+  const stub = (...args: unknown[]): unknown => call(id, args);
   // `node:sqlite` checks the value, as it does in the node.
   return Object.defineProperty(stub, "length", { value: length }) as () => SQLInputValue;
 }

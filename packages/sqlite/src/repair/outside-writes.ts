@@ -26,6 +26,10 @@ export class OutsideWrites {
     this.#knownMs = files.modifiedMs;
   }
 
+  get knownMs(): number {
+    return this.#knownMs;
+  }
+
   /** True if the file has the time that `save` has stored, usually in an earlier process. */
   get isAsSaved(): boolean {
     try {

@@ -32,7 +32,7 @@ import { type Mode, SessionTransaction } from "./transaction.ts";
 
 export type AtomicMode = "read" | "write" | "migration";
 
-type SessionOptions = Pick<ReadOptions, "signal" | "isKillable"> & {
+type SessionOptions = Pick<ReadOptions, "signal" | "isKillable" | "consistency"> & {
   readonly mayWrite?: boolean;
   readonly client?: string;
   /** Continues another session, of which this is the result of `save`. */

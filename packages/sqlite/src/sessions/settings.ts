@@ -11,7 +11,7 @@ import {
   resultOfIgnored,
   resultOfValue,
 } from "../sql/pragmas.ts";
-import { noResult, type Result, type Statement } from "../sql/statement.ts";
+import { noResult, type Result, type SessionState, type Statement } from "../sql/statement.ts";
 
 /** The state of `Settings` as plain data. */
 export type SavedSettings = {
@@ -103,14 +103,18 @@ export class Settings {
   attachTo(statements: readonly Statement[]): Statement[] {
     const [first, ...others] = statements;
     if (first === undefined) return [];
+    return [{ ...first, session: this.stateFor(statements) }, ...others];
+  }
+
+  /** Returns as much of this state as these statements need. */
+  stateFor(statements: readonly Statement[]): SessionState {
     // The writer has to change as many rows to restore this count.
     const changes = statements.some(asksForPreviousWrite) ? this.#changes : 0;
     const { lastInsertRowid } = this;
     const asksForRowid = statements.some(({ sql }) => /\blast_insert_rowid\W*\(/i.test(sql));
     const isBlank = !this.#knowsChanges || (!this.#knowsRowid && asksForRowid);
     const totalChanges = this.#totalChanges;
-    const session = { flags: this.#flags(), lastInsertRowid, changes, totalChanges, isBlank };
-    return [{ ...first, session }, ...others];
+    return { flags: this.#flags(), lastInsertRowid, changes, totalChanges, isBlank };
   }
 
   /** `statements` is the result of `attachTo`. */

@@ -78,7 +78,7 @@ export class Connection {
   readonly #keepsContext: boolean;
   #onChange: ((table: string) => void) | undefined;
 
-  constructor(files: DatabaseFiles, role: "reader" | "writer", hooks: Hooks) {
+  constructor(files: Pick<DatabaseFiles, "connect">, role: "reader" | "writer", hooks: Hooks) {
     const { setup, onStatement } = hooks;
     this.#budget = new RowBudget(hooks.rowLimitBytes);
     const readOnly = role === "reader";

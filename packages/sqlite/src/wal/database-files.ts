@@ -62,6 +62,8 @@ export class DatabaseFiles {
       // later connection from being the first.
       this.#own(this.#connect({ readOnly: true }, openWalDespiteCorruption));
       this.index = this.#own(new WalIndex(`${this.#link}-shm`));
+      // SQLite has used the index of an older connection, which no header of this node would reach.
+      if (this.index.file.stats.size === 0) throw stillOpen(databasePath(name));
     } catch (error) {
       this.close();
       throw error;
@@ -71,6 +73,10 @@ export class DatabaseFiles {
   /** The modification time of the database file. */
   get modifiedMs(): number {
     return this.#database.stats.mtimeMs;
+  }
+
+  get walPath(): string {
+    return this.#wal.path;
   }
 
   /**
@@ -106,19 +112,7 @@ export class DatabaseFiles {
   }
 
   #connect(options: DatabaseSyncOptions, prepare: typeof openWal): DatabaseSync {
-    linkSync(databasePath(this.name), this.#link);
-    let connection: DatabaseSync | undefined;
-    try {
-      connection = new (nodeSqlite().DatabaseSync)(this.#link, options);
-      prepare(connection);
-      return connection;
-    } catch (error) {
-      rmSync(this.#link);
-      connection?.close();
-      throw error;
-    } finally {
-      rmSync(this.#link, { force: true });
-    }
+    return connectThrough({ link: this.#link, name: this.name }, options, prepare);
   }
 
   read({ pageNumber, frame }: PagePlace, target: Uint8Array): void {
@@ -166,6 +160,7 @@ export class DatabaseFiles {
 
   /** Removes the first `dropped` frames, and moves the `kept` frames after them to the front. */
   dropFrames({ dropped, kept }: { readonly dropped: number; readonly kept: number }): void {
+    this.index.sharedView?.revoke();
     const pageNumbers = this.index.pageNumbers(dropped, kept);
     const buffer = Buffer.allocUnsafe(Math.min(kept, MOVED_FRAMES) * FRAME_BYTES);
     for (let moved = 0; moved < kept; moved += MOVED_FRAMES) {
@@ -203,6 +198,27 @@ export class DatabaseFiles {
   #own<Resource extends { close(): void }>(resource: Resource): Resource {
     this.#opened.push(resource);
     return resource;
+  }
+}
+
+/** Opens a connection through a hard link, which exists only meanwhile. */
+export function connectThrough(
+  { link, name }: { readonly link: string; readonly name: FilesName },
+  options: DatabaseSyncOptions,
+  prepare: typeof openWal = openWal,
+): DatabaseSync {
+  linkSync(databasePath(name), link);
+  let connection: DatabaseSync | undefined;
+  try {
+    connection = new (nodeSqlite().DatabaseSync)(link, options);
+    prepare(connection);
+    return connection;
+  } catch (error) {
+    rmSync(link);
+    connection?.close();
+    throw error;
+  } finally {
+    rmSync(link, { force: true });
   }
 }
 
@@ -247,6 +263,15 @@ function fileLost(file: string): QuorateError {
     code: "QUORATE_STORAGE_FAILED",
     message: `${file} was removed or replaced while this node was running`,
     hint: "keep other programs away from the data directory, and start this node again",
+    details: { file },
+  });
+}
+
+function stillOpen(file: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_DATA_LOCKED",
+    message: `another connection of this process has ${file} open`,
+    hint: "close that connection, and start this node again",
     details: { file },
   });
 }

@@ -8,6 +8,7 @@
 
 import { PAGE_BYTES } from "../pages/page.ts";
 import { OpenFile } from "./open-file.ts";
+import type { SharedView } from "./shared-view.ts";
 
 /** A state of the database: the database file, and the first `frameCount` frames of the WAL. */
 export type WalHeader = {
@@ -36,6 +37,8 @@ const RESERVED_WORDS = 34;
 
 export class WalIndex {
   readonly file: OpenFile;
+  /** Present once another thread reads through this index. */
+  sharedView: SharedView | undefined;
   readonly #block = new Uint8Array(BLOCK_BYTES);
   #shown: WalHeader | undefined;
   #lastChange = 0;
@@ -67,10 +70,12 @@ export class WalIndex {
   }
 
   /**
-   * Makes the next statement of every connection see this state. All connections are in this
-   * thread, so none can read the header while it is half written.
+   * Makes the next statement of every connection see this state. None can read the header while it
+   * is half written: another thread does so only during an offer.
    */
   show(header: WalHeader): void {
+    // Even if this header is shown already, the writer may be about to commit another one.
+    this.sharedView?.settleOffer();
     this.#writeUnwritten();
     if (header === this.#shown) return;
     this.file.write(header.bytes, 0);
