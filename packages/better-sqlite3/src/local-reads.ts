@@ -97,7 +97,7 @@ export class LocalReads {
     return { columns, rows, changes, lastInsertRowid: session.lastInsertRowid };
   }
 
-  /** Makes the next read ask the node, so that seeing one's own writes depends on no lease. */
+  /** Makes the next read ask the node, so that it sees this write even if a clock is wrong. */
   onRemoteStatement(): void {
     this.#mayHaveWritten = true;
   }

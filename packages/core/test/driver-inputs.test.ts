@@ -1,6 +1,6 @@
 // The inputs that come from the driver, also at the wrong time or with invalid arguments.
 import { describe, expect, test } from "vitest";
-import { InvariantViolation, Raft } from "../src/index.ts";
+import { InvariantViolation, type Raft } from "../src/index.ts";
 import {
   append,
   elected,

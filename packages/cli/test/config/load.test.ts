@@ -49,7 +49,7 @@ const everyFlag = [
   "--transport-type tcp --transport-insecure --storage sqlite",
   "--raft-election-timeout-ms 300,900 --raft-heartbeat-ms 60 --raft-adaptive true",
   "--raft-pre-vote false --raft-leader-lease false --raft-check-quorum false",
-  "--raft-max-clock-drift 0.25 --raft-disk-stall-ms 700 " + "--raft-readmission manual",
+  "--raft-max-clock-drift 0.25 --raft-disk-stall-ms 700 --raft-readmission manual",
   "--snapshots-every-entries 1 --snapshots-retain-entries 0 --snapshots-retain-bytes 4",
   "--snapshots-pinned-bytes 5 --limits-max-command-bytes 6 " +
     "--limits-max-uncommitted-bytes 7 --limits-max-pending-reads 8",

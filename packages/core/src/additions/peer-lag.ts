@@ -10,8 +10,13 @@ import { READ_LEASE_MS } from "../data/read-lease.ts";
 const MAX_LAG_MS = 5;
 /** The weight of the latest sample in the average. A single pause must not make a peer slow. */
 const SAMPLE_WEIGHT = 1 / 8;
-/** Only writes can show that a peer has recovered. After this time without any, it may try again. */
+/** Only writes show that a peer has recovered. After this time without any, it may try again. */
 const FORGET_AFTER_MS = 10_000;
+/**
+ * A peer is also slow if it stalls this often, as under a quota of CPU time. Its many fast writes
+ * keep the average low, but each stall stops all commits for most of a lease.
+ */
+const STALLS = { count: 4, ofMs: 20, withinMs: 1000 };
 
 /** The lag of one peer, as one leader has measured it. */
 export class PeerLag {
@@ -21,6 +26,8 @@ export class PeerLag {
   #timed: { readonly index: number; readonly since: number } | undefined;
   #averageMs = 0;
   #sampledAt = Number.NEGATIVE_INFINITY;
+  /** When the latest stalls ended, oldest first. */
+  #stalledAt: readonly number[] = [];
 
   /** Call it whenever the peer or a majority may have stored more. */
   update(now: number, storedByPeer: number, storedByMajority: number): void {
@@ -38,6 +45,8 @@ export class PeerLag {
 
   isBehindOrSlow(now: number): boolean {
     if (this.#storedByPeer < this.#storedByMajority) return true;
+    const recentStalls = this.#stalledAt.filter((at) => now - at < STALLS.withinMs);
+    if (recentStalls.length >= STALLS.count) return true;
     return this.#averageMs > MAX_LAG_MS && now - this.#sampledAt < FORGET_AFTER_MS;
   }
 
@@ -46,5 +55,6 @@ export class PeerLag {
     const sampleMs = Math.min(lagMs, READ_LEASE_MS);
     this.#averageMs += SAMPLE_WEIGHT * (sampleMs - this.#averageMs);
     this.#sampledAt = now;
+    if (lagMs >= STALLS.ofMs) this.#stalledAt = [...this.#stalledAt, now].slice(-STALLS.count);
   }
 }

@@ -229,6 +229,36 @@ describe("a slow follower", () => {
     expect(ask(server)).toBeUndefined();
   });
 
+  /** Lets n3 stall once after ten fast writes, every 250 ms. Returns 750 ms after the first stall. */
+  function stallFourTimes(lagMs: number): LoneServer {
+    const server = leader();
+    for (const stallAt of [1000, 1250, 1500, 1750]) {
+      expect(ask(server)).toBeDefined();
+      for (let count = 0; count < 10; count += 1) {
+        write(server);
+        acknowledge(server, "n3", HOLDER);
+      }
+      server.wait(stallAt - lagMs - server.now);
+      server.raft.tick(server.now);
+      write(server);
+      server.wait(lagMs);
+      acknowledge(server, "n3", HOLDER);
+    }
+    return server;
+  }
+
+  test("that is fast on average gets no lease while it stalls four times a second", () => {
+    const server = stallFourTimes(20);
+    server.wait(249);
+    expect(ask(server)).toBeUndefined();
+    server.wait(1);
+    expect(ask(server)).toBeDefined();
+  });
+
+  test("that is fast on average keeps its leases if its stalls are short", () => {
+    expect(ask(stallFourTimes(19))).toBeDefined();
+  });
+
   test("may try again after 10 s without a write", () => {
     const server = leader();
     delaysOf(server, times(20, 10));

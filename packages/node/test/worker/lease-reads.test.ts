@@ -18,7 +18,8 @@ async function withHolder(position: 0 | 1) {
   await cluster.settle(node.call.counters.add(hit));
   await cluster.clock.run(50);
   await cluster.settle(node.read.counters.get("hits", lease));
-  return { cluster, node, ...cluster.thread(node.id) };
+  const { application, worker } = cluster.thread(node.id);
+  return { cluster, node, application, worker };
 }
 
 /** Starts a read, and returns its result if it needs no time. */
