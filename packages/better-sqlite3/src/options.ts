@@ -13,7 +13,7 @@ export type Options = {
   verbose?: ((sql: string) => void) | undefined;
   /**
    * The level of this connection's reads. With `"linearizable"`, each read of a cluster asks the
-   * leader, and depends on no clock. Default: that of `QUORATE_OPTIONS_FILE`, or `"lease"`.
+   * leader, and depends on no clock. Default: that of the node, usually `"lease"`.
    */
   consistency?: "lease" | "linearizable" | undefined;
   /** Rejected, because the node uses the SQLite of Node. */

@@ -20,7 +20,7 @@ import {
 import type { DatabaseNode } from "./calls/leader-link.ts";
 import type { Database } from "./database.ts";
 import { ReadPool } from "./killable/pool.ts";
-import { checkDatabaseOptions, type DatabaseOptions } from "./options.ts";
+import { checkDatabaseOptions, consistencyOfEnvironment, type DatabaseOptions } from "./options.ts";
 import { peersOf } from "./repair/fetch.ts";
 import { offerForTemporaryFiles, temporaryRoot } from "./sql/temporary-files.ts";
 import { checkPlatform } from "./start/platform.ts";
@@ -60,7 +60,8 @@ export async function openDatabase<S extends State = Record<string, never>>(
     const { data = DEFAULT_DATA } = complete;
     await checkOptions(data === IN_MEMORY ? { ...complete, storage } : complete);
     if (data === IN_MEMORY) return openInMemory(complete);
-    return openIn(resolve(data), { ...complete, storage });
+    const consistency = options.consistency ?? consistencyOfEnvironment();
+    return openIn(resolve(data), { ...complete, storage, consistency });
   });
   return await opening.catch(rethrowAtCaller);
 }

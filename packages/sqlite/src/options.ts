@@ -24,9 +24,9 @@ type OwnOptions<S extends State> = {
    */
   readonly setup?: ((connection: DatabaseSync) => void) | undefined;
   /**
-   * The level of SQL reads. With `"lease"`, the default, most reads need no message, and are
-   * linearizable while the clocks of the nodes run at nearly the same speed. With
-   * `"linearizable"`, reads ask the leader, and depend on no clock. Nodes may differ in this option.
+   * The level of SQL reads. With `"lease"`, most reads need no message, and are linearizable while
+   * the clocks of the nodes run at nearly the same speed. With `"linearizable"`, reads ask the
+   * leader, and depend on no clock. Nodes may differ. Default: `QUORATE_CONSISTENCY`, or `"lease"`.
    */
   readonly consistency?: SqlConsistency | undefined;
   /**
@@ -63,10 +63,12 @@ export type DatabaseOptions<S extends State = State> = OwnOptions<S> &
 
 const { callback, duration, is, object, optional, text } = schema;
 
+const consistencySchema = schema.oneOf("lease", "linearizable");
+
 const ownSchemas = {
   from: optional(text),
   setup: optional(callback),
-  consistency: optional(schema.oneOf("lease", "linearizable")),
+  consistency: optional(consistencySchema),
   timeoutMs: optional(duration),
   statementHangMs: optional(schema.wholeNumber({ from: 1 })),
   signal: optional(schema.signal),
@@ -95,4 +97,13 @@ export function checkDatabaseOptions(options: unknown): void {
   const own = Object.entries(ownSchemas).map(([name, each]) => [name, { check: each }] as const);
   const offered = [...own, ...Object.entries(startOptions)].filter(([name]) => !reserved.has(name));
   checkOptionNames("openDatabase", given, Object.fromEntries(offered));
+}
+
+/** Throws `QUORATE_OPTIONS_INVALID` if the variable is set to something other than a level. */
+export function consistencyOfEnvironment(): SqlConsistency | undefined {
+  const value = process.env["QUORATE_CONSISTENCY"] || undefined;
+  const hint = "correct or unset that variable";
+  check(optional(consistencySchema), { name: "the variable QUORATE_CONSISTENCY", value, hint });
+  // The check has confirmed the type.
+  return value as SqlConsistency | undefined;
 }

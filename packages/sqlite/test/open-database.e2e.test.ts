@@ -32,6 +32,26 @@ describe("a node that runs alone", () => {
     expect(await second.stale.sql`select * from orders`).toEqual([{ id: 1, item: "tea" }]);
   });
 
+  it.each([
+    { variable: "", option: undefined, level: "lease" },
+    { variable: "linearizable", option: undefined, level: "linearizable" },
+    { variable: "linearizable", option: "lease", level: "lease" },
+  ] as const)("reads at $level with the variable '$variable' and the option $option", async (row) => {
+    vi.stubEnv("QUORATE_CONSISTENCY", row.variable);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    await using db = await openDatabase({ data: temporaryDirectory(), consistency: row.option });
+    expect(db.driver.consistency).toBe(row.level);
+  });
+
+  it("rejects an unknown level of reads, as an option and as a variable", async () => {
+    const data = temporaryDirectory();
+    // @ts-expect-error -- Stale reads have their own methods.
+    await expect(openDatabase({ data, consistency: "stale" })).rejects.toThrow(/^consistency must/);
+    vi.stubEnv("QUORATE_CONSISTENCY", "strong");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    await expect(openDatabase({ data })).rejects.toThrow(/^the variable QUORATE_CONSISTENCY must/);
+  });
+
   it("is not disturbed by a second start in its directory, which waits for it", async () => {
     const data = temporaryDirectory();
     await using db = await openDatabase({ data });
