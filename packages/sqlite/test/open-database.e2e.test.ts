@@ -36,12 +36,15 @@ describe("a node that runs alone", () => {
     { variable: "", option: undefined, level: "lease" },
     { variable: "linearizable", option: undefined, level: "linearizable" },
     { variable: "linearizable", option: "lease", level: "lease" },
-  ] as const)("reads at $level with the variable '$variable' and the option $option", async (row) => {
-    vi.stubEnv("QUORATE_CONSISTENCY", row.variable);
-    onTestFinished(() => void vi.unstubAllEnvs());
-    await using db = await openDatabase({ data: temporaryDirectory(), consistency: row.option });
-    expect(db.driver.consistency).toBe(row.level);
-  });
+  ] as const)(
+    "reads at $level with the variable '$variable' and the option $option",
+    async (row) => {
+      vi.stubEnv("QUORATE_CONSISTENCY", row.variable);
+      onTestFinished(() => void vi.unstubAllEnvs());
+      await using db = await openDatabase({ data: temporaryDirectory(), consistency: row.option });
+      expect(db.driver.consistency).toBe(row.level);
+    },
+  );
 
   it("rejects an unknown level of reads, as an option and as a variable", async () => {
     const data = temporaryDirectory();

@@ -14,7 +14,7 @@ const shownTitles = {
   "Peak memory of a node, 256 in flight": "节点内存峰值，256 并发",
   "Writes beside Redis, 4 connections": "写入对比 Redis，4 个连接",
   "Web mix, 48 callers": "Web 混合负载，48 个调用方",
-  "Reads, 1 caller at the leader": "读取，领导者上 1 个调用方",
+  "Pages of 30 reads, 1 caller on each node": "每页 30 次读取，每个节点 1 个调用方",
   "TPC-B interactive, 12 callers": "TPC-B 交互式事务，12 个调用方",
 };
 
