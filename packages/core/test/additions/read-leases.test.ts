@@ -229,7 +229,7 @@ describe("a slow follower", () => {
     expect(ask(server)).toBeUndefined();
   });
 
-  /** Lets n3 stall once after ten fast writes, every 250 ms. Returns 750 ms after the first stall. */
+  /** Lets n3 stall every 250 ms, after ten fast writes. Returns 750 ms after the first stall. */
   function stallFourTimes(lagMs: number): LoneServer {
     const server = leader();
     for (const stallAt of [1000, 1250, 1500, 1750]) {

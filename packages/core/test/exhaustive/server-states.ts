@@ -288,8 +288,8 @@ export class MessageNumbers {
 }
 
 /**
- * Returns true if the server has just become leader, and then ends its wait for earlier leases. That
- * wait only delays commits, as a slow network does, and would hide a commit that comes too early.
+ * Returns true if the server has just become leader, and then ends its wait for earlier leases.
+ * That wait only delays commits, as a slow network does, and would hide a commit that is too early.
  */
 function noteElection(state: ServerState): boolean {
   const { role, term } = state.raft.status();

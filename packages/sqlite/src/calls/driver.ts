@@ -104,7 +104,7 @@ export class Driver {
     );
   }
 
-  /** Resolves when this node has every write that was acknowledged before the call. Uses no clock. */
+  /** Resolves when this node has every write that was acknowledged before. Relies on no clock. */
   catchUp(options: CallOptions = {}): Promise<void> {
     const { link } = this;
     return this.gate.pass(options, (remaining) => link.node.catchUp(link.boundsOf(remaining)));
