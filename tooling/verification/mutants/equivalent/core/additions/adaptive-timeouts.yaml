@@ -14,3 +14,8 @@
 - reason: A shortcut. With fewer than two delays there is no second one, and the result is 0 too.
   mutants:
     - "if (⟦this.#delays.length < 2 → false⟧) return 0;"
+- reason: >-
+    A contact with a leader starts the timer, so without a deadline the next comparison returns too.
+    This one serves the compiler.
+  mutants:
+    - "if (⟦electionDeadline === undefined → false⟧ || electionTimerStarted !== leaderContactAt) return;"
