@@ -122,7 +122,7 @@ export class Connection {
   #localCaller(): LocalCaller | undefined {
     this.checkOpen();
     const state = this.#session.localState;
-    return state && { saved: state.saved, consistency: state.consistency, borrow: this.#borrow };
+    return state && { saved: state.saved, terms: state.terms, borrow: this.#borrow };
   }
 
   readonly #borrow: LocalCaller["borrow"] = (need, held) => this.call("borrow", need, held);

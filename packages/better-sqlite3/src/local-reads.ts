@@ -12,10 +12,9 @@ import {
   type SessionState,
   Settings,
   splitScript,
-  type SqlConsistency,
   type Statement,
 } from "@quorate/sqlite/internal";
-import type { Column, Executed, Execution, Methods, Prepared } from "./protocol.ts";
+import type { Column, Executed, Execution, LocalTerms, Methods, Prepared } from "./protocol.ts";
 import {
   type Binder,
   binderOf,
@@ -28,7 +27,7 @@ import {
 /** A connection, as far as its local reads need it. */
 export type LocalCaller = {
   readonly saved: SavedSession;
-  readonly consistency: SqlConsistency;
+  readonly terms: LocalTerms;
   /** Blocks for a hop. */
   readonly borrow: (...args: Parameters<Methods["borrow"]>) => Lent;
 };
@@ -41,7 +40,8 @@ type Plan = {
   /** Present for a statement that `prepare` does not compile. */
   readonly control: ReturnType<typeof traitsOfControl>;
   readonly bind: Binder;
-  readonly mayPrepare: boolean;
+  readonly isSingle: boolean;
+  readonly concernsSchema: boolean;
   readonly mayRun: boolean;
   /** How many of its next runs go straight to the node. */
   skippedRuns: number;
@@ -66,8 +66,8 @@ export class LocalReads {
   /** Needs no lease, because a change of the schema revokes the lent version. */
   prepare(sql: string, caller: LocalCaller): Prepared | undefined {
     const plan = this.#planOf(sql);
-    const { mayPrepare, control, parameters } = plan;
-    if (!mayPrepare) return undefined;
+    const { control, parameters } = plan;
+    if (!plan.isSingle || needsTurn(plan, caller)) return undefined;
     if (control !== undefined) return { ...control, parameters };
     if (this.#borrower.held === undefined && !this.#borrow("schema", caller)) return undefined;
     const result = this.#borrower.read({
@@ -107,14 +107,15 @@ export class LocalReads {
   }
 
   #read(plan: Plan, statement: Statement, caller: LocalCaller): Result | undefined {
+    if (!plan.mayRun || needsTurn(plan, caller)) return undefined;
     // A transaction has a version of its own, and perhaps writes.
-    if (!plan.mayRun || caller.saved.transaction !== undefined) return undefined;
+    if (caller.saved.transaction !== undefined) return undefined;
     if (plan.skippedRuns > 0) {
       plan.skippedRuns -= 1;
       return undefined;
     }
     const borrower = this.#borrower;
-    const isCurrent = !this.#mayHaveWritten && borrower.admitsRead(caller.consistency);
+    const isCurrent = !this.#mayHaveWritten && borrower.admitsRead(caller.terms.consistency);
     if (!isCurrent && !this.#borrow("rows", caller)) return undefined;
     this.#mayHaveWritten = false;
     const { functionCalls } = borrower;
@@ -147,18 +148,21 @@ export class LocalReads {
   }
 }
 
+function needsTurn(plan: Plan, { terms }: LocalCaller): boolean {
+  return plan.concernsSchema && terms.awaitsTurn;
+}
+
 function newPlan(sql: string): Plan {
   const isSingle = !isBlank(sql) && (!sql.includes(";") || splitScript(sql).length === 1);
-  // A statement about the schema may have to wait for the turn to migrate.
-  const mayPrepare = isSingle && !concernsSchema(sql);
   const asksForConnection = asksForPreviousWrite({ sql }) || /\bpragma_/i.test(sql);
   return {
     parameters: parametersOf(sql).all,
     isReadonly: isReadonly(sql),
     control: traitsOfControl(sql),
     bind: binderOf(sql),
-    mayPrepare,
-    mayRun: mayPrepare && isQuery(sql) && !asksForConnection,
+    isSingle,
+    concernsSchema: concernsSchema(sql),
+    mayRun: isSingle && isQuery(sql) && !asksForConnection,
     skippedRuns: 0,
   };
 }

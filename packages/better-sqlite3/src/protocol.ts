@@ -12,7 +12,7 @@ import type {
 } from "@quorate/sqlite/internal";
 
 /** Raise it with every change of a message: a command and its server may be different releases. */
-export const PROTOCOL_VERSION = 2;
+export const PROTOCOL_VERSION = 3;
 
 /** The absolute paths of a program's file, and of the directory that holds its database. */
 export type Place = { readonly file: string; readonly directory: string };
@@ -131,8 +131,14 @@ export type Response = {
   readonly value?: unknown;
   readonly failure?: Failure;
   readonly session?: SavedSession | undefined;
-  /** Present while the connection may use local-reads.ts: the level of its reads. */
-  readonly localLevel?: SqlConsistency | undefined;
+  /** Present while the connection may use local-reads.ts. */
+  readonly local?: LocalTerms | undefined;
+};
+
+export type LocalTerms = {
+  readonly consistency: SqlConsistency;
+  /** If true, the node must see a statement about the schema, to take the turn to migrate first. */
+  readonly awaitsTurn: boolean;
 };
 
 /** The last message of a node that stops in order. It has responded to each call that has run. */

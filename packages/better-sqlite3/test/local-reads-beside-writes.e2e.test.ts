@@ -32,12 +32,14 @@ function sumUntilDone({ db }: Scope): unknown[] {
   return [...sums];
 }
 
+type Page = {
+  readonly sql: string;
+  readonly consistency: "lease" | "linearizable";
+  readonly attempts: number;
+};
+
 /** Returns the fewest messages to the node that a page of 30 reads has needed. */
-function hopsOfPage(
-  { Database }: Scope,
-  consistency: "lease" | "linearizable",
-  pages: number,
-): number {
+function hopsOfPage({ Database }: Scope, { sql, consistency, attempts }: Page): number {
   const { prototype } = process.getBuiltinModule("node:worker_threads").MessagePort;
   const postMessage = Reflect.get(prototype, "postMessage");
   const db = new Database("shop.db", { consistency });
@@ -47,9 +49,9 @@ function hopsOfPage(
     hops += 1;
     Reflect.apply(postMessage, this, args);
   };
-  for (let page = 0; page < pages && fewest > 0; page += 1) {
+  for (let attempt = 0; attempt < attempts && fewest > 0; attempt += 1) {
     hops = 0;
-    for (let read = 0; read < 30; read += 1) db.prepare("select a from t").get();
+    for (let read = 0; read < 30; read += 1) db.prepare(sql).get();
     fewest = Math.min(fewest, hops);
   }
   prototype.postMessage = postMessage;
@@ -80,10 +82,29 @@ test("each node sees the latest write, and asks for each read only if linearizab
     expect(seen).toEqual([[value], [value], [value]]);
   }
 
+  const leased = { sql: "select a from t", consistency: "lease", attempts: 200 } as const;
+  const confirmed = { ...leased, consistency: "linearizable", attempts: 3 } as const;
   for (const program of all) {
-    expect(await program.run(hopsOfPage, "lease", 200)).toBe(0);
-    expect(await program.run(hopsOfPage, "linearizable", 3)).toBeGreaterThanOrEqual(30);
+    expect(await program.run(hopsOfPage, leased)).toBe(0);
+    expect(await program.run(hopsOfPage, confirmed)).toBeGreaterThanOrEqual(30);
   }
+});
+
+test("a look at the schema waits for another node's migration, and is then local", async () => {
+  const project = new Project("export default { timeoutMs: 120_000 }");
+  const variables = await threeNodes();
+  const open = (at: number) => project.start(variables[at]).open();
+  const [first, second] = await Promise.all([open(0), open(1), open(2)]);
+  const sql = "select name from sqlite_schema";
+  const tables = Array.from({ length: 20 }, (_, at) => `t${at}`);
+  await second.values("select 1");
+  await first.exec("begin; pragma user_version");
+
+  const looking = second.values(sql);
+  await first.exec(`commit; ${tables.map((name) => `create table ${name} (a);`).join("")}`);
+
+  expect(await looking).toEqual(tables);
+  expect(await second.run(hopsOfPage, { sql, consistency: "lease", attempts: 200 })).toBe(0);
 });
 
 test("the metrics count local reads, at the level of the options file", async () => {

@@ -72,6 +72,21 @@ test("prepare makes no hop for a write, even after a write and in a transaction"
   expect([hops, readers]).toEqual([[], [true, false, false]]);
 });
 
+test("a lone node prepares and reads statements about the schema without a hop", async () => {
+  const db = fresh();
+  await untilLocal(() => db.prepare(ALL).all());
+  let names: unknown[] = [];
+
+  const hops = hopsOf(() => {
+    for (const sql of ["create table u (a)", "drop table t", "pragma user_version"])
+      db.prepare(sql);
+    names = db.prepare("select name as migration from sqlite_schema").pluck().all();
+  });
+
+  expect([hops, names]).toEqual([[], ["t"]]);
+  expect(() => db.prepare("create table t (a)")).toThrow("table t already exists");
+});
+
 test("only its own connection sees a transaction, and all see its commit at once", () => {
   const db = fresh();
   const other = connect(ours);

@@ -4,8 +4,8 @@
 // response is sent again. Only a node can tell from the SQL whether that is safe, so the call says
 // that it may have run.
 
-import type { SavedSession, SqlConsistency } from "@quorate/sqlite/internal";
-import type { Call, Ending, FunctionTraits, Response, Target } from "../protocol.ts";
+import type { SavedSession } from "@quorate/sqlite/internal";
+import type { Call, Ending, FunctionTraits, LocalTerms, Response, Target } from "../protocol.ts";
 import type { Link, OnCallback } from "./link.ts";
 import type { NodeHandle } from "./node-handle.ts";
 
@@ -25,7 +25,7 @@ export class RemoteSession {
   /** The link on which the session is open. */
   #link: Link | undefined;
   #saved: SavedSession | undefined;
-  #localLevel: SqlConsistency | undefined;
+  #local: LocalTerms | undefined;
 
   constructor(node: NodeHandle, target: Target) {
     lastId += 1;
@@ -39,10 +39,10 @@ export class RemoteSession {
   }
 
   /** Undefined while the node must run every statement of this session. */
-  get localState(): { saved: SavedSession; consistency: SqlConsistency } | undefined {
+  get localState(): { saved: SavedSession; terms: LocalTerms } | undefined {
     const saved = this.#saved;
-    const consistency = this.#localLevel;
-    return saved && consistency && { saved, consistency };
+    const terms = this.#local;
+    return saved && terms && { saved, terms };
   }
 
   open(): Result {
@@ -82,9 +82,9 @@ export class RemoteSession {
     return reply;
   }
 
-  #adopt({ session, localLevel }: Response): void {
+  #adopt({ session, local }: Response): void {
     this.#saved = session;
-    this.#localLevel = localLevel;
+    this.#local = local;
   }
 }
 

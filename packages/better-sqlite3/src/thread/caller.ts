@@ -63,7 +63,7 @@ export class Caller {
     // The next node can serve this request.
     if (this.#isClosed && request.type !== "call") return;
     const connection = "id" in request ? this.#connections.get(request.id) : undefined;
-    const state = { session: connection?.saved, localLevel: connection?.localLevel };
+    const state = { session: connection?.saved, local: connection?.localTerms };
     send(this.#end, { type: "response", ...result, ...state } satisfies Response);
   }
 

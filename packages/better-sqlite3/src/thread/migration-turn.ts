@@ -43,6 +43,10 @@ export class MigrationTurn {
     this.#parts = parts;
   }
 
+  get hasHadTurn(): boolean {
+    return this.#hasHadTurn;
+  }
+
   /** Waits while another node migrates, if these are the first statements about the schema. */
   async take(statements: readonly string[]): Promise<void> {
     if (this.#hasHadTurn || !statements.some(concernsSchema)) return;

@@ -24,6 +24,7 @@ import type {
   Executed,
   Execution,
   FunctionTraits,
+  LocalTerms,
   Methods,
   Prepared,
   SavedConnection,
@@ -90,11 +91,12 @@ export class OpenConnection implements Methods {
     return this.#session.saved;
   }
 
-  /** See `Response.localLevel`. The lent version lacks the tables of an open transaction. */
-  get localLevel(): SqlConsistency | undefined {
-    const { isGuest, functions } = this.#parts;
-    const isLocal = !isGuest && !this.#hasOwnSchema && functions.steps !== undefined;
-    return isLocal ? this.#consistency : undefined;
+  /** See `Response.local`. The lent version lacks the tables of an open transaction. */
+  get localTerms(): LocalTerms | undefined {
+    const { isGuest, functions, turn } = this.#parts;
+    if (isGuest || this.#hasOwnSchema || functions.steps === undefined) return undefined;
+    const awaitsTurn = this.#session.mayWrite && turn?.hasHadTurn === false;
+    return { consistency: this.#consistency, awaitsTurn };
   }
 
   async prepare(sql: string): Promise<Prepared> {
