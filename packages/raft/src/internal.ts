@@ -20,6 +20,7 @@ export {
 } from "./driver/options.ts";
 export { dispatchCall } from "./driver/peer-calls.ts";
 export { ReadBudget } from "./driver/read-budget.ts";
+export { mayForward } from "./driver/reads.ts";
 export { StatusFeed, withoutLeader } from "./driver/status.ts";
 export { DEFAULT_TIMEOUT_MS, Waiting } from "./driver/waiting.ts";
 export {

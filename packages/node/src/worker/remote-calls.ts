@@ -9,6 +9,7 @@ import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions, Consistency, Proposed, Queried, QueryOptions } from "@quorate/raft";
 import {
   busy,
+  mayForward,
   outcomeUnknown,
   ReadBudget,
   readTimeout,
@@ -85,10 +86,10 @@ export class RemoteCalls {
 
   #isLocal(options: QueryOptions): boolean {
     const { replica, isLeader } = this.#parts;
-    const { consistency = "linearizable", forward = consistency === "lease" } = options;
+    const { consistency = "linearizable" } = options;
     if (replica.last.index < (options.minIndex ?? 0)) return false;
     if (consistency === "stale") return options.maxAgeMs === undefined && replica.isCurrent;
-    return (forward || isLeader()) && this.isCurrent(consistency);
+    return (mayForward(options) || isLeader()) && this.isCurrent(consistency);
   }
 
   async #askWorker(query: Call, options: QueryOptions): Promise<Queried<unknown>> {

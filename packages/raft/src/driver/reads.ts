@@ -30,6 +30,11 @@ const rejections = {
   noResponse: "asked its leader about the read and got no response",
 };
 
+/** True if a follower serves this read, instead of rejecting it. */
+export function mayForward({ forward, consistency }: QueryOptions): boolean {
+  return forward ?? consistency === "lease";
+}
+
 /** The reads of one node that have not ended. */
 export class PendingReads<Query, Result> {
   readonly #loop: Loop;
@@ -62,11 +67,10 @@ export class PendingReads<Query, Result> {
    * Returns the result, or a promise if the read must wait. May throw the caller's error at once.
    */
   run(query: Query, options: QueryOptions): Queried<Result> | Promise<Queried<Result>> {
-    const { consistency = "linearizable" } = options;
+    const { consistency = "linearizable", minIndex = 0 } = options;
     if (consistency === "stale") return this.#stale(query, options);
-    const { forward = consistency === "lease", minIndex = 0 } = options;
     const { raft } = this.#loop;
-    const index = forward || raft.isLeader ? this.#leasedIndex(consistency) : undefined;
+    const index = mayForward(options) || raft.isLeader ? this.#leasedIndex(consistency) : undefined;
     if (index === undefined) return this.#linearizable(query, options);
     if (this.#mayServeAtOnce(Math.max(index, minIndex))) {
       return this.#replica.serve(query, consistency);
@@ -140,7 +144,7 @@ export class PendingReads<Query, Result> {
   #requestConfirmation(options: QueryOptions): number {
     const { raft } = this.#loop;
     const lease = options.consistency === "lease";
-    const result = raft.readIndex({ forward: options.forward ?? lease, lease });
+    const result = raft.readIndex({ forward: mayForward(options), lease });
     if (result.accepted) return result.readId;
     if (result.reason === "busy") throw busy("reads");
     throw notLeader({ ...raft.status(), conditions: this.#conditions() });
