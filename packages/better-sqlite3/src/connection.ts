@@ -122,8 +122,13 @@ export class Connection {
   #localCaller(): LocalCaller | undefined {
     this.checkOpen();
     const state = this.#session.localState;
-    return state && { saved: state.saved, terms: state.terms, borrow: this.#borrow };
+    if (state === undefined) return undefined;
+    const { saved, terms } = state;
+    const { consistency } = terms;
+    return { saved, consistency, awaitsTurn: this.#awaitsTurn, borrow: this.#borrow };
   }
+
+  readonly #awaitsTurn = (): boolean => this.#session.localState?.terms.awaitsTurn ?? true;
 
   readonly #borrow: LocalCaller["borrow"] = (need, held) => this.call("borrow", need, held);
 }

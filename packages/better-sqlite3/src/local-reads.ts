@@ -12,9 +12,10 @@ import {
   type SessionState,
   Settings,
   splitScript,
+  type SqlConsistency,
   type Statement,
 } from "@quorate/sqlite/internal";
-import type { Column, Executed, Execution, LocalTerms, Methods, Prepared } from "./protocol.ts";
+import type { Column, Executed, Execution, Methods, Prepared } from "./protocol.ts";
 import {
   type Binder,
   binderOf,
@@ -27,7 +28,9 @@ import {
 /** A connection, as far as its local reads need it. */
 export type LocalCaller = {
   readonly saved: SavedSession;
-  readonly terms: LocalTerms;
+  readonly consistency: SqlConsistency;
+  /** See `LocalTerms`. */
+  readonly awaitsTurn: () => boolean;
   /** Blocks for a hop. */
   readonly borrow: (...args: Parameters<Methods["borrow"]>) => Lent;
 };
@@ -67,7 +70,7 @@ export class LocalReads {
   prepare(sql: string, caller: LocalCaller): Prepared | undefined {
     const plan = this.#planOf(sql);
     const { control, parameters } = plan;
-    if (!plan.isSingle || needsTurn(plan, caller)) return undefined;
+    if (!plan.isSingle) return undefined;
     if (control !== undefined) return { ...control, parameters };
     if (this.#borrower.held === undefined && !this.#borrow("schema", caller)) return undefined;
     const result = this.#borrower.read({
@@ -107,17 +110,18 @@ export class LocalReads {
   }
 
   #read(plan: Plan, statement: Statement, caller: LocalCaller): Result | undefined {
-    if (!plan.mayRun || needsTurn(plan, caller)) return undefined;
     // A transaction has a version of its own, and perhaps writes.
-    if (caller.saved.transaction !== undefined) return undefined;
+    if (!plan.mayRun || caller.saved.transaction !== undefined) return undefined;
     if (plan.skippedRuns > 0) {
       plan.skippedRuns -= 1;
       return undefined;
     }
     const borrower = this.#borrower;
-    const isCurrent = !this.#mayHaveWritten && borrower.admitsRead(caller.terms.consistency);
+    const isCurrent = !this.#mayHaveWritten && borrower.admitsRead(caller.consistency);
     if (!isCurrent && !this.#borrow("rows", caller)) return undefined;
     this.#mayHaveWritten = false;
+    // After the loan, because it may have come from a new node, which has not had the turn.
+    if (plan.concernsSchema && caller.awaitsTurn()) return undefined;
     const { functionCalls } = borrower;
     const result = borrower.read(statement);
     if (borrower.functionCalls > functionCalls) plan.skippedRuns = SKIPPED_AFTER_FUNCTION;
@@ -146,10 +150,6 @@ export class LocalReads {
     if (sql.length <= MAX_PLANNED_SQL_LENGTH) this.#plans.set(sql, plan);
     return plan;
   }
-}
-
-function needsTurn(plan: Plan, { terms }: LocalCaller): boolean {
-  return plan.concernsSchema && terms.awaitsTurn;
 }
 
 function newPlan(sql: string): Plan {

@@ -137,7 +137,7 @@ export type Response = {
 
 export type LocalTerms = {
   readonly consistency: SqlConsistency;
-  /** If true, the node must see a statement about the schema, to take the turn to migrate first. */
+  /** If true, the node must run a statement about the schema, to take the turn to migrate first. */
   readonly awaitsTurn: boolean;
 };
 

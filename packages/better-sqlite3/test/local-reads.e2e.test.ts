@@ -75,11 +75,11 @@ test("prepare makes no hop for a write, even after a write and in a transaction"
 test("a lone node prepares and reads statements about the schema without a hop", async () => {
   const db = fresh();
   await untilLocal(() => db.prepare(ALL).all());
+  const texts = ["create table u (a)", "drop table t", "pragma user_version"];
   let names: unknown[] = [];
 
   const hops = hopsOf(() => {
-    for (const sql of ["create table u (a)", "drop table t", "pragma user_version"])
-      db.prepare(sql);
+    for (const sql of texts) db.prepare(sql);
     names = db.prepare("select name as migration from sqlite_schema").pluck().all();
   });
 
