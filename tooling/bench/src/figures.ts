@@ -21,7 +21,6 @@ export interface Figure {
 
 const sum = (samples: readonly number[]): number =>
   samples.reduce((total, each) => total + each, 0);
-const mean = (samples: readonly number[]): number => sum(samples) / samples.length;
 const max = (samples: readonly number[]): number => Math.max(...samples);
 
 const keyRows: readonly Row[] = [
@@ -76,8 +75,7 @@ const keyRows: readonly Row[] = [
     against: ["Redis, WAIT 1", "connections-256-redis-wait-servers-cpu"],
   },
   { title: "Batches of 100, 32 in flight", of: "batch", against: ["single calls", "write"] },
-  // The median would leave out the samples that include a snapshot.
-  { title: "1,000,000 keys (mean)", of: "million", against: ["1,000 keys", "write"], by: mean },
+  { title: "1,000,000 keys", of: "million", against: ["1,000 keys", "write"] },
   { title: "Values of 512 KiB, 8 in flight", of: "large", against: ["etcd", "large-etcd"] },
   { title: "Linearizable reads, 256 in flight", of: "read", against: ["etcd", "read-etcd"] },
   { title: "Five nodes", of: "nodes-5", against: ["three nodes", "write"] },

@@ -12,6 +12,8 @@ export interface Load {
   readonly failed?: number;
   readonly perSecond: number;
   readonly latenciesMs: { readonly p50: number; readonly p99: number };
+  /** The percentiles of several loads cannot be merged without it. Empty for redis-benchmark. */
+  readonly allLatenciesMs: readonly number[];
 }
 
 export interface ClosedLoad extends Load {
@@ -130,5 +132,21 @@ export function loadOf(latencies: readonly number[], elapsedMs: number): Load {
     completed,
     perSecond: (completed * 1000) / elapsedMs,
     latenciesMs: { p50: at(0.5), p99: at(0.99) },
+    allLatenciesMs: latencies,
   };
+}
+
+/** Returns loads that ran one after the other as one load. */
+export function joinLoads(loads: readonly Load[]): Load {
+  const latenciesMs = loads.flatMap((load) => load.allLatenciesMs);
+  const failed = loads.reduce((sum, load) => sum + (load.failed ?? 0), 0);
+  return { ...loadOf(latenciesMs, elapsedMsOf(loads)), failed };
+}
+
+export function elapsedMsOf(loads: readonly Load[]): number {
+  return loads.reduce((sum, { completed, perSecond }) => sum + (1000 * completed) / perSecond, 0);
+}
+
+export function longestMsOf({ allLatenciesMs }: Load): number {
+  return allLatenciesMs.reduce((longest, each) => Math.max(longest, each));
 }

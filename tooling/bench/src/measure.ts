@@ -3,7 +3,7 @@
 // not.
 import type { ProgramName } from "@quorate/testkit/programs";
 
-/** The length of the sample of a load, as a multiple of `--sample-ms`. */
+/** The least length of the sample of a load, as a multiple of `--sample-ms`. */
 export const SAMPLE_LENGTH = 5;
 /** Below this `--sample-ms`, a run is a trial: a load lasts under a second, and counts are cut. */
 export const MIN_PUBLISHED_MS: number = 1000 / SAMPLE_LENGTH;
@@ -35,8 +35,8 @@ export interface Benchmark {
 }
 
 /**
- * Takes one sample, which lasts about `sampleMs` or a fixed multiple of it. The first sample warms
- * up and does not count.
+ * Takes one sample, which lasts about `sampleMs` or a multiple of it. The first sample warms up and
+ * does not count.
  */
 export type Sampler = (
   sampleMs: number,

@@ -29,6 +29,8 @@ export interface HttpRequest {
 }
 
 const MIN_H2LOAD_MS = 200;
+/** Only a server that hangs is silent for this long. */
+const DEADLINE_MS = 300_000;
 
 /** Repeats one request. `bodyBytes` is the size of the bodies of all responses. */
 export async function h2load(
@@ -45,8 +47,11 @@ export async function h2load(
   // h2load never exits if one of its connections opens after the end of the duration.
   const { latenciesMs, failed, output } = await runH2load(request, flags, forMs + 3000);
   if (latenciesMs.length === 0) {
-    if (forMs > 5000) throw new Error(`h2load got no response from ${request.url}:\n${output}`);
-    // The sample may have been shorter than the first request.
+    if (forMs > DEADLINE_MS) throw new Error(`no response from ${request.url}:\n${output}`);
+    // On a busy machine, the sample may have been shorter than the first request. Its abandoned
+    // connections are still in the server's queue, and would starve the next attempt too. One
+    // request behind them ends when they are gone.
+    await h2loadOneByOne(request, { count: 1 });
     return h2load(request, { ...plan, forMs: 2 * forMs });
   }
   const bodyBytes = Number(/\((\d+)\) data$/m.exec(output)?.[1]);
@@ -61,7 +66,7 @@ export async function h2loadOneByOne(
   const pace = everyMs === undefined ? [] : [`--rps=${1000 / everyMs}`];
   const flags = [`--requests=${count}`, ...pace];
   const startMs = performance.now();
-  const { latenciesMs, failed, output } = await runH2load(request, flags, 300_000);
+  const { latenciesMs, failed, output } = await runH2load(request, flags, DEADLINE_MS);
   if (latenciesMs.length - failed < count) {
     throw new Error(`requests to ${request.url} failed:\n${output}`);
   }
@@ -111,6 +116,7 @@ export function redisBenchmark(command: readonly string[]): NativeClient {
       completed,
       perSecond,
       latenciesMs: { p50: Number(columns[4]), p99: Number(columns[6]) },
+      allLatenciesMs: [],
     };
   };
 }

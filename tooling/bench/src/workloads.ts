@@ -1,5 +1,6 @@
 // Puts load on running servers, and measures its rate, its latencies and its cost.
 import { setTimeout as delay } from "node:timers/promises";
+import { acrossSnapshot, PATIENCE } from "./across-snapshot.ts";
 import { closedLoop, type Load, openLoop, sampleOf, type Sequence } from "./load.ts";
 import { type Sample, SAMPLE_LENGTH, type Sampler } from "./measure.ts";
 import type { NativeClient, Plan } from "./native-load.ts";
@@ -29,25 +30,17 @@ export function importedRows(sampleMs: number): number {
   return Math.min(10_000, Math.ceil(50 * sampleMs));
 }
 
-/**
- * The writes of 512 KiB that exceed the 192 MiB of log between two snapshots. The count is lower
- * only in trial runs.
- */
-export function writesPerSnapshot(sampleMs: number): number {
-  return Math.min(400, Math.ceil(2 * sampleMs));
-}
-
 /** The writes of a quiet application, whose processes fall asleep between two writes. */
 export function pacedWrites(sampleMs: number): Sequence {
   const everyMs = 10;
   return { count: Math.ceil((SAMPLE_LENGTH * sampleMs) / everyMs), everyMs };
 }
 
-/**
- * The numbers of connections and of requests in flight. Systems that are compared get the same
- * shape.
- */
-export type Shape = Pick<Plan, "inFlight" | "connections">;
+/** Systems that are compared get the same shape. */
+export interface Shape extends Pick<Plan, "inFlight" | "connections"> {
+  /** The least length of a sample, as a multiple of `--sample-ms`. Default: `SAMPLE_LENGTH`. */
+  readonly length?: number;
+}
 
 export interface Workload<S> extends Shape {
   readonly operation: (store: S, caller: number) => Promise<unknown>;
@@ -55,8 +48,10 @@ export interface Workload<S> extends Shape {
   readonly perSecond?: number;
   /** The number of calls in one operation. Default: 1. */
   readonly callsEach?: number;
-  /** The length of a sample, as a multiple of `--sample-ms`. Default: `SAMPLE_LENGTH`. */
-  readonly length?: number;
+  /** If true, a sample does not wait for a snapshot. */
+  readonly onlyReads?: boolean;
+  /** The longest wait for a snapshot, as a multiple of `--sample-ms`. Default: `PATIENCE`. */
+  readonly patience?: number;
   /** Runs before the warm-up. */
   readonly fill?: (store: S, sampleMs: number) => Promise<unknown>;
 }
@@ -65,7 +60,8 @@ export interface Workload<S> extends Shape {
 export function loaded<S extends Store = Store>(
   workload: Workload<S>,
 ): (cluster: Deployment<S>) => Sampler {
-  const { connections, callsEach = 1, length = SAMPLE_LENGTH, fill } = workload;
+  const { connections, callsEach = 1, fill, onlyReads } = workload;
+  const { length = SAMPLE_LENGTH, patience = PATIENCE } = workload;
   return (cluster) => async (sampleMs, isWarmUp) => {
     const { leader } = await cluster.roles();
     // New connections for each sample, because servers close idle ones.
@@ -75,16 +71,24 @@ export function loaded<S extends Store = Store>(
       cluster.retry(() => workload.operation(store, caller));
     await Promise.all(Array.from({ length: connections }, open));
     const forMs = sampleMs * (isWarmUp ? WARM_UP_LENGTH : length);
-    return await withCosts(cluster, { leader, callsEach }, () => generate(workload, store, forMs));
+    const run = () => generate(workload, store, forMs);
+    const snapshots = onlyReads ? undefined : cluster.snapshots;
+    return await withCosts(cluster, { leader, callsEach }, () =>
+      acrossSnapshot(run, snapshots, patience * sampleMs),
+    );
   };
 }
 
 /** Measures the load of a client in C. */
 export function loadedBy(client: NativeClient, shape: Shape): (cluster: Deployment) => Sampler {
+  const { length = SAMPLE_LENGTH } = shape;
   return (cluster) => async (sampleMs, isWarmUp) => {
     const { leader } = await cluster.roles();
-    const forMs = sampleMs * (isWarmUp ? WARM_UP_LENGTH : SAMPLE_LENGTH);
-    return withCosts(cluster, { leader }, () => client(leader, { ...shape, forMs }));
+    const forMs = sampleMs * (isWarmUp ? WARM_UP_LENGTH : length);
+    const run = () => client(leader, { ...shape, forMs });
+    return withCosts(cluster, { leader }, () =>
+      acrossSnapshot(run, cluster.snapshots, PATIENCE * sampleMs),
+    );
   };
 }
 

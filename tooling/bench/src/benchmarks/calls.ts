@@ -55,7 +55,7 @@ export function portBenchmarks(program = builtCommand): readonly Benchmark[] {
   return [
     { group, name: "port-put", unit, open: onCluster(writes(shape)) },
     { group, name: "port-increment", unit, open: onCluster(increments) },
-    { group, name: "port-single", unit, open: onCluster(singleWrites) },
+    { group, name: "port-single", unit, open: onCluster(singleWrites({ ...shape, inFlight: 1 })) },
   ];
 }
 

@@ -1,7 +1,8 @@
 // Compares the built service with etcd and Redis. Each benchmark has a new cluster of its own.
 // Systems that are compared get the same numbers of connections and of requests in flight.
+import { acrossSnapshot, PATIENCE } from "../across-snapshot.ts";
 import { latencyOf, type Load, oneByOne, type Sequence } from "../load.ts";
-import type { Benchmark, Sampler } from "../measure.ts";
+import { type Benchmark, SAMPLE_LENGTH, type Sampler } from "../measure.ts";
 import type { NativeClient } from "../native-load.ts";
 import { etcd, etcdReads, etcdWrites, etcdWritesOneByOne } from "../systems/etcd.ts";
 import {
@@ -12,6 +13,7 @@ import {
   type ServiceStore,
 } from "../systems/quorate.ts";
 import { redis, redisWrites } from "../systems/redis.ts";
+import { requestSnapshot } from "../systems/snapshots.ts";
 import {
   type Deployment,
   on,
@@ -28,7 +30,6 @@ import {
   type Shape,
   warmUpWrites,
 } from "../workloads.ts";
-import { largeValue, withLargeValues } from "./large-values.ts";
 import { coldStart, failover, type Failure, idle, starved } from "./situations.ts";
 
 type Service = System<ServiceStore>;
@@ -39,13 +40,16 @@ type Writer = (cluster: Deployment, sequence: Sequence) => Promise<Load>;
 const KEYS = 1000;
 const MANY_KEYS = 1_000_000;
 const BATCH = 100;
+const largeValue = "v".repeat(512 * 1024);
 const unit = "writes/s";
 
-const usual: Shape = { inFlight: 256, connections: 4 };
-const oneConnection: Shape = { inFlight: 256, connections: 1 };
-const manyConnections: Shape = { inFlight: 256, connections: 256 };
-const oneInFlight: Shape = { inFlight: 1, connections: 1 };
-const fewInFlight: Shape = { inFlight: 8, connections: 4 };
+/** After a pause, etcd is a fifth slower in its first second, so a short sample would be unfair. */
+const length = 5 * SAMPLE_LENGTH;
+const usual: Shape = { inFlight: 256, connections: 4, length };
+const oneConnection: Shape = { inFlight: 256, connections: 1, length };
+const manyConnections: Shape = { inFlight: 256, connections: 256, length };
+const oneInFlight: Shape = { inFlight: 1, connections: 1, length };
+const fewInFlight: Shape = { inFlight: 8, connections: 4, length };
 
 const failures: Readonly<Record<string, Failure>> = {
   "busy-killed": { signal: "SIGKILL", isIdle: false },
@@ -60,12 +64,14 @@ const keysFrom = (first: number) => Array.from({ length: KEYS }, (_, at) => `key
 const put = (store: Store, caller: number) => store.put(caller, anyKey(), smallValue);
 
 export const writes = (shape: Shape) => loaded({ ...shape, operation: put });
-export const singleWrites = loaded({
-  ...oneInFlight,
-  operation: put,
-  fill: (store, sampleMs) => oneByOne((caller) => put(store, caller), warmUpWrites(sampleMs)),
-});
-const steady = loaded({ ...usual, perSecond: 2000, operation: put });
+export const singleWrites = (shape: Shape) =>
+  loaded({
+    ...shape,
+    operation: put,
+    fill: (store, sampleMs) => oneByOne((caller) => put(store, caller), warmUpWrites(sampleMs)),
+  });
+// Only a long sample has rare stalls in its p99, so both systems get the same length.
+const steady = loaded({ ...usual, perSecond: 2000, length: PATIENCE, patience: 0, operation: put });
 const large = loaded({
   ...fewInFlight,
   operation: (store, caller) => store.put(caller, `key-${caller}`, largeValue),
@@ -79,8 +85,8 @@ const batches = loaded<ServiceStore>({
 });
 const million = loaded<ServiceStore>({
   ...usual,
-  // Long enough that five samples include a snapshot.
-  length: 20,
+  // These snapshots are rare and expensive, so an early one would overstate their cost.
+  patience: 20 * PATIENCE,
   operation: (store, caller) => store.put(caller, anyKey(MANY_KEYS), smallValue),
   async fill(store) {
     for (let from = 0; from < MANY_KEYS; from += KEYS) {
@@ -90,13 +96,17 @@ const million = loaded<ServiceStore>({
 });
 const reads = loaded<ServiceStore>({
   ...usual,
+  onlyReads: true,
   operation: (store, caller) => store.get(caller, anyKey()),
   fill: (store) => store.putAll(0, keysFrom(0), smallValue),
 });
 
 /** Returns the benchmarks. `program` returns the command line that starts the service. */
 export function serviceBenchmarks(program = builtCommand): readonly Benchmark[] {
-  const ours = quorate(program);
+  const ours: Service = {
+    ...quorate(program),
+    snapshots: { directoryOf: ({ id }) => id, request: ({ http }) => requestSnapshot(http) },
+  };
   return [...writeRates(ours), ...latencies(ours), ...otherLoads(ours), ...situations(ours)];
 }
 
@@ -139,7 +149,7 @@ function latencies(ours: Service): readonly Benchmark[] {
   const pacedEtcd = { needs, open: on(etcd, paced(writeToEtcd)) };
   return [
     ...besideEtcd({ group: "cold", unit: "ms" }, separately(ours, cold(writeToService)), coldEtcd),
-    ...besideEtcd({ group: "single", unit }, on(ours, singleWrites), warmEtcd),
+    ...besideEtcd({ group: "single", unit }, on(ours, singleWrites(oneInFlight)), warmEtcd),
     ...besideEtcd({ group: "paced", unit: "ms" }, on(ours, paced(writeToService)), pacedEtcd),
   ];
 }
@@ -150,8 +160,9 @@ function cold(write: Writer): (cluster: Deployment) => Sampler {
 
 function paced(write: Writer): (cluster: Deployment) => Sampler {
   return (cluster) => async (sampleMs, isWarmUp) => {
-    const sequence = isWarmUp ? warmUpWrites(sampleMs) : pacedWrites(sampleMs);
-    return latencyOf(await write(cluster, sequence));
+    if (isWarmUp) return latencyOf(await write(cluster, warmUpWrites(sampleMs)));
+    const run = () => write(cluster, pacedWrites(sampleMs));
+    return latencyOf(await acrossSnapshot(run, cluster.snapshots, PATIENCE * sampleMs));
   };
 }
 
@@ -171,11 +182,27 @@ function otherLoads(ours: Service): readonly Benchmark[] {
   return [
     ...besideEtcd({ group: "steady", unit }, on(ours, steady), { open: on(etcd, steady) }),
     ...besideEtcd({ group: "read", unit: "reads/s" }, on(ours, reads), etcdUnder(etcdReads, usual)),
-    ...besideEtcd({ group: "large", unit }, withLargeValues(ours, large), {
+    ...besideEtcd({ group: "large", unit }, onNewServers(ours, large), {
       needs: ["etcd", "h2load"],
-      open: withLargeValues(etcd, largeToEtcd),
+      open: onNewServers(etcd, largeToEtcd),
     }),
   ];
+}
+
+/**
+ * Warms new servers up for each sample. etcd keeps every value in memory, so its three servers grow
+ * by 3 MiB with each large write. In a virtual machine, the first use of memory is slow, and would
+ * double etcd's CPU time for a write. New servers can reuse the memory of the previous ones.
+ */
+function onNewServers<S extends Store>(
+  system: System<S>,
+  open: (servers: Deployment<S>) => Sampler,
+): Benchmark["open"] {
+  return separately(system, (servers) => async (sampleMs) => {
+    const sample = open(servers);
+    await sample(sampleMs, true);
+    return sample(sampleMs, false);
+  });
 }
 
 function situations(ours: Service): readonly Benchmark[] {

@@ -4,7 +4,7 @@ import { latencyOf } from "../load.ts";
 import { type Benchmark, type Sample, SAMPLE_LENGTH } from "../measure.ts";
 import type { Engine } from "../sql/application.ts";
 import { type Calls, Installation } from "../sql/installation.ts";
-import { coldWrites, importedRows, pacedWrites, warmUpWrites } from "../workloads.ts";
+import { coldWrites, warmUpWrites } from "../workloads.ts";
 
 type Row = Pick<Benchmark, "group" | "name" | "unit">;
 type Open = (engine: Engine["name"]) => Benchmark["open"];
@@ -73,7 +73,7 @@ function onWarmSystems(usesSources: boolean): readonly Benchmark[] {
   const rates = Object.entries(loads).flatMap(([load, calls]) => {
     const unit = calls.operation === "page" ? "pages/s" : "calls/s";
     const row = { group: "sqlite", name: `sqlite-${load}`, unit };
-    const open = whenWarm((system, sampleMs) => system.measure(calls, SAMPLE_LENGTH * sampleMs));
+    const open = whenWarm((system, sampleMs) => system.measure(calls, sampleMs));
     const plain = { ...row, name: `${row.name}-plain`, comparedTo: row.name, open: open("plain") };
     return [
       ...(calls.also === "plain" ? [plain] : []),
@@ -83,11 +83,9 @@ function onWarmSystems(usesSources: boolean): readonly Benchmark[] {
   });
   const quietRow = { group: "sqlite", name: "sqlite-page-quiet", unit: "ms" };
   const quiet = whenWarm(async (system, sampleMs) =>
-    latencyOf(await system.run(quietPages, SAMPLE_LENGTH * sampleMs)),
+    latencyOf(await system.run(quietPages, sampleMs)),
   );
-  const paced = whenWarm(async (system, sampleMs) =>
-    latencyOf(await system.insertOneByOne(pacedWrites(sampleMs))),
-  );
+  const paced = whenWarm(async (system, sampleMs) => latencyOf(await system.insertPaced(sampleMs)));
   return [
     ...rates,
     ...beside("postgres", quietRow, quiet),
@@ -99,7 +97,7 @@ function onWarmSystems(usesSources: boolean): readonly Benchmark[] {
 function onOneNode(usesSources: boolean): readonly Benchmark[] {
   const row = { group: "sqlite-alone", name: "sqlite-alone", unit: "pages/s" };
   const alone = sharingSystems({ usesSources, nodes: 1 });
-  const open = alone((system, sampleMs) => system.measure(views, SAMPLE_LENGTH * sampleMs));
+  const open = alone((system, sampleMs) => system.measure(views, sampleMs));
   return [...beside("plain", row, open), driverBeside("plain", row, open)];
 }
 
@@ -107,9 +105,7 @@ function onOneNode(usesSources: boolean): readonly Benchmark[] {
 function imports(usesSources: boolean): readonly Benchmark[] {
   const shared = sharingSystems({ usesSources });
   const importAt = (at: "leader" | "follower") =>
-    shared((system, sampleMs) =>
-      system.importOrders(at, { rows: importedRows(sampleMs), forMs: SAMPLE_LENGTH * sampleMs }),
-    );
+    shared((system, sampleMs) => system.importOrders(at, sampleMs));
   const row = { group: "sqlite-import", unit: "ms" };
   const driver = { ...row, comparedTo: "sqlite-import-plain" };
   return [

@@ -35,6 +35,7 @@ const shop = new Shop(client);
 const actions = {
   status: () => client.status(),
   createTables: () => shop.createTables(),
+  takeSnapshot: () => client.takeSnapshot?.(),
   written: () => shop.written,
   audit: (written: Written) => shop.audit(written),
   /** Waits until stale reads see all acknowledged writes. */

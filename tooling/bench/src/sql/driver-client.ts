@@ -3,6 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Statement as Prepared } from "@quorate/better-sqlite3";
+import { requestSnapshot } from "../systems/snapshots.ts";
 import type { Row, SqlClient, Statement } from "./shop.ts";
 
 export interface DriverNode {
@@ -40,5 +41,13 @@ export async function openDriver({ id, members, adminPort }: DriverNode): Promis
   const runAll = db.transaction((statements: readonly Statement[]) => statements.forEach(run));
   const batch = async (statements: readonly Statement[]) => runAll.immediate(statements);
   const query = async (statement: Statement) => run(statement);
-  return { dialect: "sqlite", query, staleQuery: query, transaction: batch, batch, status };
+  return {
+    dialect: "sqlite",
+    query,
+    staleQuery: query,
+    transaction: batch,
+    batch,
+    takeSnapshot: () => requestSnapshot(adminPort),
+    status,
+  };
 }

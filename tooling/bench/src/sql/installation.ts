@@ -1,12 +1,14 @@
 // The running processes of one SQL system: its applications, and the servers that they need.
 import { setTimeout as delay } from "node:timers/promises";
+import { acrossSnapshot, PATIENCE } from "../across-snapshot.ts";
 import { type Ask, askForAction } from "../control-port.ts";
-import { type Load, loadOf, sampleOf, type Sequence } from "../load.ts";
-import type { Sample } from "../measure.ts";
+import { type Load, loadOf, longestMsOf, sampleOf, type Sequence } from "../load.ts";
+import { type Sample, SAMPLE_LENGTH } from "../measure.ts";
 import { cpuMs, withChildren } from "../processes.ts";
 import { startPostgres } from "../systems/postgres.ts";
 import { membersOf } from "../systems/sqlite.ts";
-import { Deployment, type Roles } from "../systems/system.ts";
+import { Deployment, type Member, type Roles, type System } from "../systems/system.ts";
+import { importedRows, pacedWrites } from "../workloads.ts";
 import type { Actions, Engine } from "./application.ts";
 import type { OperationName } from "./shop.ts";
 
@@ -28,11 +30,14 @@ interface Setup {
   readonly nodes?: number;
 }
 
-interface SqlLoad extends Load {
-  readonly longestMs: number;
-}
-
 const ask: Ask<Actions> = askForAction;
+
+const request = (member: Member) => ask(member, "takeSnapshot");
+const snapshotsOf: Partial<Record<Engine["name"], Pick<System, "snapshots">>> = {
+  quorate: { snapshots: { directoryOf: ({ id }) => id, request } },
+  driver: { snapshots: { directoryOf: ({ id }) => `${id}.db.quorate`, request } },
+};
+const reads: ReadonlySet<OperationName> = new Set(["read", "view"]);
 
 export class Installation {
   readonly #applications: Deployment;
@@ -49,7 +54,8 @@ export class Installation {
     resources: AsyncDisposableStack,
   ): Promise<Installation> {
     const engine = name === "postgres" ? { name, ...(await startPostgres(resources)) } : { name };
-    const system = membersOf("sql/application", { usesSources, engine });
+    const members = membersOf("sql/application", { usesSources, engine });
+    const system = { ...members, ...snapshotsOf[name] };
     const applications = resources.use(
       await Deployment.start(system, name === "plain" ? 1 : nodes),
     );
@@ -69,32 +75,36 @@ export class Installation {
     return ask(leader, "insertOneByOne", sequence);
   }
 
-  /** Repeats an import for `forMs`, and returns its median time. */
-  async importOrders(
-    at: "leader" | "follower",
-    plan: { readonly rows: number; readonly forMs: number },
-  ): Promise<number> {
-    const roles = await this.#applications.roles();
-    const { latenciesMs } = await ask(roles[at], "importOrders", plan);
-    return latenciesMs.p50;
+  insertPaced(sampleMs: number): Promise<Load> {
+    return this.#acrossSnapshot(() => this.insertOneByOne(pacedWrites(sampleMs)), sampleMs);
   }
 
-  async run(calls: Calls, forMs: number): Promise<Load> {
-    return this.#run(calls, await this.#applications.roles(), forMs);
+  /** Repeats an import, and returns its mean time. A median would leave the checkpoint out. */
+  async importOrders(at: "leader" | "follower", sampleMs: number): Promise<number> {
+    const roles = await this.#applications.roles();
+    const plan = { rows: importedRows(sampleMs), forMs: SAMPLE_LENGTH * sampleMs };
+    const run = () => ask(roles[at], "importOrders", plan);
+    const { perSecond } = await this.#acrossSnapshot(run, sampleMs);
+    return 1000 / perSecond;
+  }
+
+  async run(calls: Calls, sampleMs: number): Promise<Load> {
+    const roles = await this.#applications.roles();
+    const run = () => this.#run(calls, roles, SAMPLE_LENGTH * sampleMs);
+    return reads.has(calls.operation) ? run() : this.#acrossSnapshot(run, sampleMs);
   }
 
   /** Returns the rate. The detail `cpu` includes the servers and the applications. */
-  async measure(calls: Calls, forMs: number): Promise<Sample> {
-    const roles = await this.#applications.roles();
+  async measure(calls: Calls, sampleMs: number): Promise<Sample> {
     const pids = withChildren([...this.#applications.pids, ...this.#serverPids]);
 
     const cpuBeforeMs = cpuMs(pids);
-    const load = await this.#run(calls, roles, forMs);
+    const load = await this.run(calls, sampleMs);
     const usedMs = cpuMs(pids) - cpuBeforeMs;
 
     const { value, details } = sampleOf(load);
     const cpu = [(1000 * usedMs) / load.completed, "µs/call"] as const;
-    return { value, details: { ...details, longest: [load.longestMs, "ms"], cpu } };
+    return { value, details: { ...details, longest: [longestMsOf(load), "ms"], cpu } };
   }
 
   /** Pauses a follower during the middle half of the calls. Returns the longest call in ms. */
@@ -106,11 +116,15 @@ export class Installation {
       await delay(forMs / 2);
       await this.#applications.signal(roles.follower, "SIGCONT");
     };
-    const [{ longestMs }] = await Promise.all([this.#run(calls, roles, forMs), pause()]);
-    return longestMs;
+    const [load] = await Promise.all([this.#run(calls, roles, forMs), pause()]);
+    return longestMsOf(load);
   }
 
-  async #run(calls: Calls, roles: Roles, forMs: number): Promise<SqlLoad> {
+  #acrossSnapshot(run: () => Promise<Load>, sampleMs: number): Promise<Load> {
+    return acrossSnapshot(run, this.#applications.snapshots, PATIENCE * sampleMs);
+  }
+
+  async #run(calls: Calls, roles: Roles, forMs: number): Promise<Load> {
     const { operation, callers, at, pauseMs, beside } = calls;
     const members = at === "all" ? this.#applications.members : [roles[at]];
     const plan = { operation, callers: callers / members.length, forMs, pauseMs };
@@ -121,8 +135,7 @@ export class Installation {
 
     const latenciesMs = results.flatMap((result) => result.latenciesMs);
     const elapsedMs = Math.max(...results.map((result) => result.elapsedMs));
-    const longestMs = latenciesMs.reduce((longest, each) => Math.max(longest, each));
-    return { ...loadOf(latenciesMs, elapsedMs), longestMs };
+    return loadOf(latenciesMs, elapsedMs);
   }
 
   async #audit(): Promise<void> {

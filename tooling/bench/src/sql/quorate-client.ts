@@ -23,6 +23,7 @@ export async function openQuorate(
     staleQuery: async ({ sql, values }) => (await db.stale.execute(sql, values)).rows,
     transaction,
     batch: (statements) => db.batch(() => statements),
+    takeSnapshot: () => db.node.takeSnapshot(),
     async status() {
       const { role, term } = db.node.raft.currentStatus();
       return { isLeader: role === "leader", term };

@@ -17,6 +17,8 @@ export interface SqlClient {
   readonly transaction: (statements: readonly Statement[]) => Promise<unknown>;
   /** Runs one transaction in one round trip. */
   readonly batch: (statements: readonly Statement[]) => Promise<unknown>;
+  /** Only Quorate has snapshots. */
+  readonly takeSnapshot?: () => Promise<unknown>;
   /** Rejects until the database is ready. */
   readonly status: () => Promise<{ readonly isLeader: boolean; readonly term: number }>;
 }

@@ -1,13 +1,16 @@
 // The interface of a system under measurement (Quorate, etcd, Redis), and the processes of its
 // servers on this machine.
 import { type ChildProcess, spawn } from "node:child_process";
+import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { cleanUp, temporaryFolder } from "@quorate/testkit/clean-up";
 import { findFreePorts } from "@quorate/testkit/ports";
 import type { Program, ProgramName } from "@quorate/testkit/programs";
+import type { Snapshots } from "../across-snapshot.ts";
 import type { Benchmark, Sampler } from "../measure.ts";
 import { foreignProgram } from "../foreign-programs.ts";
 import { cpuMs } from "../processes.ts";
+import { latestSnapshotIn } from "./snapshots.ts";
 
 export const smallValue: string = "v".repeat(128);
 
@@ -53,6 +56,12 @@ export interface System<S extends Store = Store> {
     members: readonly Member[],
     connections: number,
   ) => S | Promise<S>;
+  /** Present if a sample of writes must include a snapshot of each server. */
+  readonly snapshots?: {
+    /** Relative to the directory in which the server runs. */
+    readonly directoryOf: (member: Member) => string;
+    readonly request: (member: Member) => Promise<unknown>;
+  };
 }
 
 type Open<S extends Store> = (
@@ -137,6 +146,16 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
 
   get pids(): readonly number[] {
     return [...this.#running.values()].flatMap(({ child }) => child.pid ?? []);
+  }
+
+  get snapshots(): Snapshots | undefined {
+    const { snapshots } = this.#system;
+    if (snapshots === undefined) return undefined;
+    const pathOf = (member: Member) => join(this.folder.path, snapshots.directoryOf(member));
+    return {
+      latestIndexes: () => this.members.map(pathOf).map(latestSnapshotIn),
+      request: () => Promise.all(this.members.map(snapshots.request)),
+    };
   }
 
   /** The processor time of a member's running process, in ms; NaN if it is unknown. */

@@ -1,0 +1,19 @@
+// Observes and requests the snapshots of a node of Quorate.
+import { readdirSync } from "node:fs";
+
+/** Returns the index of the latest snapshot in a data directory, or 0. No status reports it. */
+export function latestSnapshotIn(directory: string): number {
+  const indexOf = (name: string) => Number(/^snapshot-(\d+)\.bin$/.exec(name)?.[1] ?? 0);
+  return Math.max(0, ...readdirSync(directory).map(indexOf));
+}
+
+/** Resolves when the node with this HTTP port has stored a snapshot. */
+export async function requestSnapshot(port: number): Promise<void> {
+  const response = await fetch(`http://127.0.0.1:${port}/v1/cluster/snapshot`, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: "{}",
+  });
+  const body = await response.text();
+  if (!response.ok) throw new Error(`the node on port ${port} took no snapshot: ${body}`);
+}
