@@ -29,7 +29,7 @@ export interface Options {
 const usage = `usage: bench [NAME...] [OPTION...] [--readme]
        bench --against COMMIT [--pairs N] [NAME...] [OPTION...]
 options: --json FILE, --runs N, --keys N (of large-state),
-         --sample-ms MS (a load on servers lasts ${SAMPLE_LENGTH} times as long, or until a snapshot),
+         --sample-ms MS (a load on servers lasts at least ${SAMPLE_LENGTH} times as long),
          --database-mib N (of sqlite-large and archive-large),
          --only-quorate (leaves out etcd, Redis, PostgreSQL)`;
 
