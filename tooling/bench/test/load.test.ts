@@ -20,7 +20,12 @@ test("a paced sequence keeps its rate, and its pauses are not latency", async ()
   let nowMs = 0;
   const wait = async (ms: number) => void (nowMs += ms);
   const load = await oneByOne(() => wait(3), { count: 5, everyMs: 10 }, { now: () => nowMs, wait });
-  expect(load).toMatchObject({ completed: 5, perSecond: 100, latenciesMs: { p50: 3, p99: 3 } });
+  expect(load).toEqual({
+    completed: 5,
+    perSecond: 100,
+    latenciesMs: { p50: 3, p99: 3 },
+    allLatenciesMs: [3, 3, 3, 3, 3],
+  });
 });
 
 test("operations begin while earlier ones wait", async () => {
