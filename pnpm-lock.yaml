@@ -840,6 +840,9 @@ importers:
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

@@ -38,6 +38,7 @@ archiveConformance(
     name: "directoryArchive",
     newLocation,
     open: directoryArchive,
+    cannotKill: "kills.e2e.test.ts has these cases",
     openDenied: () => directoryArchive(import.meta.filename),
   },
 );

@@ -22,8 +22,11 @@ archiveConformance(
   { describe, test },
   {
     name: "s3Archive",
-    newLocation: () => crypto.randomUUID(),
-    open,
+    newLocation: () => server.urlOf(crypto.randomUUID()),
+    open: s3Archive,
+    module: new URL("../src/index.ts", import.meta.url),
+    // Each child process loads the SDK, which takes a second.
+    maxFaults: 4,
     openDenied() {
       const credentials = { accessKeyId: s3Credentials.AWS_ACCESS_KEY_ID, secretAccessKey: "no" };
       return s3Archive({ bucket: "shop", endpoint: server.endpoint, credentials });

@@ -6,6 +6,7 @@
 
 import { codeOf, fullCodeOf, messageOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { CHILD_VARIABLE } from "./child/protocol.ts";
 import { type TestFramework, TestPlan } from "./test-plan.ts";
 
 const { object, port, text } = schema;
@@ -29,11 +30,15 @@ export type Suite<Options, Session> = {
   readonly test: Law<void>;
   /** Like `law`, but the case does not apply if `reason` is defined. */
   readonly lawUnless: (reason: string | undefined) => Law<Session>;
+  /** Like `test`, but the case does not apply if `reason` is defined. */
+  readonly testUnless: (reason: string | undefined) => Law<void>;
   /**
    * Declares a test that receives an optional part of the setup instead of a session. If the part
    * is undefined, the case does not apply, for the reason `missing`.
    */
   readonly lawWith: <Part>(part: Part | undefined, missing: string) => Law<Part>;
+  /** Reports a guarantee that a test could not check. The text completes "Not checked: ". */
+  readonly notChecked: (text: string) => void;
 };
 
 /**
@@ -56,6 +61,10 @@ export function declareSuite<Options extends { readonly name: string }, Session>
   const { options } = contract;
   checkArgument(port("a test framework", "describe", "test"), "framework", framework);
   checkArgument(object({ name: text }), "options", options);
+  assertThat(
+    globalThis.process?.env[CHILD_VARIABLE] === undefined,
+    "the `module` of a setup declares no tests, because each child process would run them again",
+  );
   const plan = new TestPlan(framework);
   const omit = (reason: string) => (title: string) => plan.omit({ title, reason });
   let running = 0;
@@ -76,20 +85,25 @@ export function declareSuite<Options extends { readonly name: string }, Session>
     law,
     test,
     lawUnless: (reason) => (reason === undefined ? law : omit(reason)),
+    testUnless: (reason) => (reason === undefined ? test : omit(reason)),
     lawWith: (part, missing) =>
       part === undefined ? omit(missing) : (title, check) => test(title, () => check(part)),
+    notChecked: (gap) => plan.print(`Not checked for ${options.name}: ${gap}`),
   };
   plan.group(`${options.name} satisfies the ${contract.port} contract`, () => declare(suite));
   plan.register();
   plan.listOmitted(`Cases of the ${contract.port} contract that do not apply to ${options.name}:`);
 }
 
+/** The failure of an assertion, as opposed to an error of the adapter. */
+export class BrokenRule extends Error {}
+
 /**
  * Fails unless the condition holds. `expectation` is a sentence such as "the write resolves after
  * the one before it".
  */
 export function assertThat(condition: boolean, expectation: string): asserts condition {
-  if (!condition) throw new Error(`Expected: ${expectation}`);
+  if (!condition) throw new BrokenRule(`Expected: ${expectation}`);
 }
 
 /**
@@ -97,7 +111,7 @@ export function assertThat(condition: boolean, expectation: string): asserts con
  */
 export function assertEqual(actual: unknown, expected: unknown, what: string): void {
   const difference = findDifference(actual, expected, what);
-  if (difference !== undefined) throw new Error(difference);
+  if (difference !== undefined) throw new BrokenRule(difference);
 }
 
 /** Fails unless the promise rejects with an error with this code. Returns the error. */
@@ -141,6 +155,19 @@ export async function failureOf(
 ): Promise<{ readonly reason: unknown } | undefined> {
   const [result] = await Promise.allSettled([promise]);
   return result.status === "rejected" ? result : undefined;
+}
+
+/** Closes the store if `load` fails, because it may hold a lock or a thread even then. */
+export async function loadOrClose<Loaded>(
+  store: { close(): Promise<void> },
+  load: () => Promise<Loaded>,
+): Promise<Loaded> {
+  try {
+    return await load();
+  } catch (error) {
+    await failureOf(store.close());
+    throw error;
+  }
 }
 
 /**

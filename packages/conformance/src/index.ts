@@ -2,15 +2,13 @@
 
 export type { ArchiveConformance } from "./archive/session.ts";
 export { archiveConformance } from "./archive/suite.ts";
+export type { KillSetup } from "./child/protocol.ts";
 export { clockConformance, type ClockConformance } from "./clock/suite.ts";
 export { fuzzCodec, type CodecFuzz, type CodecFuzzReport } from "./codec/fuzz.ts";
 export { plainCodec } from "./codec/plain-codec.ts";
 export { sampleEnvelopes } from "./codec/sample-envelopes.ts";
 export { codecConformance, type CodecConformance } from "./codec/suite.ts";
-export type {
-  DurableStateMachineConformance,
-  MachineDisk,
-} from "./durable-state-machine/session.ts";
+export type { DurableStateMachineConformance } from "./durable-state-machine/session.ts";
 export { durableStateMachineConformance } from "./durable-state-machine/suite.ts";
 export type { TestFramework } from "./harness.ts";
 export { callStorage, type StorageCall } from "./log-storage/calls.ts";

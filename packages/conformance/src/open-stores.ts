@@ -21,10 +21,14 @@ export function trackStores<Setup extends StoreSetup<unknown, Closable>>(
 ): TrackedSetup<Setup> {
   checkArgument(port("the setup of a suite", "open"), "options", setup);
   const stores: Closable[] = [];
-  const tracked = (open: Setup["open"]) => async (location: unknown) => {
-    const store = await open.call(setup, location);
-    stores.push(store);
-    return store;
+  const tracked = (open: Setup["open"]) => {
+    const openAndRecord = async (location: unknown) => {
+      const store = await open.call(setup, location);
+      stores.push(store);
+      return store;
+    };
+    // A child process finds the function by its name.
+    return Object.defineProperty(openAndRecord, "name", { value: open.name });
   };
   // The setup may be an instance of a class. Unlike a copy, a proxy keeps its inherited methods and
   // can call them with the right `this`.

@@ -2,6 +2,9 @@
 // the tests of closing, corrupted files, read-only disks and a second process.
 
 import { messageOf } from "@quorate/contracts";
+import type { KillSetup } from "./child/protocol.ts";
+import { explained, whenUnlocked } from "./child/recovery.ts";
+import { type KillSubject, startChild } from "./child/trials.ts";
 import {
   assertEqual,
   assertRejects,
@@ -30,7 +33,7 @@ export type StoreFiles<Location> = {
  *
  * The optional properties inject faults. A case whose fault is missing is listed as not applicable.
  */
-export type StoreSetup<Location, Store> = {
+export type StoreSetup<Location, Store> = KillSetup & {
   /** Shown in the titles of the tests. */
   readonly name: string;
   /** Creates an empty location. The caller deletes it after the tests. */
@@ -81,7 +84,7 @@ export type StoreSession<Store extends AnyStore> = {
   reopen(): Promise<Loaded<Store>>;
 };
 
-export const noCrashes = "the test setup cannot simulate crashes (crashes)";
+export const noCrashes = "the test setup cannot simulate a loss of power (crashes)";
 export const noSmallDisk = "the test setup has no small disk (openOnSmallDisk)";
 
 /** Opens and loads the location, runs the check, and closes the store in any case. */
@@ -255,6 +258,29 @@ export function declareAccessLaws<Session extends { readonly location: unknown }
       await use.after(session);
     },
   );
+}
+
+/** A lock in a variable of the process, or in a file that outlives it, passes the test above. */
+export function declareLockLaw(
+  suite: StoreSuite<unknown>,
+  subject: Pick<KillSubject<unknown>, "port" | "setup" | "isNotDurable">,
+): void {
+  const { options } = suite;
+  const law = suite.testUnless(options.cannotLock ?? subject.isNotDurable ?? options.cannotKill);
+  law("the lock excludes other processes, and ends when its process is killed", async () => {
+    const location = await options.newLocation();
+    const trials = [{ location, fault: { type: "none" } } as const];
+    const holder = await startChild(subject, { script: [], trials });
+    const store = await options.open(location);
+    try {
+      await holder.until(() => holder.trials[0]?.isFinished === true);
+      await assertRejects(store.load(), "QUORATE_DATA_LOCKED", "load beside another process");
+    } finally {
+      await holder.kill();
+    }
+    const loading = whenUnlocked(() => store.load());
+    await explained(loading, "load may be called again, and succeeds after the holder's end");
+  });
 }
 
 /** Fails unless the error has a hint. */

@@ -6,11 +6,16 @@
 /** Declares a test, which fails if its body throws or rejects. */
 type TestFunction = (title: string, body: () => Promise<void> | void) => unknown;
 
-/** The functions that declare a suite. Pass `{ describe, test }` of vitest, node:test or jest. */
+/** The functions that declare a suite, from node:test, vitest or jest. */
 export type TestFramework = {
   readonly describe: (title: string, body: () => void) => unknown;
   readonly test: TestFunction;
-  /** Prints the list of the cases that do not apply to the adapter. Default: `console.log`. */
+  /**
+   * `after` of node:test, or `afterAll` of vitest or jest. With it, the suite reports what it has
+   * not checked in the last lines of the run, instead of among the results.
+   */
+  readonly after?: (hook: () => void) => unknown;
+  /** Prints what the suite has not checked. Default: `console.log`. */
   readonly log?: (text: string) => void;
 };
 
@@ -20,6 +25,9 @@ export class TestPlan {
   readonly #omitted: string[] = [];
   /** Each function passes one test or one group to the framework. */
   readonly #registrations: (() => unknown)[] = [];
+
+  /** The texts that wait for the end of the run. Undefined if the framework has no `after`. */
+  #closingTexts: string[] | undefined;
 
   constructor(framework: TestFramework) {
     this.#framework = framework;
@@ -45,11 +53,23 @@ export class TestPlan {
 
   register(): void {
     for (const register of this.#registrations) register();
+    if (this.#framework.after === undefined) return;
+    const texts: string[] = [];
+    this.#closingTexts = texts;
+    this.#framework.after(() => {
+      this.#closingTexts = undefined;
+      for (const text of texts) this.print(text);
+    });
   }
 
   listOmitted(heading: string): void {
     if (this.#omitted.length === 0) return;
+    this.print([heading, ...this.#omitted].join("\n"));
+  }
+
+  print(text: string): void {
     const { log = console.log } = this.#framework;
-    log([heading, ...this.#omitted].join("\n"));
+    if (this.#closingTexts === undefined) log(text);
+    else this.#closingTexts.push(text);
   }
 }

@@ -50,6 +50,7 @@ function lawsOf(mistake: Mistake | undefined) {
   return collectLaws((framework) =>
     archiveConformance(framework, {
       name: "map",
+      cannotKill: "its disk is an object",
       newLocation: (): Place => ({ objects: new Map() }),
       open: (place) => mapArchive(place, mistake),
       openDenied: () => mapArchive({ objects: new Map(), failure: "denied" }, mistake),

@@ -18,6 +18,7 @@ logStorageConformance(
         store: async (_changes, content) => void (place.stored = structuredClone(content)),
       }),
     supports: { durable: true },
+    cannotKill: "its disk is an object",
     cannotLock: "its disk is an object",
     runs: 5,
   },

@@ -9,10 +9,10 @@ import { brokenLaws, collectLaws } from "./suite-runner.ts";
 function declareFor(framework: TestFramework, mistake: Mistake): void {
   durableStateMachineConformance(framework, {
     name: "a machine with a journal",
-    newDisk() {
-      const disk = new JournalDisk();
-      return { open: (step) => new JournalMachine(disk, step, mistake), crash: () => disk.crash() };
-    },
+    newLocation: () => new JournalDisk(),
+    open: (disk, step) => new JournalMachine(disk, step, mistake),
+    losePower: (disk) => disk.crash(),
+    cannotKill: "its disk is an object",
     command: (random) => Uint8Array.of(Math.floor(random() * KEYS)),
     queries: [0, 1, 2, 3],
     runs: 3,

@@ -25,6 +25,7 @@ const lawsOf = (mistake: SnapshotMistake) =>
         place.roomBytes = 300_000;
         return new CheckedSnapshots(place, mistake);
       },
+      cannotKill: "its disk is an object",
       readOnlyLocation: () => ({ ...newPlace(), isReadOnly: true }),
       crashes: (snapshots) => crashesOf(snapshots, mistake),
     }),
@@ -109,11 +110,10 @@ describe("the fault tests of snapshot stores", () => {
         name: "bare",
         newLocation: newPlace,
         open: (place) => new CheckedSnapshots(place, "none"),
+        isDurable: false,
       }),
     );
-    expect(inapplicable).toHaveLength(7);
-    expect(inapplicable).toContain(
-      `${opener} (reason: the store is not declared durable (isDurable))`,
-    );
+    expect(inapplicable).toHaveLength(12);
+    expect(inapplicable).toContain(`${opener} (reason: the store is not durable)`);
   });
 });

@@ -158,6 +158,7 @@ const lawsOf = (mistake: Mistake) =>
       name: "array",
       newLocation: (): Disk => ({ latest: undefined }),
       open: (disk) => new ArraySnapshotStore(disk, mistake),
+      isDurable: false,
     }),
   );
 

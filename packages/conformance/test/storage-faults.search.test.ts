@@ -33,6 +33,7 @@ const lawsOf = (mistake: Mistake) =>
         place.roomBytes = 500_000;
         return new CheckedStorage(place, mistake);
       },
+      cannotKill: "its disk is an object",
       readOnlyLocation: () => ({ ...newPlace(), isReadOnly: true }),
       crashes: (calls) => crashesOf(calls, mistake),
     }),
@@ -134,7 +135,9 @@ describe("the fault tests of log storages", () => {
       }),
     );
     expect(inapplicable).toEqual([
-      `${crash} (reason: the test setup cannot simulate crashes (crashes))`,
+      "the lock excludes other processes, and ends when its process is killed " +
+        "(reason: its disk has no locks)",
+      `${crash} (reason: the test setup cannot simulate a loss of power (crashes))`,
       `${bits} (reason: the test setup has no access to the files (files))`,
       "a truncated or replaced file is rejected or harmless " +
         "(reason: the test setup has no access to the files (files))",
@@ -204,7 +207,7 @@ test("a random history that fails is shrunk before it is reported", async () => 
 
 test("the suite also declares all other tests for such a store", async () => {
   const { bodies, inapplicable } = lawsOf("none");
-  expect(inapplicable).toEqual([]);
+  expect(inapplicable).toEqual(Array(5).fill(expect.stringContaining("its disk is an object")));
   expect(bodies.size).toBeGreaterThan(80);
   expect(
     await brokenLaws(

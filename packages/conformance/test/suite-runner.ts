@@ -8,18 +8,21 @@ type Body = () => Promise<void> | void;
 export type Laws = {
   readonly bodies: ReadonlyMap<string, Body>;
   readonly inapplicable: readonly string[];
+  /** Everything that the suite has printed so far. */
+  readonly printed: readonly string[];
 };
 
 /** Collects the tests that a suite declares, without running them. */
 export function collectLaws(declare: (framework: TestFramework) => void): Laws {
   const bodies = new Map<string, Body>();
-  const inapplicable: string[] = [];
+  const printed: string[] = [];
   declare({
     describe: (_title, body) => body(),
     test: (title, body) => bodies.set(title, body),
-    log: (text) => inapplicable.push(...text.split("\n  - ").slice(1)),
+    log: (text) => printed.push(text),
   });
-  return { bodies, inapplicable };
+  const inapplicable = printed.flatMap((text) => text.split("\n  - ").slice(1));
+  return { bodies, inapplicable, printed };
 }
 
 /** Runs all tests, or the test with the title `only`. Returns the titles of the tests that fail. */

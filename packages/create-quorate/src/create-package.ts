@@ -32,7 +32,7 @@ export const templates: Readonly<Record<string, Template>> = {
     alsoNeeds: ["@libsql/client", "@quorate/cli"],
     node: "^24.16 || >=26.1",
   },
-  storage: { description: "A log storage and a snapshot store for Quorate." },
+  storage: { description: "A log storage and a snapshot store for Quorate.", node: ">=22.13" },
   transport: { description: "A transport for Quorate." },
   codec: { description: "A codec for Quorate." },
   archive: { description: "An archive for the backups of Quorate." },

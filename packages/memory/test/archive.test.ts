@@ -6,5 +6,10 @@ import { memoryArchive } from "../src/index.ts";
 
 archiveConformance(
   { describe, test },
-  { name: "memoryArchive", newLocation: () => new Map<string, Uint8Array>(), open: memoryArchive },
+  {
+    name: "memoryArchive",
+    newLocation: () => new Map<string, Uint8Array>(),
+    open: memoryArchive,
+    cannotKill: "it is not durable",
+  },
 );

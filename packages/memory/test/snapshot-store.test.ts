@@ -10,5 +10,6 @@ snapshotStoreConformance(
     name: "memorySnapshotStore",
     newLocation: () => memoryDisk(),
     open: (disk) => memorySnapshotStore(disk),
+    isDurable: false,
   },
 );

@@ -101,13 +101,19 @@ logStorageConformance(
     newLocation: () => newPlace(),
     open: (place) => driven(place.world, open(place)),
     supports: { durable: true },
+    cannotKill: "the simulator crashes its disks itself",
     cannotLock: "a simulated disk is opened by the one process that the simulator starts on it",
   },
 );
 
 snapshotStoreConformance(
   { describe, test },
-  { name: "simulatedSnapshots", newLocation: () => newPlace(), open: openSnapshots },
+  {
+    name: "simulatedSnapshots",
+    newLocation: () => newPlace(),
+    open: openSnapshots,
+    isDurable: false,
+  },
 );
 
 describe("the simulated disk", () => {

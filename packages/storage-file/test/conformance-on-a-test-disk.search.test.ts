@@ -76,6 +76,7 @@ logStorageConformance(
       return open(disk.fileSystem);
     },
     crashes: crashesOfLog,
+    cannotKill: "a disk in memory ends with its process",
     cannotLock: "a disk in memory has no lock; the suite on real directories tries it",
   },
 );
@@ -86,12 +87,12 @@ snapshotStoreConformance(
     name: "fileSnapshotStore on a disk in memory",
     newLocation: () => new TestDisk(),
     open: (disk) => openFileSnapshotStore({ directory: "/disk" }, disk.fileSystem),
-    isDurable: true,
     openOnSmallDisk: (disk) => {
       disk.capacityBytes = 1024 * 1024;
       return openFileSnapshotStore({ directory: "/disk" }, disk.fileSystem);
     },
     crashes: crashesOfSnapshots,
+    cannotKill: "a disk in memory ends with its process",
     cannotLock: "a disk in memory has no lock; the suite on real directories tries it",
   },
 );

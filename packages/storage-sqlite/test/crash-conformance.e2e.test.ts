@@ -33,7 +33,6 @@ describe("sqliteSnapshotStore", () => {
     name: "sqliteSnapshotStore",
     newLocation: temporaryDirectory,
     open: (directory) => sqliteSnapshotStore({ directory }),
-    isDurable: true,
     crashes: (snapshots) => crashesOf("snapshots-script.ts", snapshots),
   });
 });

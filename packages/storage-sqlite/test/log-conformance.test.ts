@@ -19,6 +19,7 @@ logStorageConformance(
     supports: { durable: true, reservesSpace: false },
     runs: 1,
     flipsPerFile: 3,
+    cannotKill: "kills.e2e.test.ts has these cases",
     files: directoryFiles,
     openOnSmallDisk: (directory) => openSqliteLogStorage({ directory }, 500),
     readOnlyLocation: readOnlyDirectory,

@@ -29,7 +29,6 @@ describe("sqliteSnapshotStore", () => {
     ...common,
     name: "sqliteSnapshotStore",
     open: (directory) => sqliteSnapshotStore({ directory }),
-    isDurable: true,
   });
 });
 

@@ -2,9 +2,11 @@
 
 import type { Archive, ArchiveListOptions } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/adapter-kit";
+import type { KillSetup } from "../child/protocol.ts";
 import type { Suite } from "../harness.ts";
 
-export type ArchiveConformance<Location> = {
+/** The setup for the archive suite. `Location` identifies the objects, for example by a prefix. */
+export type ArchiveConformance<Location> = KillSetup & {
   /** Shown in the titles of the tests. */
   readonly name: string;
   /** Returns an empty place for one test, such as a new directory or prefix. */

@@ -1,6 +1,7 @@
 // The conformance suite for archives.
 
 import type { Archive } from "@quorate/contracts";
+import { CHILD_GROUP, declareKillLaws } from "../child/laws.ts";
 import {
   assertEqual,
   assertRejects,
@@ -11,6 +12,7 @@ import {
   range,
   type TestFramework,
 } from "../harness.ts";
+import { archiveScripts, describeArchiveCall, openArchive } from "./kills.ts";
 import {
   type ArchiveConformance,
   type ArchiveSession,
@@ -24,13 +26,15 @@ import {
 } from "./session.ts";
 
 /**
- * Declares the tests that every `Archive` must pass.
+ * Declares the tests that every `Archive` must pass. The archive also runs in child processes that
+ * are killed, and on a disk that fails.
  *
  * @example
- * archiveConformance({ describe, test }, {
+ * archiveConformance({ describe, test, after }, {
  *   name: "my archive",
  *   newLocation: () => crypto.randomUUID(),
- *   open: (prefix) => myArchive({ prefix }),
+ *   open: openArchive,
+ *   module: new URL("open.js", import.meta.url), // exports `openArchive`
  * });
  */
 export function archiveConformance<Location>(
@@ -50,6 +54,23 @@ export function archiveConformance<Location>(
     suite.group("get and delete", () => declareObjectLaws(suite));
     suite.group("list", () => declareListLaws(suite));
     suite.group("failures", () => declareFailureLaws(suite));
+    suite.law("archives at different locations share nothing", async ({ archive }) => {
+      await put(archive, "a/b");
+      await assertAbsent(options.open(await options.newLocation()), "a/b");
+    });
+    suite.group(CHILD_GROUP, () =>
+      declareKillLaws(suite, {
+        port: "archive",
+        setup: options,
+        simulatesPowerLoss: false,
+        // The location comes from `newLocation`.
+        start: (location) => openArchive(options.open(location as Location)),
+        scripts: archiveScripts,
+        describe: describeArchiveCall,
+        isDurable: ({ sizeBytes }) => sizeBytes !== undefined,
+        failureCodes: ["QUORATE_ARCHIVE_FAILED/denied", "QUORATE_ARCHIVE_FAILED/unreachable"],
+      }),
+    );
   });
 }
 

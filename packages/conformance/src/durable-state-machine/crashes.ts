@@ -1,12 +1,13 @@
-// Crashes a durable state machine before each of its disk operations, and between any two calls.
+// Simulates a loss of power before each disk operation of a durable state machine, and between any
+// two calls.
 
 import { messageOf } from "@quorate/contracts";
 import { assertThat, inFlight } from "../harness.ts";
 import {
-  type Disk,
   type DurableSession,
   LAST_STAGE,
   positionOf,
+  receive,
   storeOf,
   type Transfer,
 } from "./session.ts";
@@ -50,16 +51,16 @@ class Life {
 export async function crashAtEveryStep(session: DurableSession): Promise<void> {
   const transfer = await session.transferOf(RECEIVED_STAGE);
   for (let steps = 0; ; steps += 1) {
-    const disk = session.newDisk();
+    const location = await session.setup.newLocation();
     const life = new Life(steps);
     try {
-      await live(session, { disk, life, transfer });
+      await live(session, { location, life, transfer });
     } catch (error) {
       if (!life.hasCrashed) throw error;
     }
     if (!life.hasCrashed) return;
-    await disk.crash();
-    await checkRecovery(session, disk, life).catch((cause: unknown) => {
+    await session.setup.losePower?.(location);
+    await checkRecovery(session, location, life).catch((cause: unknown) => {
       throw new Error(`after a crash at step ${steps}: ${messageOf(cause)}`, { cause });
     });
   }
@@ -71,9 +72,9 @@ export async function crashAtEveryStep(session: DurableSession): Promise<void> {
  */
 async function live(
   session: DurableSession,
-  { disk, life, transfer }: { disk: Disk; life: Life; transfer: Transfer },
+  { location, life, transfer }: { location: unknown; life: Life; transfer: Transfer },
 ): Promise<void> {
-  const { machine: first } = await session.start(disk, life.step);
+  const { machine: first } = await session.start(location, life.step);
   await session.apply(first, { from: 0, to: 1 });
   const persisted = inFlight(life.makeDurable(1, () => first.persist(positionOf(1))));
   try {
@@ -85,9 +86,9 @@ async function live(
   life.step();
   await storeOf(first).close();
 
-  const { machine } = await session.start(disk, life.step);
+  const { machine } = await session.start(location, life.step);
   await session.apply(machine, { from: 1, to: 3 });
-  const received = await life.makeDurable(RECEIVED_STAGE, () => session.receive(machine, transfer));
+  const received = await life.makeDurable(RECEIVED_STAGE, () => receive(machine, transfer));
   life.step();
   await machine.install(received);
   life.step();
@@ -99,8 +100,12 @@ async function live(
 /**
  * Fails unless the machine starts at a durable position, and can then apply, persist and restart.
  */
-async function checkRecovery(session: DurableSession, disk: Disk, life: Life): Promise<void> {
-  const { machine, stage } = await session.start(disk);
+async function checkRecovery(
+  session: DurableSession,
+  location: unknown,
+  life: Life,
+): Promise<void> {
+  const { machine, stage } = await session.start(location);
   assertThat(
     stage === life.durableStage || stage === life.begunStage,
     `the state after batch ${life.durableStage} is durable, but it starts after batch ${stage}`,
@@ -108,7 +113,7 @@ async function checkRecovery(session: DurableSession, disk: Disk, life: Life): P
   await session.apply(machine, { from: stage, to: LAST_STAGE });
   await machine.persist(positionOf(LAST_STAGE));
   await storeOf(machine).close();
-  const restarted = await session.start(disk);
+  const restarted = await session.start(location);
   assertThat(restarted.stage === LAST_STAGE, "the next start finds the latest position");
   await storeOf(restarted.machine).close();
 }

@@ -10,28 +10,31 @@ import type {
   StoredSnapshot,
 } from "@quorate/contracts";
 import { concatBytes, crc32 } from "@quorate/contracts/adapter-kit";
+import type { KillSetup } from "../child/protocol.ts";
 import { assertEqual, assertThat, range, type SeededRandom } from "../harness.ts";
 
-/** The place where one node's machine keeps its state, such as a directory. */
-export type MachineDisk<Query, QueryResult, Result> = {
-  /**
-   * Returns a machine on this disk, whose `snapshots` are not loaded yet.
-   *
-   * The machine must call `step` before each operation that changes or syncs the disk, and omit the
-   * operation if `step` throws. `step` throws from the moment of a simulated crash.
-   */
-  open(step: () => void): DurableStateMachine<Query, QueryResult, Result>;
-  /** Discards data that was not synced, and releases the locks of the crashed machine. */
-  crash(): void | Promise<void>;
-  /** Deletes the disk. */
-  dispose?(): void | Promise<void>;
-};
-
-export type DurableStateMachineConformance<Query, QueryResult, Result> = {
+/**
+ * The setup for the suite of durable state machines. `Location` identifies the place where one
+ * node's machine keeps its state, for example by a path.
+ */
+export type DurableStateMachineConformance<Location, Query> = KillSetup & {
   /** Shown in the titles of the tests. */
   readonly name: string;
-  /** Creates an empty disk. */
-  newDisk(): MachineDisk<Query, QueryResult, Result>;
+  /** Creates an empty location. The caller deletes it after the tests. */
+  newLocation(): Location | Promise<Location>;
+  /**
+   * Returns a machine at the location, whose `snapshots` are not loaded yet.
+   *
+   * Only a setup with `losePower` needs `step`. Its machine must call `step` before each operation
+   * that changes or syncs the disk, and omit the operation if `step` throws. `step` throws from the
+   * moment of a simulated crash.
+   */
+  open(location: Location, step: () => void): DurableStateMachine<Query, unknown, unknown>;
+  /**
+   * Simulates a loss of power: discards data that was not synced, and releases the locks of the
+   * crashed machine.
+   */
+  losePower?(location: Location): void | Promise<void>;
   /**
    * Creates a random command. Its only source of randomness must be `random`, which works like
    * `Math.random`.
@@ -45,10 +48,19 @@ export type DurableStateMachineConformance<Query, QueryResult, Result> = {
   readonly runs?: number;
 };
 
-export type Setup = DurableStateMachineConformance<unknown, unknown, unknown>;
-export type Disk = MachineDisk<unknown, unknown, unknown>;
+export type Setup = DurableStateMachineConformance<unknown, unknown>;
 export type Machine = DurableStateMachine<unknown, unknown, unknown>;
 type Batch = readonly CommittedCommand[];
+
+/** A random log, and what a machine returns that applies one command at a time. */
+export type ReferenceLog = {
+  readonly batches: readonly Batch[];
+  readonly queries: readonly unknown[];
+  /** For each stage, the results of the batch that leads to it. */
+  readonly results: unknown[][];
+  /** For each stage, the results of the queries. */
+  readonly queryResults: unknown[][];
+};
 
 /** A snapshot that is sent to another node. */
 export type Transfer = { readonly position: SnapshotPosition; readonly content: Uint8Array };
@@ -76,51 +88,54 @@ export function storeOf({ snapshots }: Machine): SnapshotStore {
   return snapshots;
 }
 
-/** The state of one test: a random log, the expected results, and the disks and machines in use. */
+/** Stores a snapshot of the leader in two chunks, without installing it. */
+export async function receive(machine: Machine, transfer: Transfer): Promise<StoredSnapshot> {
+  const { position, content } = transfer;
+  const writer = await storeOf(machine).create(position);
+  const half = Math.floor(content.byteLength / 2);
+  await writer.write(content.slice(0, half));
+  await writer.write(content.slice(half));
+  return writer.commit({ sizeBytes: content.byteLength, checksum: crc32(content) });
+}
+
+/** The state of one test: a random log, the expected results, and the machines in use. */
 export class DurableSession {
-  readonly #setup: Setup;
+  readonly log: ReferenceLog;
+  readonly setup: Setup;
   readonly #random: SeededRandom;
-  readonly #batches: readonly Batch[];
-  /**
-   * For each stage, the command and query results of a machine that applies one command at a time
-   * and never restarts.
-   */
-  readonly #expected: { readonly results: unknown[]; readonly queryResults: unknown[] }[] = [];
-  readonly #disks: Disk[] = [];
   readonly #machines: Machine[] = [];
 
-  constructor(setup: Setup, random: SeededRandom) {
-    this.#setup = setup;
+  constructor(setup: Setup, random: SeededRandom, lastStage = LAST_STAGE) {
+    this.setup = setup;
     this.#random = random;
-    this.#batches = range(1, LAST_STAGE).map((stage) =>
+    const batches = range(1, lastStage).map((stage) =>
       range(1, random.integer(1, 8)).map((place) => ({
         index: positionOf(stage - 1).index + 2 * place,
         term: stage,
         data: setup.command(() => random.next()),
       })),
     );
+    this.log = { batches, queries: setup.queries, results: [], queryResults: [] };
   }
 
   /** Records the expected command and query results of every stage. */
   async prepare(): Promise<void> {
-    assertThat(this.#setup.queries.length > 0, "the setup has at least one query");
-    const { machine } = await this.start(this.newDisk());
-    for (const batch of [[], ...this.#batches]) {
+    assertThat(this.setup.queries.length > 0, "the setup has at least one query");
+    const { machine } = await this.start(await this.setup.newLocation());
+    for (const batch of [[], ...this.log.batches]) {
       const results: unknown[] = [];
       for (const command of batch) results.push(...(await machine.apply([command])));
-      this.#expected.push({ results, queryResults: this.#queryResultsOf(machine) });
+      this.log.results.push(results);
+      this.log.queryResults.push(this.#queryResultsOf(machine));
     }
   }
 
-  newDisk(): Disk {
-    const disk = this.#setup.newDisk();
-    this.#disks.push(disk);
-    return disk;
-  }
-
   /** Starts a machine as a node does, and checks that it has the state of its latest snapshot. */
-  async start(disk: Disk, step = (): void => {}): Promise<{ machine: Machine; stage: number }> {
-    const machine = disk.open(step);
+  async start(
+    location: unknown,
+    step = (): void => {},
+  ): Promise<{ machine: Machine; stage: number }> {
+    const machine = this.setup.open(location, step);
     this.#machines.push(machine);
     const snapshot = await storeOf(machine).load();
     const stage = stageOf(snapshot);
@@ -130,13 +145,13 @@ export class DurableSession {
       assertEqual(position, positionOf(stage), "the loaded position");
       await machine.install(snapshot);
     }
-    if (this.#expected.length > 0) this.assertStage(machine, stage, "after a start");
+    if (this.log.results.length > 0) this.assertStage(machine, stage, "after a start");
     return { machine, stage };
   }
 
-  /** Starts a machine on an empty disk and applies the log up to `stage`. */
-  async machineAt(stage: number, disk: Disk = this.newDisk()): Promise<Machine> {
-    const { machine } = await this.start(disk);
+  /** Starts a machine at an empty location and applies the log up to `stage`. */
+  async machineAt(stage: number, location?: unknown): Promise<Machine> {
+    const { machine } = await this.start(location ?? (await this.setup.newLocation()));
     await this.apply(machine, { from: 0, to: stage });
     return machine;
   }
@@ -144,14 +159,14 @@ export class DurableSession {
   /** Applies the batches between two stages, and checks their results. */
   async apply(machine: Machine, { from, to }: { from: number; to: number }): Promise<void> {
     for (const stage of range(from + 1, to)) {
-      const results = await machine.apply(this.#batches[stage - 1] ?? []);
-      assertEqual(results, this.#expected[stage]?.results, `the results of batch ${stage}`);
+      const results = await machine.apply(this.log.batches[stage - 1] ?? []);
+      assertEqual(results, this.log.results[stage], `the results of batch ${stage}`);
     }
   }
 
   assertStage(machine: Machine, stage: number, when: string): void {
     const what = `${when}, the results after batch ${stage}`;
-    assertEqual(this.#queryResultsOf(machine), this.#expected[stage]?.queryResults, what);
+    assertEqual(this.#queryResultsOf(machine), this.log.queryResults[stage], what);
   }
 
   /** Returns the snapshot that a leader at `stage` sends. */
@@ -176,23 +191,13 @@ export class DurableSession {
     return { position: positionOf(stageOf(reader.snapshot)), content: concatBytes(chunks) };
   }
 
-  /** Stores a snapshot of the leader in two chunks, without installing it. */
-  async receive(machine: Machine, { position, content }: Transfer): Promise<StoredSnapshot> {
-    const writer = await storeOf(machine).create(position);
-    const half = Math.floor(content.byteLength / 2);
-    await writer.write(content.slice(0, half));
-    await writer.write(content.slice(half));
-    return writer.commit({ sizeBytes: content.byteLength, checksum: crc32(content) });
-  }
-
   async close(): Promise<void> {
     // Ignore failures, because the store of a crashed machine cannot reach its disk.
     await Promise.allSettled(this.#machines.map(async ({ snapshots }) => snapshots?.close()));
-    for (const disk of this.#disks) await disk.dispose?.();
   }
 
   /** Copies the results, because a machine may return parts of its state. */
   #queryResultsOf(machine: Machine): unknown[] {
-    return this.#setup.queries.map((query) => structuredClone(machine.query(query)));
+    return this.setup.queries.map((query) => structuredClone(machine.query(query)));
   }
 }

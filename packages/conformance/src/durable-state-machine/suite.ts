@@ -1,6 +1,7 @@
 // The conformance suite for state machines that keep their own state. It calls them as a node does.
 
 import { crc32 } from "@quorate/contracts/adapter-kit";
+import { CHILD_GROUP, declareKillLaws } from "../child/laws.ts";
 import {
   assertCode,
   assertEqual,
@@ -10,15 +11,18 @@ import {
   failureOf,
   forEachSeed,
   inFlight,
+  SeededRandom,
   type Suite,
   type TestFramework,
 } from "../harness.ts";
 import { crashAtEveryStep } from "./crashes.ts";
+import { describeMachineCall, KILLED_STAGES, machineScripts, openMachine } from "./kills.ts";
 import {
   DurableSession,
   type DurableStateMachineConformance,
   LAST_STAGE,
   positionOf,
+  receive,
   type Setup,
   stageOf,
   storeOf,
@@ -27,21 +31,21 @@ import {
 /**
  * Declares the tests that every `DurableStateMachine` with `snapshots` must pass. Whenever a test
  * starts a machine, it also checks that the state is exactly the state at the loaded position.
+ * The machine also runs in child processes that are killed, and on a disk that fails.
  *
  * @example
- * durableStateMachineConformance({ describe, test }, {
+ * durableStateMachineConformance({ describe, test, after }, {
  *   name: "my machine",
- *   newDisk() {
- *     const disk = new MyDisk();
- *     return { open: (step) => new MyMachine(disk, step), crash: () => disk.loseUnsynced() };
- *   },
+ *   newLocation: () => mkdtemp(join(tmpdir(), "my-machine-")),
+ *   open: openMachine,
+ *   module: new URL("open.js", import.meta.url), // exports `openMachine`
  *   command: (random) => encode({ key: Math.floor(random() * 2) }),
  *   queries: [{ key: 0 }, { key: 1 }],
  * });
  */
-export function durableStateMachineConformance<Query, QueryResult, Result>(
+export function durableStateMachineConformance<Location, Query>(
   framework: TestFramework,
-  options: DurableStateMachineConformance<Query, QueryResult, Result>,
+  options: DurableStateMachineConformance<Location, Query>,
 ): void {
   const inSession = (check: Check<DurableSession>) =>
     forEachSeed({ seed: options.seed ?? 1, runs: options.runs ?? 10 }, async (random) => {
@@ -56,10 +60,32 @@ export function durableStateMachineConformance<Query, QueryResult, Result>(
   declareSuite(framework, { port: "durable state machine", options, inSession }, (suite) => {
     declarePersisting(suite);
     declareTransfers(suite);
-    suite.law(
-      "a crash at any step leaves the previous or the next durable state",
-      crashAtEveryStep,
-    );
+    suite.group(CHILD_GROUP, () => declareKills(suite));
+    const noPowerLoss = "the test setup cannot simulate a loss of power (losePower)";
+    const powerLaw = suite.lawUnless(options.losePower === undefined ? noPowerLoss : undefined);
+    powerLaw("a crash at any step leaves the previous or the next durable state", crashAtEveryStep);
+  });
+}
+
+function declareKills(suite: Suite<Setup, DurableSession>): void {
+  const { options } = suite;
+  declareKillLaws(suite, {
+    port: "durable state machine",
+    setup: options,
+    simulatesPowerLoss: options.losePower !== undefined,
+    start: async (location) => openMachine(options.open(location, () => {})),
+    async scripts() {
+      const random = new SeededRandom(options.seed ?? 1);
+      const session = new DurableSession(options, random, KILLED_STAGES);
+      try {
+        await session.prepare();
+        return await machineScripts(session);
+      } finally {
+        await session.close();
+      }
+    },
+    describe: describeMachineCall,
+    isDurable: ({ type }) => type !== "apply",
   });
 }
 
@@ -69,14 +95,14 @@ function declarePersisting({ law }: Suite<Setup, DurableSession>): void {
   });
 
   law("a machine that has persisted nothing starts empty", async (session) => {
-    const disk = session.newDisk();
-    await storeOf(await session.machineAt(2, disk)).close();
-    assertEqual((await session.start(disk)).stage, 0, "the batches in the loaded state");
+    const location = await session.setup.newLocation();
+    await storeOf(await session.machineAt(2, location)).close();
+    assertEqual((await session.start(location)).stage, 0, "the batches in the loaded state");
   });
 
   law("persist stores the state at its call, whatever is applied meanwhile", async (session) => {
-    const disk = session.newDisk();
-    const machine = await session.machineAt(2, disk);
+    const location = await session.setup.newLocation();
+    const machine = await session.machineAt(2, location);
     const persisted = inFlight(machine.persist(positionOf(2)));
     // A node applies commands during `persist` only if the machine asks for that.
     if (machine.zeroCopy !== true) await persisted;
@@ -84,7 +110,7 @@ function declarePersisting({ law }: Suite<Setup, DurableSession>): void {
     assertEqual(stageOf(await persisted), 2, "the batches in the persisted state");
     session.assertStage(machine, 4, "after persist");
     await storeOf(machine).close();
-    assertEqual((await session.start(disk)).stage, 2, "the batches in the loaded state");
+    assertEqual((await session.start(location)).stage, 2, "the batches in the loaded state");
   });
 
   law(
@@ -97,7 +123,7 @@ function declarePersisting({ law }: Suite<Setup, DurableSession>): void {
       await session.apply(leader, { from: 3, to: 4 });
       await leader.persist(positionOf(4));
       const follower = await session.machineAt(0);
-      await follower.install(await session.receive(follower, await session.read(reader)));
+      await follower.install(await receive(follower, await session.read(reader)));
       session.assertStage(follower, 2, "at the receiver");
     },
   );
@@ -106,46 +132,50 @@ function declarePersisting({ law }: Suite<Setup, DurableSession>): void {
 function declareTransfers({ law }: Suite<Setup, DurableSession>): void {
   law("install replaces the whole state, and the machine can pass it on", async (session) => {
     const machine = await session.machineAt(2);
-    await machine.install(await session.receive(machine, await session.transferOf(4)));
+    await machine.install(await receive(machine, await session.transferOf(4)));
     session.assertStage(machine, 4, "after install");
     await session.apply(machine, { from: 4, to: LAST_STAGE });
     const next = await session.machineAt(1);
     const transfer = await session.read(await storeOf(machine).openLatest());
-    await next.install(await session.receive(next, transfer));
+    await next.install(await receive(next, transfer));
     session.assertStage(next, 4, "at the next receiver");
   });
 
   law("a received snapshot changes nothing unless it is installed", async (session) => {
-    const disk = session.newDisk();
-    const machine = await session.machineAt(1, disk);
-    await session.receive(machine, await session.transferOf(3));
+    const location = await session.setup.newLocation();
+    const machine = await session.machineAt(1, location);
+    await receive(machine, await session.transferOf(3));
     session.assertStage(machine, 1, "before install");
     await session.apply(machine, { from: 1, to: 5 });
     await machine.persist(positionOf(5));
     await storeOf(machine).close();
-    assertEqual((await session.start(disk)).stage, 5, "the batches in the loaded state");
+    assertEqual((await session.start(location)).stage, 5, "the batches in the loaded state");
   });
 
   law("persist never replaces a later snapshot that was received", async (session) => {
-    const disk = session.newDisk();
-    const machine = await session.machineAt(1, disk);
+    const location = await session.setup.newLocation();
+    const machine = await session.machineAt(1, location);
     const transfer = await session.transferOf(4);
     const overtaken = failureOf(machine.persist(positionOf(1)));
-    const received = await session.receive(machine, transfer);
+    const received = await receive(machine, transfer);
     if (machine.zeroCopy !== true) await overtaken;
     await machine.install(received);
     const failure = await overtaken;
     if (failure !== undefined) assertCode(failure.reason, "QUORATE_SNAPSHOT_STALE", "persist");
-    await session.receive(machine, await session.transferOf(LAST_STAGE));
+    await receive(machine, await session.transferOf(LAST_STAGE));
     await session.apply(machine, { from: 4, to: 5 });
     await assertRejects(machine.persist(positionOf(5)), "QUORATE_SNAPSHOT_STALE", "persist");
     await storeOf(machine).close();
-    assertEqual((await session.start(disk)).stage, LAST_STAGE, "the batches in the loaded state");
+    assertEqual(
+      (await session.start(location)).stage,
+      LAST_STAGE,
+      "the batches in the loaded state",
+    );
   });
 
   law("a corrupted transfer is rejected, and changes nothing", async (session) => {
-    const disk = session.newDisk();
-    const machine = await session.machineAt(1, disk);
+    const location = await session.setup.newLocation();
+    const machine = await session.machineAt(1, location);
     await machine.persist(positionOf(1));
     const { position, content } = await session.transferOf(3);
     const writer = await storeOf(machine).create(position);
@@ -154,6 +184,6 @@ function declareTransfers({ law }: Suite<Setup, DurableSession>): void {
     await assertRejects(writer.commit(expected), "QUORATE_SNAPSHOT_CORRUPT", "commit");
     session.assertStage(machine, 1, "after the transfer");
     await storeOf(machine).close();
-    assertEqual((await session.start(disk)).stage, 1, "the batches in the loaded state");
+    assertEqual((await session.start(location)).stage, 1, "the batches in the loaded state");
   });
 }

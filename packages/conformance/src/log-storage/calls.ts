@@ -12,7 +12,8 @@ const { object, port, text } = schema;
 export type StorageCall =
   | { readonly type: "write"; readonly write: LogWrite }
   | { readonly type: "compact"; readonly base: EntryId }
-  | { readonly type: "initialise"; readonly identity: StoreIdentity };
+  | { readonly type: "initialise"; readonly identity: StoreIdentity }
+  | { readonly type: "writeMetadata"; readonly metadata: string };
 
 /** Calls the method of the store that `call` describes. */
 export function callStorage(store: LogStorage, call: StorageCall): Promise<void> {
@@ -20,12 +21,13 @@ export function callStorage(store: LogStorage, call: StorageCall): Promise<void>
   checkArgument(object({ type: text }), "call", call);
   if (call.type === "write") return store.write(call.write);
   if (call.type === "compact") return store.compact(call.base);
+  if (call.type === "writeMetadata") return store.writeMetadata(call.metadata);
   return store.initialise(call.identity);
 }
 
 /** Describes the call briefly, for failure messages. */
 export function describeCall(call: StorageCall): string {
-  if (call.type === "initialise") return "initialise";
+  if (call.type === "initialise" || call.type === "writeMetadata") return call.type;
   if (call.type === "compact") {
     return `compact to index ${call.base.index} of term ${call.base.term}`;
   }
@@ -85,6 +87,10 @@ export function vote(
 
 export function compact(index: number, term: number): StorageCall {
   return { type: "compact", base: { index, term } };
+}
+
+export function metadata(content: string): StorageCall {
+  return { type: "writeMetadata", metadata: content };
 }
 
 export const someIdentity: StoreIdentity = {

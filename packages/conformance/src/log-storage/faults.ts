@@ -3,6 +3,8 @@
 
 import { type LogStorage, messageOf } from "@quorate/contracts";
 import type { Entry } from "@quorate/core";
+import { CHILD_GROUP, declareKillLaws } from "../child/laws.ts";
+import type { KillSubject } from "../child/trials.ts";
 import {
   assertCode,
   assertEqual,
@@ -17,6 +19,7 @@ import {
   assertRemedy,
   declareAccessLaws,
   declareFileLaws,
+  declareLockLaw,
   noCrashes,
   noSmallDisk,
   type StorageCrash,
@@ -33,6 +36,7 @@ import {
   type StorageCall,
   vote,
 } from "./calls.ts";
+import { logScripts, openLog } from "./kills.ts";
 import {
   compareLoaded,
   LogModel,
@@ -63,6 +67,20 @@ const largeBytes = 16 * 1024 * 1024;
 
 export function declareFaultLaws(suite: LogSuite): void {
   const { options } = suite;
+  const subject: KillSubject<StorageCall> = {
+    port: "log storage",
+    setup: options,
+    isNotDurable: options.supports.durable ? undefined : "the store is not durable",
+    simulatesPowerLoss: options.crashes !== undefined,
+    start: async (location) => openLog(await options.open(location)),
+    scripts: logScripts,
+    describe: describeCall,
+    failureCodes: ["QUORATE_STORAGE_FAILED"],
+  };
+  suite.group(CHILD_GROUP, () => {
+    declareKillLaws(suite, subject);
+    declareLockLaw(suite, subject);
+  });
   declareCrashLaw(suite);
   declareFileLaws(suite, {
     corrupt: "QUORATE_LOG_CORRUPT",
@@ -73,7 +91,7 @@ export function declareFaultLaws(suite: LogSuite): void {
   if (options.supports.reservesSpace === true) declareSpaceLaw(suite);
   else declareFullDiskLaw(suite);
   declareAccessLaws(suite, {
-    needsNoLock: options.supports.durable ? undefined : "a store in memory needs no lock",
+    needsNoLock: subject.isNotDurable,
     before: (session) => run(session, append([entry(1, 1, "first")])),
     after: (session) => run(session, append([entry(2, 1, "second")]), restart),
   });

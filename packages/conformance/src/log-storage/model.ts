@@ -16,7 +16,7 @@ export type LogStorageConformance<Location> = StoreSetup<Location, LogStorage> &
   /** The number of random histories, one for each seed. Default 40. */
   readonly runs?: number;
   /**
-   * Simulates crashes. Makes the calls on a new store, each after the previous call has resolved.
+   * Simulates losses of power. Makes the calls on a new store, each after the previous call has resolved.
    * Between any two disk operations, yields the location as a crash could leave it. Data that was
    * not yet durable may be present, missing or torn.
    */
@@ -45,6 +45,7 @@ export class LogModel {
   base: EntryId = { index: 0, term: 0 };
   /** The entries after the base. */
   entries: readonly Entry[] = [];
+  metadata: string | undefined;
 
   constructor(calls: readonly StorageCall[] = []) {
     for (const call of calls) this.take(call);
@@ -61,6 +62,7 @@ export class LogModel {
 
   take(call: StorageCall): void {
     if (call.type === "initialise") this.identity ??= call.identity;
+    if (call.type === "writeMetadata") this.metadata = call.metadata;
     if (call.type === "write") {
       const { hardState = this.hardState, truncateFrom = Infinity, entries: appended } = call.write;
       this.entries = [...this.entries.filter(({ index }) => index < truncateFrom), ...appended];
@@ -101,7 +103,10 @@ export function declareScripts(
 }
 
 /** Fails unless the store returns the entries of the model, and no entry before them. */
-export async function compare({ store, model }: LogSession): Promise<void> {
+export async function compare({
+  store,
+  model,
+}: Pick<LogSession, "store" | "model">): Promise<void> {
   const { base, lastIndex, entries: expected } = model;
   if (base.index > 0) await assertOutOfRange(store, [base.index, base.index]);
   if (expected.length > 0) {
@@ -110,7 +115,9 @@ export async function compare({ store, model }: LogSession): Promise<void> {
 }
 
 /** Fails unless both the result of `load` and the entries of the store equal the model. */
-export async function compareLoaded(session: LogSession): Promise<void> {
+export async function compareLoaded(
+  session: Pick<LogSession, "store" | "loaded" | "model">,
+): Promise<void> {
   const { model, loaded } = session;
   const { base, lastIndex, entries: log } = model;
   const termRuns = log
@@ -121,6 +128,7 @@ export async function compareLoaded(session: LogSession): Promise<void> {
   assertEqual(loaded.hardState, model.hardState, "hard state");
   assertEqual(loaded.log, { base, lastIndex, termRuns }, "summary of the log");
   assertEqual(loaded.configurations, configurations, "configurations");
+  assertEqual(loaded.metadata, model.metadata, "metadata");
   await compare(session);
 }
 

@@ -2,6 +2,8 @@
 // This file has the tests of the lifetime and of reads. All tests of the suite are written with the
 // helpers in `calls.ts` and `model.ts`.
 
+import { maxMetadataBytes } from "@quorate/contracts";
+import { maxVotedForBytes } from "@quorate/contracts/adapter-kit";
 import {
   assertEqual,
   assertRejects,
@@ -18,6 +20,7 @@ import {
   entries,
   entry,
   initialise,
+  metadata,
   someIdentity,
   type Span,
   truncate,
@@ -29,6 +32,7 @@ import {
   assertOutOfRange,
   begin,
   compare,
+  compareLoaded,
   type LogSession,
   type LogSuite,
   read,
@@ -40,14 +44,15 @@ import {
 import { declareCompactLaws, declareWriteLaws } from "./writes.ts";
 
 /**
- * Declares the tests that every `LogStorage` must pass. If the setup can inject faults, the tests
- * include crashes, corrupted files and full disks.
+ * Declares the tests that every `LogStorage` must pass. A durable store also runs in child
+ * processes that are killed, and on a disk that fails. Optional parts of the setup add more faults.
  *
  * @example
- * logStorageConformance({ describe, test }, {
+ * logStorageConformance({ describe, test, after }, {
  *   name: "my storage",
  *   newLocation: () => mkdtemp(join(tmpdir(), "my-storage-")),
- *   open: (directory) => myLogStorage({ directory }),
+ *   open: openLog,
+ *   module: new URL("open.js", import.meta.url), // exports `openLog`
  *   supports: { durable: true },
  * });
  */
@@ -131,17 +136,29 @@ function declareLifetimeLaws(suite: LogSuite): void {
     "only the latest metadata is kept, and it leaves log, term and vote unchanged",
     async (session) => {
       await run(session, vote(3, "n2", [entry(1, 3)]));
-      await session.store.writeMetadata("an older note");
+      await run(session, metadata("an older note"));
       await Promise.all([
-        session.store.writeMetadata("a long note".repeat(300)),
-        session.store.writeMetadata("schön: 中"),
+        begin(session, metadata("a long note".repeat(300))),
+        begin(session, metadata("schön: 中")),
       ]);
-      await restart(session);
-      assertEqual(session.loaded.metadata, "schön: 中", "metadata");
-      await run(session, append([entry(2, 3)]), restart);
-      assertEqual(session.loaded.metadata, "schön: 中", "metadata after another write");
+      await run(session, restart, append([entry(2, 3)]), restart, restart);
     },
   );
+
+  law("the longest metadata and the longest vote are kept", async (session) => {
+    const longest = metadata("é\n".repeat(maxMetadataBytes / 3));
+    await run(session, longest, vote(1, "é".repeat(maxVotedForBytes / 2)), restart);
+  });
+
+  law("two stores at different locations share nothing", async (session) => {
+    await run(session, initialise, vote(2, "n1", entries([1, 3], 2)), metadata("first"));
+    await withLog(options, await options.newLocation(), async (other) => {
+      await run(other, compareLoaded, vote(7, "n2", entries([1, 5], 7)));
+      await run(session, append(entries([4, 4], 2)), compare);
+      await run(other, restart);
+    });
+    await run(session, append(entries([5, 5], 2)), restart);
+  });
 
   declareCloseLaws(suite);
 
@@ -184,9 +201,7 @@ function declareLifetimeLaws(suite: LogSuite): void {
   // store without waiting for that write.
   law("close waits for the metadata that were written before it", async (session) => {
     const settled = new Set<string>();
-    const written = session.store
-      .writeMetadata("the last note")
-      .then(() => settled.add("metadata"));
+    const written = begin(session, metadata("the last note")).then(() => settled.add("metadata"));
     void inFlight(written);
     assertEqual(
       await session.store.close().then(() => settled.has("metadata")),
@@ -194,7 +209,6 @@ function declareLifetimeLaws(suite: LogSuite): void {
       "whether the metadata was settled when close was",
     );
     await restart(session);
-    assertEqual(session.loaded.metadata, "the last note", "metadata");
   });
 }
 

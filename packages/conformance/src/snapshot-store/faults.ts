@@ -2,21 +2,26 @@
 // disks, and a second process.
 
 import { codeOf, type SnapshotStore } from "@quorate/contracts";
+import { CHILD_GROUP, declareKillLaws } from "../child/laws.ts";
+import type { KillSubject } from "../child/trials.ts";
 import { assertCode, assertEqual, assertRejects, assertThat, failureOf } from "../harness.ts";
 import {
   assertRemedy,
   declareAccessLaws,
   declareFileLaws,
+  declareLockLaw,
   noCrashes,
   noSmallDisk,
   withStore,
 } from "../stores.ts";
+import { openSnapshots, snapshotScripts } from "./kills.ts";
 import {
   assertKept,
   assertLatest,
   assertLoaded,
   snapshotAt,
   type SnapshotSuite,
+  type SnapshotToWrite,
   writeSnapshot,
 } from "./session.ts";
 
@@ -26,23 +31,34 @@ const older = snapshotAt(5, 20_000);
 const latest = snapshotAt(9, 100_000);
 
 export function declareFaultLaws(suite: SnapshotSuite): void {
+  const { options } = suite;
+  const subject: KillSubject<SnapshotToWrite> = {
+    port: "snapshot store",
+    setup: options,
+    isNotDurable: options.isDurable === false ? "the store is not durable" : undefined,
+    simulatesPowerLoss: options.crashes !== undefined,
+    start: async (location) => openSnapshots(await options.open(location)),
+    scripts: snapshotScripts,
+    describe: ({ position }) => `commit of the snapshot at index ${position.index}`,
+    failureCodes: ["QUORATE_STORAGE_FAILED", "QUORATE_STORAGE_FULL"],
+  };
+  suite.group(CHILD_GROUP, () => {
+    declareKillLaws(suite, subject);
+    declareLockLaw(suite, subject);
+  });
   declareCrashLaw(suite);
   declareFileLaws(suite, {
     corrupt: "QUORATE_SNAPSHOT_CORRUPT",
     seed: 1,
     fill: (location) =>
-      withStore(suite.options, location, async ({ store }) => {
+      withStore(options, location, async ({ store }) => {
         for (const snapshot of [older, latest]) await writeSnapshot(store, snapshot);
       }),
-    verify: (location) =>
-      withStore(suite.options, location, (session) => assertLoaded(session, latest)),
+    verify: (location) => withStore(options, location, (session) => assertLoaded(session, latest)),
   });
   declareFullDiskLaw(suite);
   declareAccessLaws(suite, {
-    needsNoLock:
-      suite.options.isDurable === true
-        ? undefined
-        : "the store is not declared durable (isDurable)",
+    needsNoLock: subject.isNotDurable,
     before: ({ store }) => writeSnapshot(store, older),
     async after(session) {
       await writeSnapshot(session.store, latest);

@@ -15,13 +15,13 @@ export type SnapshotToWrite = { readonly position: SnapshotPosition; readonly co
 /** The setup for the snapshot store suite. */
 export type SnapshotStoreConformance<Location> = StoreSetup<Location, SnapshotStore> & {
   /**
-   * True if a committed snapshot survives the process. The store must then reject a second process.
-   * Default false.
+   * True if a committed snapshot survives the process. The store must then survive kills, and
+   * reject a second process. Default true.
    */
   readonly isDurable?: boolean;
   /**
-   * Simulates crashes. Writes the snapshots in sequence to a new store. Between any two disk
-   * operations, yields the location as a crash could leave it. `acknowledged` counts the commits.
+   * Simulates losses of power. Writes the snapshots in sequence to a new store. Between any two
+   * disk operations, yields the location as a crash could leave it. `acknowledged` counts commits.
    */
   crashes?(snapshots: readonly SnapshotToWrite[]): AsyncIterable<StorageCrash<Location>>;
 };
@@ -103,7 +103,7 @@ export async function assertKept(
 }
 
 export async function assertLoaded(
-  { store, loaded }: SnapshotSession,
+  { store, loaded }: Pick<SnapshotSession, "store" | "loaded">,
   expected: SnapshotToWrite,
 ): Promise<void> {
   assertDescribes(loaded, expected, "the result of load");

@@ -28,14 +28,15 @@ import {
 } from "./session.ts";
 
 /**
- * Declares the tests that every `SnapshotStore` must pass. If the setup can inject faults, the
- * tests include crashes, corrupted files and full disks.
+ * Declares the tests that every `SnapshotStore` must pass. A durable store also runs in child
+ * processes that are killed, and on a disk that fails. Optional parts of the setup add more faults.
  *
  * @example
- * snapshotStoreConformance({ describe, test }, {
+ * snapshotStoreConformance({ describe, test, after }, {
  *   name: "my snapshots",
  *   newLocation: () => mkdtemp(join(tmpdir(), "my-snapshots-")),
- *   open: (directory) => mySnapshotStore({ directory }),
+ *   open: openSnapshots,
+ *   module: new URL("open.js", import.meta.url), // exports `openSnapshots`
  * });
  */
 export function snapshotStoreConformance<Location>(
@@ -286,6 +287,16 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
 
 function declareLifetimeLaws(suite: SnapshotSuite): void {
   declareCloseLaws(suite);
+
+  suite.law("two stores at different locations share nothing", async (session) => {
+    const writer = await uncommitted(session.store, second);
+    await withStore(suite.options, await suite.options.newLocation(), async (other) => {
+      await writeSnapshot(other.store, first);
+      await writer.commit();
+      await assertKept(other, first);
+    });
+    await assertKept(session, second);
+  });
 
   suite.law(
     "every call after close is rejected, even on writers and readers",

@@ -12,6 +12,7 @@ logStorageConformance(
   {
     name: "fileLogStorage",
     newLocation,
+    cannotKill: "this program is one bundle",
     // Small segments let truncations and compactions delete files.
     open: (directory) => fileLogStorage({ directory, segmentBytes: 64 * 1024 }),
     supports: { durable: true, reservesSpace: true },
@@ -23,7 +24,7 @@ snapshotStoreConformance(
   {
     name: "fileSnapshotStore",
     newLocation,
+    cannotKill: "this program is one bundle",
     open: (directory) => fileSnapshotStore({ directory }),
-    isDurable: true,
   },
 );

@@ -29,15 +29,11 @@ durableStateMachineConformance(
   { describe, test },
   {
     name: "a StateMachine with snapshots",
-    newDisk() {
-      const disk = memoryDisk();
-      const open = (step: () => void) =>
-        withSnapshots(new WordList(), {
-          store: crashingStore(disk, step),
-          clock: systemClock,
-        });
-      return { open, crash: () => {} };
-    },
+    newLocation: () => memoryDisk(),
+    open: (disk, step) =>
+      withSnapshots(new WordList(), { store: crashingStore(disk, step), clock: systemClock }),
+    losePower: () => {},
+    cannotKill: "its snapshots are in memory",
     command: (random) => word(`${Math.floor(random() * 100)}`),
     queries: ["all" as const],
   },

@@ -9,7 +9,6 @@ import { check, forAll } from "./checks.ts";
 import { npmSettings, specifierOf } from "./install.ts";
 import { assertPublint, download } from "./contents.ts";
 import { freeAddress, type Rehearsal, writeFiles } from "./rehearsal.ts";
-import { checkThirdParty } from "./third-party.ts";
 
 /** The templates that are services. They depend on `quorate`, and book seats. */
 const applications = ["app", "sqlite"];
@@ -55,7 +54,6 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
   await check("three instances of the template sqlite start at once, and book a seat once", () =>
     tryCluster(join(projects, "sqlite")),
   );
-  await checkThirdParty(join(projects, "storage"));
 }
 
 async function tryApplication(cwd: string): Promise<void> {

@@ -50,6 +50,8 @@ export function flatArchive(directory: string): Archive {
     async *get(key, { signal } = {}) {
       const path = pathOf(key);
       signal?.throwIfAborted();
+      // Without its directory, the archive cannot tell that an object is missing.
+      await stat(directory).catch(failedTo("list", key));
       try {
         yield* createReadStream(path, { signal });
       } catch (error) {
@@ -70,7 +72,10 @@ export function flatArchive(directory: string): Archive {
     },
     async delete(key, { signal } = {}) {
       signal?.throwIfAborted();
-      await rm(pathOf(key), { force: true }).catch(failedTo("delete", key));
+      const path = pathOf(key);
+      const fail = failedTo("delete", key);
+      await rm(path, { force: true }).catch(fail);
+      await syncDirectory(directory).catch(fail);
     },
   };
   // A node that runs in a worker thread repeats this call there.

@@ -2,7 +2,7 @@
 // content.
 
 import { fdatasync } from "node:fs";
-import { mkdir, open, readFile, rename } from "node:fs/promises";
+import { open, readFile, rename } from "node:fs/promises";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
 import { crc32 } from "@quorate/contracts/adapter-kit";
@@ -10,9 +10,8 @@ import { crc32 } from "@quorate/contracts/adapter-kit";
 // Unlike `FileHandle.datasync`, this also works with Yarn's Plug'n'Play.
 export const sync = promisify(fdatasync);
 
-/** Resolves when the new content is durable. Creates the directory if it is missing. */
+/** Resolves when the new content is durable. */
 export async function replaceFile(path: string, content: string | Uint8Array): Promise<void> {
-  await mkdir(dirname(path), { recursive: true });
   const file = await open(`${path}.new`, "w", 0o600);
   try {
     await file.writeFile(content);

@@ -12,10 +12,12 @@ import {
   checkStorageKind,
   createLogStorage,
   emptyLog,
+  logCorrupt,
   markerFileName,
 } from "@quorate/contracts/adapter-kit";
 import type { LogChange, LogContent } from "@quorate/contracts/adapter-kit";
 import { checksumOf, readIfPresent, replaceFile, sync } from "./disk.ts";
+import { type Lock, lockFile } from "./lock.ts";
 
 /** Other storages recognise the directory by this name, and do not take it for empty. */
 const kind = "journal";
@@ -23,13 +25,20 @@ const kind = "journal";
 /** Keeps one node's log in a file in `directory`. */
 export function journalLogStorage(directory: string): LogStorage {
   const path = join(directory, markerFileName(kind));
+  // Without this count, a file that was cut off later would look like an interrupted write.
+  const countPath = join(directory, "lines-at-close");
+  let lock: Lock | undefined;
   let file: FileHandle | undefined;
+  let lineCount = 1;
   return createLogStorage({
     async load() {
       await mkdir(directory, { recursive: true, mode: 0o700 });
       checkStorageKind({ directory, names: await readdir(directory), kind });
+      lock = lockFile(join(directory, "log.lock"));
+      const minLines = Number((await readIfPresent(countPath)) ?? 0);
       const content = emptyLog();
-      for (const change of await readJournal(path)) changeLog(content, change);
+      for (const change of await readJournal(path, minLines)) changeLog(content, change);
+      await replaceFile(countPath, "0");
       await rewrite(path, content);
       file = await open(path, "a", 0o600);
       return content;
@@ -39,8 +48,16 @@ export function journalLogStorage(directory: string): LogStorage {
       // All changes share one line. If a crash cuts the line off, none of them takes effect.
       await file.appendFile(lineOf(changes));
       await sync(file.fd);
+      lineCount += 1;
     },
-    close: async () => file?.close(),
+    async close() {
+      try {
+        await file?.close();
+        if (file !== undefined) await replaceFile(countPath, String(lineCount));
+      } finally {
+        lock?.close();
+      }
+    },
   });
 }
 
@@ -68,11 +85,13 @@ function lineOf(changes: readonly LogChange[]): string {
   return `${checksumOf(json)} ${json}\n`;
 }
 
-async function readJournal(path: string): Promise<readonly LogChange[]> {
+async function readJournal(path: string, minLines: number): Promise<readonly LogChange[]> {
   const text = (await readIfPresent(path))?.toString() ?? "";
   // Ignore the text after the last line break. It is empty, or part of a write that was never
   // acknowledged.
-  return text.split("\n").slice(0, -1).flatMap(parseLine);
+  const lines = text.split("\n").slice(0, -1);
+  if (lines.length >= minLines) return lines.flatMap(parseLine);
+  throw logCorrupt({ file: path, expected: `${minLines} lines`, found: `${lines.length}` });
 }
 
 function parseLine(line: string, position: number): readonly LogChange[] {

@@ -4,7 +4,8 @@
 // This file only reads and writes the disk. `createSnapshotStore` orders the calls, validates them
 // and creates the errors.
 
-import { rm } from "node:fs/promises";
+import { mkdir, rm } from "node:fs/promises";
+import { dirname } from "node:path";
 import {
   type ChecksummedSnapshot,
   QuorateError,
@@ -13,6 +14,7 @@ import {
 } from "@quorate/contracts";
 import { createSnapshotStore, type SnapshotDraft } from "@quorate/contracts/adapter-kit";
 import { checksumOf, readIfPresent, replaceFile } from "./disk.ts";
+import { lockFile } from "./lock.ts";
 
 type Snapshot = { readonly stored: ChecksummedSnapshot; readonly content: Uint8Array };
 
@@ -21,17 +23,25 @@ const CHECKSUM_BYTES = 8;
 /** Keeps one node's latest snapshot in the file at `path`. */
 export function journalSnapshotStore(path: string): SnapshotStore {
   return createSnapshotStore(path, async () => {
-    // A crash may have left an unfinished snapshot.
-    await rm(`${path}.new`, { force: true });
-    const found = await readSnapshot(path);
-    return {
-      found: found?.stored,
-      begin: async () => draftOf(path),
-      async open() {
-        const latest = await readSnapshot(path);
-        return latest && readerOf(latest);
-      },
-    };
+    await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+    const lock = lockFile(`${path}.lock`);
+    try {
+      // A crash may have left an unfinished snapshot.
+      await rm(`${path}.new`, { force: true });
+      const found = await readSnapshot(path);
+      return {
+        found: found?.stored,
+        begin: async () => draftOf(path),
+        async open() {
+          const latest = await readSnapshot(path);
+          return latest && readerOf(latest);
+        },
+        close: async () => lock.close(),
+      };
+    } catch (error) {
+      lock.close();
+      throw error;
+    }
   });
 }
 

@@ -1,47 +1,50 @@
 // Runs the conformance suites, which every log storage and every snapshot store must pass.
-// The suites list the cases that need more than this setup, such as crashes, with the reason.
+// Their last lines say what they could not check, and how to check it.
 
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { after, describe, test } from "node:test";
-import { snapshotStoreConformance, logStorageConformance } from "@quorate/conformance";
-import { journal } from "../src/index.ts";
+import {
+  logStorageConformance,
+  snapshotStoreConformance,
+  type StoreFiles,
+} from "@quorate/conformance";
+import { module, openLog, openSnapshots } from "./open.ts";
 
 const root = await mkdtemp(join(tmpdir(), "journal-"));
 after(() => rm(root, { recursive: true }));
-const newLocation = () => mkdtemp(join(root, "server-"));
-const cannotLock = "this example takes no lock: give each node a directory of its own";
+const newLocation = () => mkdtemp(join(root, "node-"));
+
+/** Lets the suites corrupt the files. Remove it if your database has no checksums. */
+const files: StoreFiles<string> = {
+  async list(directory) {
+    const found = await readdir(directory, { recursive: true, withFileTypes: true });
+    const paths = found.filter((one) => one.isFile()).map((one) => join(one.parentPath, one.name));
+    return paths.map((path) => relative(directory, path));
+  },
+  read: async (directory, name) => new Uint8Array(await readFile(join(directory, name))),
+  write: (directory, name, bytes) => writeFile(join(directory, name), bytes),
+  async copy(directory) {
+    const copy = await newLocation();
+    await cp(directory, copy, { recursive: true });
+    return copy;
+  },
+};
 
 logStorageConformance(
-  { describe, test },
+  { describe, test, after },
   {
     name: "journalLogStorage",
     newLocation,
-    open: (directory) => journal(directory).storage,
+    open: openLog,
+    module,
     supports: { durable: true },
-    cannotLock,
+    files,
   },
 );
 
 snapshotStoreConformance(
-  { describe, test },
-  {
-    name: "journalSnapshotStore",
-    newLocation,
-    open: (directory) => journal(directory).snapshots.store,
-    isDurable: true,
-    cannotLock,
-    // Lets the suite corrupt the file.
-    files: {
-      list: (directory) => readdir(directory),
-      read: async (directory, name) => new Uint8Array(await readFile(join(directory, name))),
-      write: (directory, name, bytes) => writeFile(join(directory, name), bytes),
-      async copy(directory) {
-        const copy = await newLocation();
-        await cp(directory, copy, { recursive: true });
-        return copy;
-      },
-    },
-  },
+  { describe, test, after },
+  { name: "journalSnapshotStore", newLocation, open: openSnapshots, module, files },
 );

@@ -1,0 +1,128 @@
+// The tests of every port that promises durability. A child process writes to the store, is killed
+// or meets a failing disk, and the suite then opens the store again.
+
+import { SeededRandom, type Suite } from "../harness.ts";
+import { callsOf, type Fault, type Progress } from "./protocol.ts";
+import { type KillSubject, Trials } from "./trials.ts";
+
+type AnySuite = Pick<Suite<unknown, unknown>, "testUnless" | "notChecked">;
+
+const RANDOM_KILLS = 20;
+/** A store may create large files in advance, and so fail at a small limit before any call. */
+const fileLimits = [16 * 1024, 64 * 1024, 512 * 1024];
+
+/** The title of the group of these tests. A test runner can select them by it. */
+export const CHILD_GROUP = "in a child process";
+
+export function declareKillLaws<Call>(suite: AnySuite, subject: KillSubject<Call>): void {
+  const declare = suite.testUnless(subject.isNotDurable ?? subject.setup.cannotKill);
+  const law = (title: string, check: (trials: Trials<Call>) => Promise<void>) =>
+    declare(title, async () => check(new Trials(subject, await subject.scripts())));
+
+  law("a kill at any step keeps what was acknowledged, and no call in part", killAtEachStep);
+  law("kills at random times keep what was acknowledged, and no call in part", killAtRandom);
+  law("a failure of the disk is reported, and loses nothing", async (trials) => {
+    const wasInjected = [await failEachOperation(trials), await limitFiles(trials)];
+    if (!wasInjected.includes(true)) suite.notChecked(NO_FAILURE);
+  });
+  law("a call that writes to a file resolves only after a successful sync", async (trials) => {
+    const hasSeenSyncs = await failSyncs(trials);
+    if (!subject.simulatesPowerLoss) suite.notChecked(hasSeenSyncs ? SOME_SYNCS : NO_SYNCS);
+  });
+}
+
+const NO_FAILURE =
+  "a failure of the disk, because the suite found no local file that it could make fail.\n" +
+  "To check it, stop your database or fill its disk during writes: they must reject.";
+
+const HOW_TO_CHECK_SYNCS =
+  "A kill cannot show a missing sync, because the operating system keeps unsynced data.\n" +
+  "To check it, run `strace -f -y -e trace=write,pwrite64,rename,fsync,fdatasync` on the\n" +
+  "process that writes. Each written file, and the directory of each new or renamed file, must\n" +
+  "be synced before the call resolves.";
+
+const SOME_SYNCS =
+  "a loss of power. Each call synced a file, but it may have missed another, or a directory.\n" +
+  HOW_TO_CHECK_SYNCS;
+
+const NO_SYNCS =
+  "a loss of power. The suite saw no sync, and sees none in native code, threads or servers.\n" +
+  "Many databases sync only with an option, such as `sync: true`.\n" +
+  HOW_TO_CHECK_SYNCS;
+
+async function killAtEachStep<Call>(trials: Trials<Call>): Promise<void> {
+  const { steps } = await trials.runWithoutFault();
+  await inPairs(trials.spreadOver(steps), (step) =>
+    trials.run({ faults: [{ type: "kill", step }] }),
+  );
+}
+
+/** Reaches the moments inside synchronous native code, where a child cannot count steps. */
+async function killAtRandom<Call>(trials: Trials<Call>): Promise<void> {
+  const random = new SeededRandom(1);
+  const script = [...trials.short, ...trials.continuation];
+  await inPairs(trials.spreadOver(RANDOM_KILLS), () => {
+    const afterCalls = callsOf(trials.short).length + random.integer(4, 9);
+    const kill = { afterCalls, fraction: random.next() };
+    return trials.run({ faults: [{ type: "none" }], script, kill });
+  });
+}
+
+/** Returns false if the store does not use `node:fs`. */
+async function failEachOperation<Call>(trials: Trials<Call>): Promise<boolean> {
+  const { operations } = await trials.runWithoutFault();
+  const faults = trials.spreadOver(operations).map((operation): Fault => {
+    return { type: "failure", operation };
+  });
+  const results = await trials.run({ faults });
+  return results.some(hasFailedCall);
+}
+
+/** Makes the writes of native code fail too, after a part of their bytes. */
+async function limitFiles<Call>(trials: Trials<Call>): Promise<boolean> {
+  if (process.platform === "win32") return false;
+  // The script ends with its largest call, because a later call could hide the loss of that one.
+  const script = [...trials.short, ...trials.continuation.slice(0, 1)];
+  const results: Progress[] = [];
+  for (const maxFileBytes of fileLimits) {
+    results.push(...(await trials.run({ faults: [{ type: "none" }], script, maxFileBytes })));
+  }
+  return results.some(hasFailedCall);
+}
+
+/** Returns true if the store syncs through `node:fs`. */
+async function failSyncs<Call>(trials: Trials<Call>): Promise<boolean> {
+  const { subject, short } = trials;
+  const faults = short.flatMap((element, position): Fault[] => {
+    const isDurable = element !== "restart" && element.every((c) => subject.isDurable?.(c) ?? true);
+    return isDurable ? [{ type: "failingSyncs", position }] : [];
+  });
+  const results = await trials.run({ faults });
+  for (const { neededSync, failure, fault, begun } of results) {
+    if (neededSync !== true || failure !== undefined) continue;
+    const call = subject.describe(trials.calls[begun - 1] as Call);
+    const mistake = fault === undefined ? "without a sync" : "although its sync had failed";
+    throw new Error(
+      "Expected: a call resolves only after a successful sync, and a failed sync is not " +
+        `retried. But "${call}" wrote to a file, and resolved ${mistake}.`,
+    );
+  }
+  return results.some(hasFailedCall);
+}
+
+/** Runs two children at a time, because most of their time is the start of Node. */
+async function inPairs(
+  numbers: readonly number[],
+  run: (number: number) => Promise<unknown>,
+): Promise<void> {
+  for (let at = 0; at < numbers.length; at += 2) {
+    const pair = numbers.slice(at, at + 2).map((number) => run(number));
+    // After a failure, the other child must end before the test does.
+    await Promise.allSettled(pair);
+    for (const result of pair) await result;
+  }
+}
+
+function hasFailedCall({ failure, begun, acknowledged }: Progress): boolean {
+  return failure !== undefined && begun > acknowledged;
+}

@@ -1,0 +1,14 @@
+// Finds a function of the user's setup in a child process.
+
+type Export = { readonly module: string; readonly exportName: string };
+
+/** Imports the module, and returns its function. Throws if the module has no such function. */
+export async function importOpen(origin: Export): Promise<(...args: unknown[]) => unknown> {
+  const { module, exportName } = origin;
+  const found = (await import(module))[exportName];
+  if (typeof found === "function") return found;
+  throw new Error(
+    `${module} exports no function "${exportName}". Define the function there, export it ` +
+      "under its own name, and pass that same function in the setup.",
+  );
+}

@@ -1,0 +1,171 @@
+// Runs the scripts of a port in child processes, and checks the rules that hold after every fault.
+
+import { assertThat, range } from "../harness.ts";
+import type { Child } from "./child-process.ts";
+import {
+  callsOf,
+  type Fault,
+  type Job,
+  type KillSetup,
+  type OpenStore,
+  type PortName,
+  type Progress,
+  type Script,
+  type Trial,
+} from "./protocol.ts";
+import { assertRecovers } from "./recovery.ts";
+
+/** The description of a port, and of the user's adapter for it. */
+export type KillSubject<Call> = {
+  readonly port: PortName;
+  readonly setup: KillSetup & { newLocation(): unknown; open(...args: never[]): unknown };
+  /** The reason why the adapter need not survive a kill. Undefined if it must. */
+  readonly isNotDurable?: string | undefined;
+  /** True if the setup simulates losses of power. */
+  readonly simulatesPowerLoss: boolean;
+  /** Opens the location in this process. */
+  start(location: unknown): Promise<OpenStore<Call>>;
+  scripts(): Scripts<Call> | Promise<Scripts<Call>>;
+  describe(call: Call): string;
+  /** False for a call that may resolve before its data is durable. Default: true for all. */
+  isDurable?(call: Call): boolean;
+  /** The codes with which the store may report a failure of the disk. Undefined for any error. */
+  readonly failureCodes?: readonly string[];
+};
+
+export type Scripts<Call> = {
+  /** Has every kind of call. */
+  readonly short: Script<Call>;
+  /** Many calls that follow `short`. The first of them writes the most bytes. */
+  readonly continuation: Script<Call>;
+};
+
+const DEFAULT_MAX_FAULTS = 60;
+/** The number of calls whose duration scales the delay of a random kill. */
+const TIMED_CALLS = 3;
+
+/** Starts a child. Node's modules load only here, so that the other tests run in a browser too. */
+export async function startChild(
+  { port, setup }: Pick<KillSubject<unknown>, "port" | "setup">,
+  work: Pick<Job, "script" | "trials">,
+  maxFileBytes?: number,
+): Promise<Child> {
+  assertThat(
+    setup.module !== undefined,
+    "a durable store is tested in a child process. Export the function `open` from a module " +
+      "of its own, and set `module` to its URL. If that is impossible, say why in `cannotKill`.",
+  );
+  const { Child } = await import("./child-process.ts");
+  const origin = { module: String(setup.module), exportName: setup.open.name };
+  return new Child({ ...origin, port, ...work }, maxFileBytes);
+}
+
+/** `fraction` is from 0 to 1, and selects the delay after that number of calls has begun. */
+type RandomKill = { readonly afterCalls: number; readonly fraction: number };
+
+type Run<Call> = {
+  /** One trial for each fault, all in one child. */
+  readonly faults: readonly Fault[];
+  /** Default: the short script. */
+  readonly script?: Script<Call>;
+  readonly maxFileBytes?: number;
+  /** Default: the child is killed after its last trial. */
+  readonly kill?: RandomKill;
+};
+
+export class Trials<Call> {
+  readonly subject: KillSubject<Call>;
+  readonly short: Script<Call>;
+  readonly continuation: Script<Call>;
+  readonly calls: readonly Call[];
+
+  constructor(subject: KillSubject<Call>, { short, continuation }: Scripts<Call>) {
+    this.subject = subject;
+    this.short = short;
+    this.continuation = continuation;
+    this.calls = callsOf([...short, ...continuation]);
+  }
+
+  /** Returns the numbers from 1 to `count`, or `maxFaults` of them at equal distances. */
+  spreadOver(count: number): readonly number[] {
+    const chosen = Math.min(count, this.subject.setup.maxFaults ?? DEFAULT_MAX_FAULTS);
+    return range(1, chosen).map((number) => Math.ceil((number * count) / chosen));
+  }
+
+  async runWithoutFault(): Promise<Progress> {
+    const [progress] = await this.run({ faults: [{ type: "none" }] });
+    assertThat(progress !== undefined, "the child process reports its progress");
+    return progress;
+  }
+
+  /** Returns the last report of each trial. */
+  async run(run: Run<Call>): Promise<readonly Progress[]> {
+    const { faults, script = this.short, maxFileBytes, kill } = run;
+    if (faults.length === 0) return [];
+    const { subject, calls } = this;
+    const trials: Trial[] = [];
+    for (const fault of faults) trials.push({ fault, location: await subject.setup.newLocation() });
+    const child = await startChild(subject, { script, trials }, maxFileBytes);
+    const isFinished = () => child.trials[faults.length - 1]?.isFinished === true;
+    try {
+      await (kill === undefined ? child.until(isFinished) : untilKill(child, kill));
+    } finally {
+      await child.kill();
+    }
+
+    const limit =
+      maxFileBytes === undefined ? undefined : `a limit of ${maxFileBytes} bytes for each file`;
+    for (const progress of child.trials) {
+      const fault = progress.fault ?? limit;
+      this.#assertReported(progress, fault);
+      await assertRecovers({
+        start: () => subject.start(trials[progress.trial]?.location),
+        describe: (call) => subject.describe(call),
+        calls,
+        progress,
+        fault: fault ?? "a kill",
+      });
+    }
+    return child.trials;
+  }
+
+  #assertReported({ failure }: Progress, fault: string | undefined): void {
+    if (failure === undefined) return;
+    const { code, message, isWrongData, isStillUsable } = failure;
+    const codes = this.subject.failureCodes;
+    assertThat(
+      fault !== undefined,
+      `the store keeps its data in a child process too. But: ${message}`,
+    );
+    assertThat(
+      !isWrongData && !code.includes("_CORRUPT"),
+      "a failure of the disk is reported by the call that meets it, and never taken for missing " +
+        `or corrupted data. But after ${fault}: ${message}`,
+    );
+    assertThat(
+      codes?.some((allowed) => code.startsWith(allowed)) ?? true,
+      `${fault} is reported with ${codes?.join(" or ")}. But the error was ${code} ${message}`,
+    );
+    assertThat(
+      !isStillUsable || code.startsWith("QUORATE_STORAGE_FULL"),
+      `after ${fault}, the store rejects every call until it is opened again`,
+    );
+  }
+}
+
+/**
+ * Waits for a moment within the next few calls. Without a delay that fits the speed of the store,
+ * each kill of a slow store would hit only the beginning of a call.
+ */
+async function untilKill(child: Child, { afterCalls, fraction }: RandomKill): Promise<void> {
+  const untilBegun = (count: number) =>
+    child.until(() => {
+      const [progress] = child.trials;
+      return progress !== undefined && (progress.begun >= count || progress.isFinished);
+    });
+  await untilBegun(afterCalls - TIMED_CALLS);
+  const startedAt = performance.now();
+  await untilBegun(afterCalls);
+  const delayMs = fraction * (performance.now() - startedAt);
+  await new Promise((resolve) => setTimeout(resolve, delayMs));
+}

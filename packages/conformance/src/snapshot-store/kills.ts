@@ -1,0 +1,33 @@
+// The snapshots that a store writes in a child process before it is killed.
+
+import type { SnapshotStore } from "@quorate/contracts";
+import type { OpenStore } from "../child/protocol.ts";
+import type { Scripts } from "../child/trials.ts";
+import { assertEqual, loadOrClose, range, SeededRandom } from "../harness.ts";
+import { assertLoaded, snapshotAt, type SnapshotToWrite, writeSnapshot } from "./session.ts";
+
+const CHUNK_BYTES = 50_000;
+
+export async function openSnapshots(store: SnapshotStore): Promise<OpenStore<SnapshotToWrite>> {
+  const loaded = await loadOrClose(store, () => store.load());
+  return {
+    make: (snapshot) => writeSnapshot(store, snapshot, CHUNK_BYTES),
+    async assertHolds(snapshots) {
+      const latest = snapshots.at(-1);
+      assertEqual(loaded?.index, latest?.position.index, "the index of the loaded snapshot");
+      if (latest !== undefined) await assertLoaded({ store, loaded }, latest);
+    },
+    probe: () => store.openLatest(),
+    close: () => store.close(),
+  };
+}
+
+export function snapshotScripts(): Scripts<SnapshotToWrite> {
+  // A database may compress its files. Random bytes still exceed a limit on their size.
+  const large = { ...snapshotAt(20, 0), content: new SeededRandom(1).bytes(600_000) };
+  const later = range(21, 80).map((index) => [snapshotAt(index, 60_000)]);
+  return {
+    short: [[snapshotAt(5, 2000)], [snapshotAt(9, 120_000)], "restart", [snapshotAt(12, 3)]],
+    continuation: [[large], ...later],
+  };
+}

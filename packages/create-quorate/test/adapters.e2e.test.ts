@@ -1,0 +1,30 @@
+// A generated adapter passes its own tests, and fails them with a mistake in its sources.
+
+import { beforeAll, expect, test } from "vitest";
+import { buildDependencies, generate, npmTest } from "./generated.ts";
+import { mistakes } from "./mistakes.ts";
+
+beforeAll(buildDependencies);
+
+test.each([
+  { template: "archive", inapplicable: 1, isDurable: true },
+  { template: "codec", inapplicable: 0, isDurable: false },
+  { template: "storage", inapplicable: 6, isDurable: true },
+  { template: "transport", inapplicable: 9, isDurable: false },
+])("a generated $template passes its tests, and says what they leave out", async (expected) => {
+  const { exitCode, output } = await npmTest(generate(expected.template));
+
+  expect(output).toMatch(/pass \d\d+\n. fail 0\n. cancelled 0\n. skipped 0\n/);
+  expect(exitCode).toBe(0);
+  expect(output.match(/\(reason: /g) ?? []).toHaveLength(expected.inapplicable);
+  const lastLines = output.split("\n").slice(-20).join("\n");
+  expect(/missing sync[^]*strace/.test(lastLines)).toBe(expected.isDurable);
+});
+
+test.each(mistakes)("fails: $template that $mistake", async ({ template, edits, law, rule }) => {
+  const { exitCode, output } = await npmTest(generate(template, edits), law);
+
+  expect(output).toContain("failing tests:");
+  expect(output.split("failing tests:")[1]).toContain(rule);
+  expect(exitCode).toBe(1);
+});
