@@ -1,14 +1,15 @@
 // The choices of `pack-all` and `create-quorate`. The rehearsal installs their results.
 import { root } from "@quorate/repo/workspace";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
-import { isTooOld } from "../src/own-project/host-node.ts";
+import { hasOwnNode, isTooOld, withOwnNode } from "../src/own-project/host-node.ts";
 import { projectFolder } from "../src/own-project/project.ts";
-import { select, withFiles } from "../src/own-project/selection.ts";
+import { select, withFiles, withPeers } from "../src/own-project/selection.ts";
 
 test("production gets all that an added package needs, and other entries stay", () => {
   const project = {
     dependencies: { hono: "4" },
-    peerDependencies: { "@quorate/contracts": "^0.1.0" },
+    peerDependencies: { valibot: "1" },
     devDependencies: { "@quorate/contracts": "file:old", "@quorate/memory": "file:old" },
   };
   const selection = select(project, ["@quorate/raft"]);
@@ -20,9 +21,36 @@ test("production gets all that an added package needs, and other entries stay", 
       "@quorate/raft": "file:new",
       hono: "4",
     },
-    peerDependencies: { "@quorate/contracts": "^0.1.0" },
+    peerDependencies: { valibot: "1" },
     devDependencies: { "@quorate/memory": "file:new" },
   });
+});
+
+test("the consumers of an adapter get ranges, and neither its files nor its Node", () => {
+  const generated = {
+    dependencies: { ws: "8", "@quorate/memory": "file:old" },
+    peerDependencies: { "@quorate/contracts": "^0.1.0" },
+  };
+  const adapter = withPeers(withOwnNode(temporaryDirectory(), generated), ["@quorate/connection"]);
+  const selection = select(adapter, ["@quorate/connection"]);
+  const files = new Map([...selection.keys()].map((name) => [name, "new"]));
+  const { devDependencies, ...forConsumers } = withFiles(adapter, selection, files);
+  expect(forConsumers).toEqual({
+    dependencies: { ws: "8" },
+    peerDependencies: {
+      "@quorate/connection": expect.stringMatching(/^\^\d/),
+      "@quorate/contracts": "^0.1.0",
+      "@quorate/memory": expect.stringMatching(/^\^\d/),
+    },
+  });
+  expect(devDependencies).toEqual({
+    "@quorate/connection": "file:new",
+    "@quorate/contracts": "file:new",
+    "@quorate/core": "file:new",
+    "@quorate/memory": "file:new",
+    "development-node": "file:vendor/development-node",
+  });
+  expect(hasOwnNode(adapter)).toBe(true);
 });
 
 test("an optional peer is left out", () => {

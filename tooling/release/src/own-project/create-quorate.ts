@@ -27,7 +27,7 @@ async function create(wanted: NewPackage): Promise<void> {
   const selection = select(project, []);
   editDockerfile(folder, "RUN npm ci", `COPY ${VENDOR} ${VENDOR}\nRUN npm ci`);
   if (isTooOld(hostVersion(), selection)) {
-    project = withOwnNode(project);
+    project = withOwnNode(folder, project);
     // The image has a Node already.
     const prune = "npm pkg delete devDependencies";
     editDockerfile(folder, prune, `${prune} optionalDependencies.${nodePackage.name}`);

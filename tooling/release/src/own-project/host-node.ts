@@ -1,9 +1,10 @@
 // The clone runs on a host with Node 20, because it installs its own Node. A project on that host
 // needs its own Node too.
 import { spawnSync } from "node:child_process";
-import { delimiter } from "node:path";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
 import { satisfies } from "semver";
-import type { Project } from "./project.ts";
+import { isAdapter, type Project, writeProject } from "./project.ts";
 import { ours, type Selection } from "./selection.ts";
 
 /** The first version that runs TypeScript files, as the guides do. */
@@ -17,6 +18,12 @@ export const nodePackage = {
   // On Linux, later versions need libatomic, which a minimal Debian lacks.
   range: process.platform === "linux" ? "^24.16.0" : "^26.1.0",
 };
+
+/**
+ * The local package through which an adapter gets its Node. Consumers would install an optional
+ * dependency of the adapter itself, and a development dependency cannot be optional.
+ */
+const WRAPPER = { name: "development-node", folder: "vendor/development-node" };
 
 /** Returns the version of the Node in the user's terminal, or an empty string if there is none. */
 export function hostVersion(): string {
@@ -32,11 +39,25 @@ export function isTooOld(version: string, selection: Selection): boolean {
   return [RUNS_TYPESCRIPT, ...ranges].some((range) => !satisfies(version, range));
 }
 
+export function hasOwnNode({ optionalDependencies, devDependencies }: Project): boolean {
+  const ranges = { ...optionalDependencies, ...devDependencies };
+  return nodePackage.name in ranges || WRAPPER.name in ranges;
+}
+
 /** Adds Node to a new project, and says so. It is optional, so other platforms can install too. */
-export function withOwnNode(project: Project): Project {
+export function withOwnNode(folder: string, project: Project): Project {
   console.log(
     `Your Node is too old for these packages, so the project gets its own: ${nodePackage.name}.\n` +
       "Its scripts and `npx node FILE` use that Node. Ignore npm's warnings EBADENGINE.",
   );
-  return { ...project, optionalDependencies: { [nodePackage.name]: nodePackage.range } };
+  const optionalDependencies = { [nodePackage.name]: nodePackage.range };
+  if (!isAdapter(project)) return { ...project, optionalDependencies };
+
+  const wrapper = join(folder, WRAPPER.folder);
+  mkdirSync(wrapper, { recursive: true });
+  writeProject(wrapper, { name: WRAPPER.name, private: true, optionalDependencies });
+  // Unlike npm, pnpm links the command of an indirect dependency only on request.
+  writeFileSync(join(folder, "pnpm-workspace.yaml"), `publicHoistPattern: [${nodePackage.name}]\n`);
+  const devDependencies = { ...project.devDependencies, [WRAPPER.name]: `file:${WRAPPER.folder}` };
+  return { ...project, devDependencies };
 }

@@ -1,9 +1,9 @@
 // The program behind `pnpm pack-all`: puts packages of this clone into a new or existing project.
 import { parseArgs } from "node:util";
 import { reject, reportError } from "create-quorate/workspace";
-import { hostVersion, isTooOld, nodePackage, withOwnNode } from "./host-node.ts";
-import { projectFolder, readProject } from "./project.ts";
-import { ours, select } from "./selection.ts";
+import { hasOwnNode, hostVersion, isTooOld, nodePackage, withOwnNode } from "./host-node.ts";
+import { isAdapter, projectFolder, readProject } from "./project.ts";
+import { ours, select, withPeers } from "./selection.ts";
 import { VENDOR, vendor } from "./vendor.ts";
 
 const help = `Usage: pnpm pack-all FOLDER [--save-dev] [PACKAGE…]
@@ -30,21 +30,23 @@ async function main(): Promise<void> {
   const folder = projectFolder(path);
   const existing = readProject(folder);
   let project = existing ?? newProject;
-  const wanted = select(project, added, { isDev: values["save-dev"] === true });
+  const isDev = values["save-dev"] === true;
+  if (isAdapter(project)) project = withPeers(project, isDev ? [] : added);
+  const wanted = select(project, added, { isDev });
   const selection = wanted.size > 0 ? wanted : select(project, [...ours.keys()]);
 
-  const hasOwnNode = nodePackage.name in (existing?.optionalDependencies ?? {});
-  const needsNode = !hasOwnNode && isTooOld(hostVersion(), selection);
-  if (needsNode && existing === undefined) project = withOwnNode(project);
+  const needsNode = !hasOwnNode(project) && isTooOld(hostVersion(), selection);
+  if (needsNode && existing === undefined) project = withOwnNode(folder, project);
   await vendor(folder, project, selection);
 
   console.log(`Packed into ${VENDOR}. Next, with npm or pnpm:\n\n  cd ${path}\n  npm install`);
   // Another Node could break an existing project, so its owner decides.
   if (needsNode && existing !== undefined) {
+    const flag = isAdapter(existing) ? "--save-dev" : "--save-optional";
     console.log(
       "\nYour Node is too old for these packages. Update it, or give the project its own,\n" +
         "which its scripts and `npx node FILE` then use:\n\n" +
-        `  npm install --save-optional "${nodePackage.name}@${nodePackage.range}"`,
+        `  npm install ${flag} "${nodePackage.name}@${nodePackage.range}"`,
     );
   }
 }

@@ -6,6 +6,14 @@ import { reject } from "create-quorate/workspace";
 
 export type Project = Partial<Manifest>;
 
+/**
+ * Returns true for a package that others install beside Quorate. Its `dependencies` and
+ * `optionalDependencies` reach its consumers, so they must name nothing of this machine.
+ */
+export function isAdapter({ peerDependencies = {} }: Project): boolean {
+  return "@quorate/contracts" in peerDependencies;
+}
+
 /** Returns the absolute path of a folder that the user has named. Rejects one inside the clone. */
 export function projectFolder(path: string): string {
   // pnpm runs a script in the root. INIT_CWD is the folder in which the user typed the command.

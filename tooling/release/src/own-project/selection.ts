@@ -1,7 +1,7 @@
 // Decides which of our packages a project needs, and where its package.json lists them.
 import { type Manifest, publishedPackages } from "@quorate/repo/workspace";
 import { reject } from "create-quorate/workspace";
-import type { Project } from "./project.ts";
+import { isAdapter, type Project } from "./project.ts";
 
 /** Our published packages, by name. */
 export const ours: ReadonlyMap<string, Manifest> = new Map(
@@ -20,6 +20,12 @@ export function select(
   added: readonly string[],
   { isDev = false } = {},
 ): Selection {
+  if (isAdapter(project)) {
+    // A path in another field would break the installation of the published adapter.
+    const listed = [...fields, "peerDependencies" as const].map((field) => project[field]);
+    const names = withDependencies([...added, ...listed.flatMap(ourNamesIn)]);
+    return new Map([...names].map((name) => [name, "devDependencies"]));
+  }
   const selection = new Map<string, (typeof fields)[number]>();
   const fieldOfAdded = isDev ? "devDependencies" : "dependencies";
   for (const field of fields) {
@@ -30,6 +36,16 @@ export function select(
     }
   }
   return selection;
+}
+
+/** Adds peer ranges to an adapter, for the `added` packages and for its `dependencies` on ours. */
+export function withPeers(adapter: Project, added: readonly string[]): Project {
+  const listed = ourNamesIn({ ...adapter.dependencies, ...adapter.optionalDependencies });
+  const peerDependencies = { ...adapter.peerDependencies };
+  for (const name of [...added, ...listed]) {
+    peerDependencies[name] ??= `^${ours.get(name)?.version}`;
+  }
+  return { ...adapter, peerDependencies };
 }
 
 /** Returns the project with each selected package in its field, as a dependency on its file. */

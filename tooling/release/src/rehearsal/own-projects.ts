@@ -13,6 +13,8 @@ export async function checkOwnProjects(rehearsal: Rehearsal): Promise<void> {
     const cwd = join(rehearsal.projects, "own-adapter");
     await inClone(rehearsal, ["create-quorate", cwd, "--template", "storage"]);
     await installAndTest(cwd);
+    const { dependencies, optionalDependencies } = JSON.parse(readText(cwd, "package.json"));
+    assert.deepEqual({ ...dependencies, ...optionalDependencies }, {}, "consumers install these");
   });
   await check("an application from the clone passes its tests, and installs as in its image", () =>
     tryApplication(rehearsal),
