@@ -78,6 +78,9 @@ catalogs:
     '@types/node-forge':
       specifier: ^1.3.14
       version: 1.3.14
+    '@types/node-oldest':
+      specifier: npm:@types/node@22.13.0
+      version: 22.13.0
     '@types/pg':
       specifier: 8.23.1
       version: 8.23.1
@@ -233,6 +236,7 @@ overrides:
   antlr4ts: 0.5.0-alpha.4
 
 patchedDependencies:
+  '@changesets/assemble-release-plan': a85c59ad724115b9a6efd1d868d7b188e7dda64b76426a02d3c68037fcc3be13
   msgpackr: da1b56e73aebdfebca9dea2f719562c2fa2bb26c83a724f62643c5b71ae96241
 
 importers:
@@ -288,44 +292,65 @@ importers:
 
   apps/counter:
     dependencies:
+      '@quorate/archive-directory':
+        specifier: workspace:*
+        version: link:../../packages/archive-directory
       '@quorate/cli':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/cli
       '@quorate/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/client
       '@quorate/codec-json':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/codec-json
       '@quorate/codec-msgpack':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/codec-msgpack
+      '@quorate/connection':
+        specifier: workspace:*
+        version: link:../../packages/connection
       '@quorate/contracts':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/contracts
+      '@quorate/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@quorate/dashboard':
+        specifier: workspace:*
+        version: link:../../packages/dashboard
       '@quorate/locks':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/locks
+      '@quorate/memory':
+        specifier: workspace:*
+        version: link:../../packages/memory
+      '@quorate/node':
+        specifier: workspace:*
+        version: link:../../packages/node
+      '@quorate/raft':
+        specifier: workspace:*
+        version: link:../../packages/raft
       '@quorate/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/server
       '@quorate/sqlite':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/sqlite
       '@quorate/state':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/state
       '@quorate/storage-file':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/storage-file
       '@quorate/storage-sqlite':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/storage-sqlite
       '@quorate/transport-nats':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/transport-nats
       '@quorate/transport-tcp':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/transport-tcp
       commander:
         specifier: 'catalog:'
@@ -336,6 +361,9 @@ importers:
       node-forge:
         specifier: 'catalog:'
         version: 1.4.3
+      quorate:
+        specifier: workspace:*
+        version: link:../../packages/quorate
       valibot:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
@@ -343,12 +371,6 @@ importers:
       '@quorate/archive-s3':
         specifier: workspace:^
         version: link:../../packages/archive-s3
-      '@quorate/memory':
-        specifier: workspace:^
-        version: link:../../packages/memory
-      '@quorate/node':
-        specifier: workspace:^
-        version: link:../../packages/node
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
@@ -1801,6 +1823,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      '@types/node-oldest':
+        specifier: 'catalog:'
+        version: '@types/node@22.13.0'
       commander:
         specifier: 'catalog:'
         version: 15.1.0
@@ -4337,6 +4362,9 @@ packages:
   '@types/node-forge@1.3.14':
     resolution: {integrity: sha512-mhVF2BnD4BO+jtOp7z1CdzaK4mbuK0LLQYAvdOLqHTavxFNq4zA1EmYkpnFjP8HOUzedfQkRnp0E2ulSAYSzAw==}
 
+  '@types/node@22.13.0':
+    resolution: {integrity: sha512-ClIbNe36lawluuvq3+YYhnIN2CELi+6q8NpnM7PYp4hBn/TatfboPgVSm2rwKRfnV2M+Ty9GWDFI64KEe+kysA==}
+
   '@types/node@26.6.6':
     resolution: {integrity: sha512-MzQj+8Kx3XI40OmUAE6Qoh58ZMNstNNMwn2nfd3qWsfe7nDNSqJNzes4njhz6AHwrSHOffSLwXU6yb474Q4aog==}
 
@@ -6687,6 +6715,9 @@ packages:
   underscore@1.13.8:
     resolution: {integrity: sha512-DXtD3ZtEQzc7M8m4cXotyHR+FAS18C64asBYY5vqZexfYryNNnDc02W4hKg3rdQuqOYas1jkseX0+nZXjTXnvQ==}
 
+  undici-types@6.20.0:
+    resolution: {integrity: sha512-Ny6QZ2Nju20vw1SRHe3d9jVu6gJ+4e3+MMpqu7pqE5HT6WsTSlce++GQmK5UXS8mzV8DSYHrQH+Xrf2jVcuKNg==}
+
   undici-types@8.9.0:
     resolution: {integrity: sha512-KTDyRTYX8sWmKXAikPHHSyc63CRPETMctyjKFupcC6OBLXT3xsN0e9aF7m+mIXutFWpUXuedtowG7iLOzp0kQg==}
 
@@ -7810,7 +7841,7 @@ snapshots:
       jsonc-parser: 3.3.1
       semver: 7.8.6
 
-  '@changesets/assemble-release-plan@7.0.0':
+  '@changesets/assemble-release-plan@7.0.0(patch_hash=a85c59ad724115b9a6efd1d868d7b188e7dda64b76426a02d3c68037fcc3be13)':
     dependencies:
       '@changesets/errors': 1.0.0
       '@changesets/get-dependents-graph': 3.0.0
@@ -7825,7 +7856,7 @@ snapshots:
   '@changesets/cli@3.0.3':
     dependencies:
       '@changesets/apply-release-plan': 8.1.1
-      '@changesets/assemble-release-plan': 7.0.0
+      '@changesets/assemble-release-plan': 7.0.0(patch_hash=a85c59ad724115b9a6efd1d868d7b188e7dda64b76426a02d3c68037fcc3be13)
       '@changesets/changelog-git': 1.0.0
       '@changesets/config': 4.0.1
       '@changesets/errors': 1.0.0
@@ -9321,6 +9352,10 @@ snapshots:
   '@types/node-forge@1.3.14':
     dependencies:
       '@types/node': 26.6.6
+
+  '@types/node@22.13.0':
+    dependencies:
+      undici-types: 6.20.0
 
   '@types/node@26.6.6':
     dependencies:
@@ -11809,6 +11844,8 @@ snapshots:
   uncrypto@0.1.3: {}
 
   underscore@1.13.8: {}
+
+  undici-types@6.20.0: {}
 
   undici-types@8.9.0: {}
 

@@ -25,6 +25,7 @@ catalog:
   "@stryker-mutator/api": 10.1.1
   "@stryker-mutator/core": 10.1.1
   "@types/node": ^26.0.0
+  "@types/node-oldest": npm:@types/node@22.13.0
   "@types/pg": 8.23.1
   "@types/semver": 7.8.0
   "@seriousme/openapi-schema-validator": 2.11.0
@@ -113,7 +114,10 @@ ignoredOptionalDependencies:
   # Astro would resize pictures with it. The site serves its pictures as they are.
   - sharp
 
-# The codec bundles msgpackr without its helper. If the bundled package.json still named it,
-# `npm ci` would reject the lockfile of every project that uses the codec.
 patchedDependencies:
+  # Changesets releases the dependents of an incompatible version as patches, and has no option to
+  # change that. Users with `^` ranges would receive the incompatible change through them.
+  "@changesets/assemble-release-plan": tooling/release/patches/assemble-release-plan.patch
+  # The codec bundles msgpackr without its helper. If the bundled package.json still named it,
+  # `npm ci` would reject the lockfile of every project that uses the codec.
   msgpackr: packages/codec-msgpack/patches/msgpackr.patch

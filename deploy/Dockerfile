@@ -2,11 +2,11 @@
 #   docker build --build-arg VERSION=0.1.0 --tag quorate:0.1.0 .
 FROM node:26-slim
 ARG VERSION=latest
-# Each package has its own version.
-ARG ARCHIVE_S3_VERSION=0.1.0
+# The archive has its own version: the latest in the range that the service accepts.
 # quorate-counter has every command of quorate, so a link lets the guides work in this image.
 RUN npm install --global --ignore-scripts \
-    "@quorate/counter@${VERSION}" "@quorate/archive-s3@${ARCHIVE_S3_VERSION}" \
+    "@quorate/counter@${VERSION}" \
+    "@quorate/archive-s3@$(npm view "@quorate/counter@${VERSION}" peerDependencies.@quorate/archive-s3)" \
   && ln -sf quorate-counter /usr/local/bin/quorate \
   && npm cache clean --force \
   && install -d -o node -g node -m 0700 /var/lib/quorate

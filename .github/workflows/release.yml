@@ -34,7 +34,7 @@ jobs:
       - name: Write versions and changelogs
         if: steps.changesets.outputs.waiting != '0'
         run: |
-          npx -y pnpm@12.21.0 changeset version
+          npx -y pnpm@12.21.0 next-versions
           npx -y pnpm@12.21.0 format
       - name: Open or update the pull request
         if: steps.changesets.outputs.waiting != '0'

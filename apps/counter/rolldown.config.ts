@@ -2,6 +2,8 @@
 // of modules.
 
 import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { findPackageJSON } from "node:module";
+import { isAbsolute } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin, type RolldownOptions } from "rolldown";
 
@@ -40,6 +42,32 @@ const files: Plugin = {
     );
   },
 };
+
+/**
+ * Fails the build if the bundle copies a package of this workspace that package.json does not pin.
+ * Changesets releases a package when a dependency leaves its range. So without the exact range, a
+ * repair of the copied package would never reach the command.
+ */
+const pinnedCopies: Plugin = {
+  name: "pinned-copies",
+  generateBundle() {
+    const { name: ownName, dependencies, peerDependencies } = readManifest("package.json");
+    const ranges = { ...dependencies, ...peerDependencies };
+    const ours = [...this.getModuleIds()].filter(
+      (id) => isAbsolute(id) && !id.includes("node_modules"),
+    );
+    const copied = new Set(ours.map((id) => readManifest(findPackageJSON(id, id) ?? id).name));
+    copied.delete(ownName);
+    const unpinned = [...copied].filter((name) => ranges[name] !== "workspace:*");
+    if (unpinned.length === 0) return;
+    this.error(
+      `The bundle contains ${unpinned.join(", ")}: ` +
+        'list each with the range "workspace:*" in the dependencies of package.json',
+    );
+  },
+};
+
+const readManifest = (path: string) => JSON.parse(readFileSync(path, "utf8"));
 
 const cleanUp: Plugin = {
   name: "clean-up",
@@ -87,6 +115,6 @@ export default defineConfig(
     ...bundle,
     platform: "node",
     transform: { target: "node22" },
-    plugins: [bundle.plugins, files, licences(`bin-licences-${at + 1}.txt`)],
+    plugins: [bundle.plugins, files, pinnedCopies, licences(`bin-licences-${at + 1}.txt`)],
   })),
 );

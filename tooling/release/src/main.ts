@@ -20,8 +20,10 @@ import {
   root,
   type WorkspacePackage,
 } from "@quorate/repo/workspace";
+import { checkVersions } from "./check-versions.ts";
 import { dependenciesFirst, waitingChangesets } from "./plan.ts";
 import { absoluteLinks, manifestLinks, repositoryOf, type Source } from "./repository.ts";
+import { outdatedPins } from "./service-pins.ts";
 
 try {
   if (process.argv.length > 2) {
@@ -39,8 +41,12 @@ async function release(): Promise<void> {
   checkReady(packages);
   const source = { repository, commit: outputOf("git", ["rev-parse", "HEAD"]) };
   const registry = outputOf("npm", ["config", "get", "registry"]).replace(/\/?$/, "/");
-  const due: WorkspacePackage[] = [];
-  for (const each of packages) if (!(await isPublished(registry, each.manifest))) due.push(each);
+  const manifests = packages.map(({ manifest }) => manifest);
+  const published: Manifest[] = [];
+  for (const { name } of manifests) published.push(...(await publishedVersions(registry, name)));
+  checkVersions(manifests, published);
+  const publishedTags = published.map(tagOf);
+  const due = packages.filter(({ manifest }) => !publishedTags.includes(tagOf(manifest)));
   console.log(
     `${due.length} of ${packages.length} packages have a version that is not in ${registry}`,
   );
@@ -61,9 +67,13 @@ async function release(): Promise<void> {
     run("npm", ["publish", "--ignore-scripts", "--loglevel=warn", ...registryFlags], folder);
   }
   const tags = outputOf("git", ["tag"]).split("\n");
-  for (const tag of packages.map(({ manifest }) => `${manifest.name}@${manifest.version}`)) {
+  for (const tag of manifests.map(tagOf)) {
     if (!tags.includes(tag)) run("git", ["tag", "--no-sign", tag]);
   }
+}
+
+function tagOf({ name, version }: Manifest): string {
+  return `${name}@${version}`;
 }
 
 function checkReady(packages: readonly WorkspacePackage[]): void {
@@ -72,7 +82,14 @@ function checkReady(packages: readonly WorkspacePackage[]): void {
     throw new Error(`Published links refer to a commit. Commit these changes first:\n${changed}`);
   }
   if (waitingChangesets(root).length > 0) {
-    throw new Error("Changesets are waiting. Run `changeset version` and commit the result.");
+    throw new Error("Changesets are waiting. Run `pnpm next-versions` and commit the result.");
+  }
+  const outdated = [...outdatedPins(root).keys()];
+  if (outdated.length > 0) {
+    throw new Error(
+      `Another version of the service is named in ${outdated.join(", ")}. ` +
+        "Run `pnpm pin-service` and commit the result.",
+    );
   }
   for (const { folder, manifest } of packages) {
     const path = join(root, folder, "CHANGELOG.md");
@@ -86,11 +103,17 @@ function checkReady(packages: readonly WorkspacePackage[]): void {
   }
 }
 
-async function isPublished(registry: string, { name, version }: Manifest): Promise<boolean> {
-  const url = `${registry}${name.replace("/", "%2f")}/${version}`;
+/** Resolves with the manifest of each published version. A new package has none. */
+async function publishedVersions(registry: string, name: string): Promise<readonly Manifest[]> {
+  const url = `${registry}${name.replace("/", "%2f")}`;
   const response = await fetch(url, { signal: AbortSignal.timeout(60_000) }).catch(() => undefined);
+  if (response?.status === 200) {
+    // A package has no `versions` after all of them were unpublished.
+    const { versions = {} } = JSON.parse(await response.text());
+    return Object.values(versions);
+  }
   await response?.body?.cancel();
-  if (response?.status === 200 || response?.status === 404) return response.ok;
+  if (response?.status === 404) return [];
   throw new Error(
     `${url} returned ${response?.status ?? "no response"}. ` +
       "Check `npm config get registry` and try again.",

@@ -1,7 +1,8 @@
 // The two releases of a rehearsal. The stage `publish` releases all packages, and the stage `patch`
-// releases one adapter alone. Both run `pnpm release` in a copy of the repository.
+// releases one adapter and the service that bundles it. Both run `pnpm release` in a copy of the
+// repository.
 import assert from "node:assert/strict";
-import { appendFileSync, cpSync, existsSync } from "node:fs";
+import { appendFileSync, cpSync, existsSync, globSync } from "node:fs";
 import { join } from "node:path";
 import { publishedPackages, root } from "@quorate/repo/workspace";
 import { run } from "@quorate/testkit/processes";
@@ -81,8 +82,10 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
         /provenance generation/i,
       ),
   );
-  await check(`${name} ${version} alone is published, with its changelog`, async () => {
-    assert.deepEqual(await release(rehearsal), [`${name}@${version}`]);
+  await check(`only ${name} ${version} and the service that bundles it are published`, async () => {
+    const service = JSON.parse(readText(checkout, "apps/counter/package.json"));
+    const expected = [`${name}@${version}`, `${service.name}@${service.version}`];
+    assert.deepEqual(await release(rehearsal), expected);
     assert(readText(folder, "CHANGELOG.md").includes(mark));
   });
   await forAll(managers, (manager) =>
@@ -90,7 +93,7 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
       `${manager.name} installs the patch, which works with the packages of the first release`,
       async () => {
         const project = await install(rehearsal, manager);
-        await run([...manager.update, name], project);
+        await run([...manager.update, name, "@quorate/counter"], project);
         await assertVersions(rehearsal, manager);
         for (const file of ["replicated-state.ts", "shop.ts", "free-addresses.ts"]) {
           cpSync(join(checkout, "examples", file), join(project.cwd, file));
@@ -99,6 +102,9 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
           await run([...manager.node, "replicated-state.ts"], project),
           new RegExp(`${mark}[^]*without the leader: 4`),
         );
+        const bundle = globSync(`${project.cwd}/node_modules/@quorate/counter/dist/bin-*.cjs`);
+        const hasPatch = bundle.some((file) => readText(file).includes(mark));
+        assert(hasPatch, "the command of the service lacks the patch");
       },
     ),
   );
@@ -120,7 +126,7 @@ async function copyRepository(checkout: string): Promise<void> {
  */
 async function commitVersions(checkout: string): Promise<void> {
   if (waitingChangesets(checkout).length > 0) {
-    await run(["pnpm", "run", "changeset", "version"], { cwd: checkout });
+    await run(["pnpm", "run", "next-versions"], { cwd: checkout });
   }
   await commit(checkout);
 }

@@ -102,10 +102,10 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/better-sqlite3": {
     mayImport: ["archive-s3", "contracts", "locks", "sqlite", "storage-file"],
   },
-  // Its templates are compiled and run with its tests.
+  // It writes its ranges of these packages into new projects. All but `contracts` are optional
+  // peers, so that it is released when a range changes.
   "packages/create-quorate": {
-    mayImport: ["contracts"],
-    testsMayImport: ["cli", "codec-msgpack", "conformance", "quorate", "sqlite"],
+    mayImport: ["cli", "codec-msgpack", "conformance", "contracts", "quorate", "sqlite"],
   },
   "packages/simulator": {
     mayImport: ["core", "contracts", "node", "raft", "state"],

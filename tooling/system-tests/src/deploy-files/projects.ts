@@ -47,7 +47,7 @@ async function packService(shell: Shell): Promise<void> {
     git ls-files --cached --others --exclude-standard | xargs cp --parents -t "$FOLDER"`);
   await clone.run('pnpm pack-all "$FOLDER" @quorate/counter @quorate/archive-s3');
   shell.replace("Dockerfile", "RUN npm", "COPY vendor/quorate vendor/quorate\nRUN npm");
-  shell.replace("Dockerfile", /"@quorate\/counter.*"/, "./vendor/quorate/*.tgz");
+  shell.replace("Dockerfile", /"@quorate\/counter.*\n.*archive-s3.*"/, "./vendor/quorate/*.tgz");
 }
 
 async function generate(shell: Shell, template: Template): Promise<void> {

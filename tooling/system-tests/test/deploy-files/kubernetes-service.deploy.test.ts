@@ -19,7 +19,7 @@ type Site = Awaited<ReturnType<typeof prepare>>;
 
 const guide = "docs/deploy/kubernetes.md";
 const backupGuide = "docs/operate/backup.md";
-const image = "registry.example/quorate:0.1.0";
+const [image = ""] = /registry\.example\S+/.exec(step(guide, "docker build")) ?? [];
 
 test("the service loses no write in a rolling restart, with lost volumes, or in a restore", async () => {
   const site = await prepare();

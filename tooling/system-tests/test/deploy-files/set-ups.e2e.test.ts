@@ -64,8 +64,8 @@ test("the certificate for Kubernetes has the name of every pod", () => {
   expect(certificate.checkHost("quorate-7.quorate.svc")).toBeDefined();
 });
 
-test("the image names a version for each package that it installs", () => {
-  const packages = read("Dockerfile").match(/@quorate\/\S+/g);
+test("the version of each package in the image follows from the version of the service", () => {
+  const packages = read("Dockerfile").match(/"@quorate\/.+/g);
   expect(packages?.filter((name) => !name.includes("VERSION}"))).toEqual([]);
 });
 

@@ -143,7 +143,8 @@ export function* manifests({ published, files }: Repository): Findings {
         "quorate-source",
       ),
       'dependencies are "workspace:^" or "catalog:"':
-        Object.values(dependencies).every(isSharedRange),
+        // The service pins the packages that it bundles, and its build checks that.
+        folder === "apps/counter" || Object.values(dependencies).every(isSharedRange),
     };
     for (const script of installScripts) {
       expectations[`nothing runs at install: no "${script}"`] = !(script in scripts);

@@ -1,0 +1,53 @@
+// Compares the versions of a release with the registry. `changeset version` keeps these rules, but
+// its option `--ignore` or an edit of a manifest can break them.
+import type { Manifest } from "@quorate/repo/workspace";
+import { minVersion, rcompare, satisfies } from "semver";
+
+/**
+ * Throws if a package keeps its version although a dependency has left its range, or if it gets a
+ * compatible version although a dependency got an incompatible one.
+ *
+ * `current` are the manifests of the workspace, and `published` all their versions in the registry.
+ */
+export function checkVersions(current: readonly Manifest[], published: readonly Manifest[]): void {
+  const problems = current.flatMap((manifest) => {
+    const previous = latestCompatible(manifest, published);
+    if (previous === undefined) return [];
+    const dependencies = current.filter(({ name }) => name in rangesOf(manifest));
+    return dependencies.flatMap((dependency) => problemOf(manifest, previous, dependency) ?? []);
+  });
+  if (problems.length === 0) return;
+  throw new Error(
+    `${problems.join("\n")}\nAdd a changeset for each of these, and run \`pnpm next-versions\`.`,
+  );
+}
+
+/** Returns the latest published version whose users receive `manifest` through a `^` range. */
+function latestCompatible(
+  manifest: Manifest,
+  published: readonly Manifest[],
+): Manifest | undefined {
+  return published
+    .filter(({ name }) => name === manifest.name)
+    .filter(({ version }) => satisfies(manifest.version, `^${version}`))
+    .toSorted((a, b) => rcompare(a.version, b.version))[0];
+}
+
+function problemOf(
+  { name, version }: Manifest,
+  previous: Manifest,
+  dependency: Manifest,
+): string | undefined {
+  const range = rangesOf(previous)[dependency.name];
+  if (range === undefined || satisfies(dependency.version, range)) return undefined;
+  const cause = `${dependency.name} went from ${range} to ${dependency.version}`;
+  const isCompatible = satisfies(dependency.version, `^${minVersion(range)?.version}`);
+  if (!isCompatible) return `${name} needs an incompatible version, because ${cause}.`;
+  if (version === previous.version) return `${name} needs a new version, because ${cause}.`;
+  return undefined;
+}
+
+function rangesOf(manifest: Manifest): Readonly<Record<string, string>> {
+  const { dependencies, optionalDependencies, peerDependencies } = manifest;
+  return { ...dependencies, ...optionalDependencies, ...peerDependencies };
+}
