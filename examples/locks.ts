@@ -26,12 +26,12 @@ const startOne = async (id: string) => {
 };
 const services = await Promise.all(Object.keys(members).map(startOne));
 
-// `await using` needs Node 24 or a compiler. Without it, call `release` and `close`.
-{
-  await using client = connect<typeof shop>({
-    endpoints: services.map(({ clientUrl = "" }) => clientUrl),
-  });
-  await using lock = await locks(client).acquire("import", { ttlMs: 10_000 });
+const client = connect<typeof shop>({ endpoints: services.map(({ clientUrl = "" }) => clientUrl) });
+const lock = await locks(client).acquire("import", { ttlMs: 10_000 });
+try {
   console.log(`a client imports under token ${lock.token}`);
+} finally {
+  await lock.release();
 }
+await client.close();
 await Promise.all(services.map((service) => service.close()));

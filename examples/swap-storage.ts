@@ -13,9 +13,11 @@ for (const [name, storesIn] of Object.entries({ files, SQLite: sqlite })) {
   const directory = await mkdtemp(join(tmpdir(), "swap-storage-"));
   /** Starts the only member of the cluster, adds one, and stops it again. */
   const addOne = async () => {
-    await using node = await start({ state: shop, storage: storesIn(directory) });
+    const node = await start({ state: shop, storage: storesIn(directory) });
     await node.ready();
-    return await node.call.counters.add({ name: "hits", by: 1 });
+    const hits = await node.call.counters.add({ name: "hits", by: 1 });
+    await node.close();
+    return hits;
   };
   console.log(`${name}: ${await addOne()}, and after a restart ${await addOne()}`);
   await rm(directory, { recursive: true });

@@ -53,8 +53,9 @@ type StateType<S> = Pick<State, "adminCommands"> & {
  *
  * @example
  * import type { shop } from "./shop.ts";
- * await using client = connect<typeof shop>({ endpoints: ["tcp://10.0.0.1:8201"] });
+ * const client = connect<typeof shop>({ endpoints: ["tcp://10.0.0.1:8201"] });
  * const hits = await client.call.counters.add({ name: "hits", by: 1 });
+ * await client.close();
  */
 export function connect<S extends StateType<S>>(options: ConnectOptions): StateClient<S> {
   return new StateClient<S>(options);

@@ -112,7 +112,12 @@ const schemas = {
  * Throws `QUORATE_ARGUMENT_INVALID`.
  *
  * @example
- * await using lock = await locks(node).acquire("import", { ttlMs: 10_000 });
+ * const lock = await locks(node).acquire("import", { ttlMs: 10_000 });
+ * try {
+ *   await importOrders(lock.token);
+ * } finally {
+ *   await lock.release();
+ * }
  */
 export function locks(
   caller: LocksCaller | { readonly node: LocksCaller },

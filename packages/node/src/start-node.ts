@@ -53,9 +53,10 @@ type AnyOptions<S extends State> = StartNodeOptions<S> | WorkerNodeOptions<S>;
  * const transport = tcp({ codec: msgpackCodec() });
  * const bootstrapUntil = "2027-01-15T12:00Z";
  * const place = { id: "a", members, bootstrapUntil, transport, storage: files("./data") };
- * await using node = await startNode({ cluster: "shop", state: { counters }, ...place });
+ * const node = await startNode({ cluster: "shop", state: { counters }, ...place });
  * await node.ready();
  * const hits = await node.call.counters.add({ name: "hits", by: 1 });
+ * await node.close();
  */
 export async function startNode<S extends State>(
   options: StartNodeOptions<S> | WorkerNodeOptions<S>,

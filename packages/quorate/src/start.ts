@@ -14,9 +14,10 @@ import type { StartOptions } from "./options.ts";
  * for an unknown, wrong or contradictory option, and with the errors of its storage and its ports.
  *
  * @example
- * await using node = await start({ state: { counters } });
+ * const node = await start({ state: { counters } });
  * await node.ready();
  * const hits = await node.call.counters.add({ name: "hits", by: 1 });
+ * await node.close();
  */
 export async function start<S extends State>(options: StartOptions<S>): Promise<StateNode<S>> {
   // A program that starts several nodes may change the variables right after this call.

@@ -94,7 +94,8 @@ const GRACE_MS = 3000;
  * node goes on.
  *
  * @example
- * await using service = await serve(node, { http: 8080, client: 8201 });
+ * const service = await serve(node, { http: 8080, client: 8201 });
+ * await service.close();
  */
 export async function serve<S extends State, U extends User = User>(
   nodeOrDatabase: StateNode<S> | { readonly node: StateNode<S> },

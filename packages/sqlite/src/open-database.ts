@@ -46,9 +46,10 @@ const RETAINED_ENTRIES = 50_000;
  * Statements then time out with `QUORATE_NO_LEADER`, which names that cause.
  *
  * @example
- * await using db = await openDatabase();
+ * const db = await openDatabase();
  * await db.migrate(["create table orders (id integer primary key, item text)"]);
  * const [order] = await db.sql`insert into orders (item) values (${item}) returning *`;
+ * await db.close();
  */
 export async function openDatabase<S extends State = Record<string, never>>(
   options: DatabaseOptions<S> = {},

@@ -32,24 +32,28 @@ const returnOutsideFunction = "TS1108";
 /** JavaScript cannot declare the types of parameters, of caught errors or of global variables. */
 const missingAnnotation = /^TS(7006|7017|7031|18046)$/;
 
+/** Another environment than that of the workspace, and more files to compile in it. */
+export type Target = { readonly options: object; readonly files: readonly string[] };
+
 /** Returns the errors of the compiler, each with its place in the document. */
-export function typeProblems(snippets: readonly Snippet[]): readonly string[] {
+export function typeProblems(snippets: readonly Snippet[], target?: Target): readonly string[] {
   mkdirSync(reports, { recursive: true });
   const folder = mkdtempSync(join(reports, "snippets-"));
   try {
     const programs = snippets.filter(({ kind }) => kind === "ts" || kind === "js");
     const modules = modulesOf(programs, folder);
     for (const { file, text } of modules) writeFileSync(file, text);
-    return compile(folder).flatMap((error) => problemsOf(error, modules, folder));
+    return compile(folder, target).flatMap((error) => problemsOf(error, modules, folder));
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
-function compile(folder: string): readonly string[] {
+function compile(folder: string, target: Target | undefined): readonly string[] {
   // With `rootDirs`, a block can import a file of the context as "./routes.ts".
-  const options = { ...compilerOptions, rootDirs: [folder, contextFolder] };
-  const project = { compilerOptions: options, include: [folder, contextFolder] };
+  const options = { ...compilerOptions, ...target?.options, rootDirs: [folder, contextFolder] };
+  const include = [folder, contextFolder, ...(target?.files ?? [])];
+  const project = { compilerOptions: options, include };
   writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(project));
   const tsc = join(root, "node_modules/.bin/tsc");
   const ended = spawnSync(tsc, ["--pretty", "false"], { cwd: folder, encoding: "utf8" });

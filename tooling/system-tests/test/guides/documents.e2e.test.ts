@@ -2,11 +2,21 @@
 import { expect, test } from "vitest";
 import { commandProblems } from "../../src/guides/command-lines.ts";
 import { configurationProblems } from "../../src/guides/configurations.ts";
+import {
+  apiProblems,
+  readUncompiledCode,
+  sourcesForOldestNode,
+  syntaxProblems,
+} from "../../src/guides/oldest-node.ts";
 import { quotesRecipe } from "../../src/guides/recipes.ts";
 import { describeProblem, readAllSnippets } from "../../src/guides/snippets.ts";
 import { typeProblems } from "../../src/guides/types.ts";
 
 const snippets = readAllSnippets();
+// The client of Prisma exists only after its generator has run on a schema.
+const compilable = snippets.filter(
+  (each) => !each.code.includes("new PrismaClient(") && !quotesRecipe(each),
+);
 
 test("every block has a language that is checked, or that belongs to another program", () => {
   const checked = ["ts", "js", "sh", "json", "json data", "diff", "inline"];
@@ -17,9 +27,15 @@ test("every block has a language that is checked, or that belongs to another pro
 });
 
 test("TypeScript and JavaScript compile", () => {
-  // The client of Prisma exists only after its generator has run on a schema.
-  const compilable = snippets.filter(({ code }) => !code.includes("new PrismaClient("));
-  expect(typeProblems(compilable.filter((each) => !quotesRecipe(each)))).toEqual([]);
+  expect(typeProblems(compilable)).toEqual([]);
+});
+
+test("blocks, examples and doc comments have no syntax that Node 22 lacks", () => {
+  expect(syntaxProblems([...snippets, ...readUncompiledCode()])).toEqual([]);
+});
+
+test("blocks, examples, templates and published sources use no API that Node 22 lacks", () => {
+  expect(apiProblems(compilable, sourcesForOldestNode())).toEqual([]);
 });
 
 test("the command line accepts every call of quorate", async () => {
