@@ -21,7 +21,7 @@ test("a patch of an adapter that the service does not bundle releases nothing el
   });
 });
 
-test("all dependents of an incompatible version are incompatible, even with their own patch", () => {
+test("dependents of an incompatible version are incompatible, even with their own patch", () => {
   const versions = versionsAfter({ "@quorate/contracts": "minor", "@quorate/raft": "patch" });
   expect(new Set(Object.values(versions))).toEqual(new Set(["0.2.0"]));
   expect([...ours.keys()].filter((name) => !(name in versions))).toEqual([
@@ -74,7 +74,7 @@ test("the deployment files and their guides follow the version of the service", 
   expect(read("deploy/compose/compose.yaml")).toContain('VERSION: "7.8.9"');
 });
 
-/** Returns the new version of each released package, if all packages start at the version `from`. */
+/** Returns the new version of each released package, if all start at the version `from`. */
 function versionsAfter(bumps: Record<string, string>, from = "0.1.0"): Record<string, string> {
   const cwd = copyManifests(from);
   const lines = Object.entries(bumps).map(([name, type]) => `"${name}": ${type}\n`);
