@@ -2,12 +2,13 @@
 // releases one adapter and the service that bundles it. Both run `pnpm release` in a copy of the
 // repository.
 import assert from "node:assert/strict";
-import { appendFileSync, cpSync, existsSync, globSync } from "node:fs";
+import { appendFileSync, cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { publishedPackages, root } from "@quorate/repo/workspace";
 import { run } from "@quorate/testkit/processes";
 import { waitingChangesets } from "../plan.ts";
 import { check, forAll } from "./checks.ts";
+import { download } from "./contents.ts";
 import { assertVersions, install, managers } from "./install.ts";
 import { lookUp, readText, type Rehearsal, testRepository, writeFiles } from "./rehearsal.ts";
 
@@ -73,6 +74,9 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
   await check("a release rejects waiting changesets", () =>
     assert.rejects(release(rehearsal), /Changesets are waiting/),
   );
+  await check("a release rejects versions that leave out the service", () =>
+    releaseWithoutService(rehearsal),
+  );
   await commitVersions(checkout);
   await check(
     "the environment can require provenance, which fails without a workflow's identity",
@@ -87,6 +91,10 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
     const expected = [`${name}@${version}`, `${service.name}@${service.version}`];
     assert.deepEqual(await release(rehearsal), expected);
     assert(readText(folder, "CHANGELOG.md").includes(mark));
+    const { unpacked, files } = await download(rehearsal, service);
+    const bundle = files.filter((file) => file.startsWith("dist/bin-"));
+    const hasPatch = bundle.some((file) => readText(unpacked, file).includes(mark));
+    assert(hasPatch, "the command of the service lacks the patch");
   });
   await forAll(managers, (manager) =>
     check(
@@ -102,12 +110,21 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
           await run([...manager.node, "replicated-state.ts"], project),
           new RegExp(`${mark}[^]*without the leader: 4`),
         );
-        const bundle = globSync(`${project.cwd}/node_modules/@quorate/counter/dist/bin-*.cjs`);
-        const hasPatch = bundle.some((file) => readText(file).includes(mark));
-        assert(hasPatch, "the command of the service lacks the patch");
       },
     ),
   );
+}
+
+async function releaseWithoutService(rehearsal: Rehearsal): Promise<void> {
+  const { checkout } = rehearsal;
+  const ignored = ["--ignore=@quorate/counter", "--ignore=@quorate/demo"];
+  await run(["pnpm", "run", "changeset", "version", ...ignored], { cwd: checkout });
+  await commit(checkout);
+  try {
+    await assert.rejects(release(rehearsal), /@quorate\/counter needs a new version/);
+  } finally {
+    await git(checkout, "reset", "--hard", "HEAD~1");
+  }
 }
 
 async function copyRepository(checkout: string): Promise<void> {
