@@ -1,5 +1,6 @@
 // The two releases of a rehearsal. The stage `publish` releases all packages, and the stage `patch`
-// releases one adapter alone. Both run `pnpm release` in a copy of the repository.
+// releases one adapter and the service that bundles it. Both run `pnpm release` in a copy of the
+// repository.
 import assert from "node:assert/strict";
 import { appendFileSync, cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
@@ -7,6 +8,7 @@ import { publishedPackages, root } from "@quorate/repo/workspace";
 import { run } from "@quorate/testkit/processes";
 import { waitingChangesets } from "../plan.ts";
 import { check, forAll } from "./checks.ts";
+import { download } from "./contents.ts";
 import { assertVersions, install, managers } from "./install.ts";
 import { lookUp, readText, type Rehearsal, testRepository, writeFiles } from "./rehearsal.ts";
 
@@ -72,6 +74,9 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
   await check("a release rejects waiting changesets", () =>
     assert.rejects(release(rehearsal), /Changesets are waiting/),
   );
+  await check("a release rejects versions that leave out the service", () =>
+    releaseWithoutService(rehearsal),
+  );
   await commitVersions(checkout);
   await check(
     "the environment can require provenance, which fails without a workflow's identity",
@@ -81,16 +86,22 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
         /provenance generation/i,
       ),
   );
-  await check(`${name} ${version} alone is published, with its changelog`, async () => {
-    assert.deepEqual(await release(rehearsal), [`${name}@${version}`]);
+  await check(`only ${name} ${version} and the service that bundles it are published`, async () => {
+    const service = JSON.parse(readText(checkout, "apps/counter/package.json"));
+    const expected = [`${name}@${version}`, `${service.name}@${service.version}`];
+    assert.deepEqual(await release(rehearsal), expected);
     assert(readText(folder, "CHANGELOG.md").includes(mark));
+    const { unpacked, files } = await download(rehearsal, service);
+    const bundle = files.filter((file) => file.startsWith("dist/bin-"));
+    const hasPatch = bundle.some((file) => readText(unpacked, file).includes(mark));
+    assert(hasPatch, "the command of the service lacks the patch");
   });
   await forAll(managers, (manager) =>
     check(
       `${manager.name} installs the patch, which works with the packages of the first release`,
       async () => {
         const project = await install(rehearsal, manager);
-        await run([...manager.update, name], project);
+        await run([...manager.update, name, "@quorate/counter"], project);
         await assertVersions(rehearsal, manager);
         for (const file of ["replicated-state.ts", "shop.ts", "free-addresses.ts"]) {
           cpSync(join(checkout, "examples", file), join(project.cwd, file));
@@ -102,6 +113,18 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
       },
     ),
   );
+}
+
+async function releaseWithoutService(rehearsal: Rehearsal): Promise<void> {
+  const { checkout } = rehearsal;
+  const ignored = ["--ignore=@quorate/counter", "--ignore=@quorate/demo"];
+  await run(["pnpm", "run", "changeset", "version", ...ignored], { cwd: checkout });
+  await commit(checkout);
+  try {
+    await assert.rejects(release(rehearsal), /@quorate\/counter needs a new version/);
+  } finally {
+    await git(checkout, "reset", "--hard", "HEAD~1");
+  }
 }
 
 async function copyRepository(checkout: string): Promise<void> {
@@ -120,7 +143,7 @@ async function copyRepository(checkout: string): Promise<void> {
  */
 async function commitVersions(checkout: string): Promise<void> {
   if (waitingChangesets(checkout).length > 0) {
-    await run(["pnpm", "run", "changeset", "version"], { cwd: checkout });
+    await run(["pnpm", "run", "next-versions"], { cwd: checkout });
   }
   await commit(checkout);
 }
