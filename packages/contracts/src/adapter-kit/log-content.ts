@@ -19,7 +19,10 @@ export type LogContent = {
   metadata: string | undefined;
 };
 
-/** A call that changes the content. The key is the name of the method of `LogStorage`. */
+/**
+ * A call that changes the content. The key is the name of the method of `LogStorage`, and the value
+ * is its argument. That method describes the effect, and `changeLog` applies it.
+ */
 export type LogChange =
   | { readonly initialise: StoreIdentity }
   | { readonly write: LogWrite }

@@ -164,7 +164,10 @@ export type SnapshotRequest = Header & {
   readonly configuration: Uint8Array;
   /** Length of the whole snapshot. */
   readonly sizeBytes: number;
-  /** CRC-32 of the whole snapshot. Only the last chunk has it, like `done` in the thesis. */
+  /**
+   * CRC-32 of the whole snapshot. Only the last chunk has it, like `done` in the thesis. A server
+   * ignores a last chunk without it.
+   */
   readonly checksum?: number;
   /** Position of `data` in the snapshot. */
   readonly offsetBytes: number;

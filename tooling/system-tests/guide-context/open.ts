@@ -1,0 +1,5 @@
+// The module of docs/extend/adapter.md that a later block imports.
+import type { LogStorage } from "@quorate/contracts";
+
+export declare const module: string;
+export declare function openLog(directory: string): LogStorage;
