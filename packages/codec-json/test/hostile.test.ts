@@ -189,3 +189,7 @@ test("skips fields that a newer minor version adds, wherever they are", () => {
     expect(codec.decode(utf8(JSON.stringify(loose)))).toEqual(sent);
   }
 });
+
+test.each(["Q\u0001", "{ no JSON }", '{"v":1}'])("the error for %j names the codec", (text) => {
+  expect(() => codec.decode(utf8(text))).toThrow(/^Codec json: Not a Raft message/);
+});

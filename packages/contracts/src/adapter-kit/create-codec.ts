@@ -2,7 +2,7 @@
 // the error codes that the port requires.
 
 import type { Codec } from "../codec.ts";
-import { codeOf, messageOf, QuorateError } from "../errors.ts";
+import { isQuorateError, messageOf, QuorateError } from "../errors.ts";
 import {
   check,
   checkArgument,
@@ -51,7 +51,7 @@ const optionsSchema: Schema = exactObject<CodecOptions>({
  * - `encode` throws `QUORATE_ARGUMENT_INVALID/notEncodable` for an id that is empty, is longer than
  *   256 characters, or has U+FEFF, U+FFFD or half a surrogate pair.
  * - `decode` throws `QUORATE_DECODE_FAILED` for any input that is not a well-formed envelope.
- *   `details.field` or `details.offset` locates the problem.
+ *   Its message names the codec. `details.field` or `details.offset` locates the problem.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` is not a whole number of at
  *   least 1024.
@@ -82,7 +82,8 @@ export function createCodec(format: CodecFormat, options: CodecOptions = {}): Co
       const envelope = read(format, bytes);
       const malformed = findMalformed(envelope);
       if (malformed !== undefined) {
-        throw decodeFailed(`${malformed.field} ${malformed.problem}`, { field: malformed.field });
+        const { field, problem } = malformed;
+        throw withCodecName(format, decodeFailed(`${field} ${problem}`, { field }));
       }
       // `findMalformed` has checked every field.
       return envelope as Envelope;
@@ -136,9 +137,19 @@ function read(format: CodecFormat, bytes: Uint8Array): unknown {
   try {
     return format.read(bytes);
   } catch (cause) {
-    if (codeOf(cause) === "QUORATE_DECODE_FAILED") throw cause;
-    throw decodeFailed(`not ${format.name}: ${messageOf(cause)}`, { cause });
+    const isCoded = isQuorateError(cause) && cause.code === "QUORATE_DECODE_FAILED";
+    throw withCodecName(format, isCoded ? cause : decodeFailed(messageOf(cause), { cause }));
   }
+}
+
+/**
+ * Without a handshake, this error is the only sign that a peer uses another codec. The name comes
+ * first, because transports truncate the message.
+ */
+function withCodecName({ name }: CodecFormat, error: QuorateError): QuorateError {
+  const { message, details, cause } = error;
+  const code = "QUORATE_DECODE_FAILED";
+  return new QuorateError({ code, message: `Codec ${name}: ${message}`, details, cause });
 }
 
 /** Checks the ids of an envelope, which come from users. The core creates all other fields. */

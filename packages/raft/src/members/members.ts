@@ -346,7 +346,7 @@ export class Members {
     // turns of a node that does not listen yet.
     if (event.type === "condition" || event.type === "incident") return;
     if (event.type === "certificateLoaded") return;
-    this.#peers.noteFailure(event);
+    this.#peers.noteFailure(event, nowMs);
     if (event.type === "peerConnected") {
       // A new connection may lead to another process, or to a machine that was set back.
       this.#peers.get(event.peer)?.announcementTimer.sendNow(nowMs);

@@ -75,3 +75,39 @@ test.each([
     ]);
   },
 );
+
+/** Makes the transport of a report data that its codec rejects, once a second. */
+async function receiveUndecodable(seconds: number): Promise<void> {
+  for (let count = 1; count <= seconds; count += 1) {
+    const garbage = { from: "x", code: "QUORATE_DECODE_FAILED", detail: `Codec json: ${count}` };
+    site.report("a", { type: "garbageReceived", ...garbage });
+    await site.run(1000);
+  }
+}
+
+test("a member that receives undecodable data names its codec, and not a recovery", async () => {
+  const [a, b, c] = await site.bootstrap(0);
+  await closeAll([b, c]);
+  await receiveUndecodable(40);
+  expect(a.events.filter(({ type }) => type === "condition")).toMatchObject([
+    {
+      detail: expect.stringContaining("cannot decode the data of x (Codec json: 1)"),
+      hint: expect.stringMatching(/^give all nodes the same codec(?!.*recover)/),
+    },
+  ]);
+  await site.run(31_000);
+  expect(a.raft.currentStatus().conditions).toMatchObject([
+    { hint: expect.stringMatching(/^start a majority.*recover/) },
+  ]);
+});
+
+test("an initial voter names its codec while undecodable data arrives", async () => {
+  const a = await site.start("a");
+  await receiveUndecodable(10);
+  expect(a.raft.currentStatus().conditions).toMatchObject([
+    {
+      detail: expect.stringContaining("Codec json"),
+      hint: expect.stringMatching(/^give all nodes the same codec/),
+    },
+  ]);
+});

@@ -11,6 +11,8 @@ import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { clusterOf, list } from "./messages.ts";
 
 const REJECTION_HINT = "correct the secret, or the other setting that the error names";
+const CODEC_HINT =
+  "give all nodes the same codec and compatible versions. If the sender is not a node, stop it";
 const BROKER_HINT = "check the broker, its permissions, and the connections to it";
 const RESTORE_HINT =
   "if its disks are lost, stop the empty nodes, move their data directories aside, and run " +
@@ -194,6 +196,7 @@ function describeUsedArchive(node: EmptyNode, archive: string, peers: PeerRegist
   const silent = silentInitialVoters(node);
   const silence = silent.length === 0 ? "" : `. No response: ${describeSilent(silent, peers)}`;
   // A restore loses the last writes, and forks a cluster that still runs.
+  if (silent.length > 0 && peers.undecodable !== undefined) return [reason + silence, CODEC_HINT];
   return [reason + silence, `check the volumes and the nodes of that cluster; ${RESTORE_HINT}`];
 }
 
@@ -238,14 +241,19 @@ function describeGap(gap: Gap): readonly [reason: string, hint: string] {
   }
 }
 
-/** Nodes that reject a connection run. A recovery would drop their writes for no reason. */
+/**
+ * Nodes that reject a connection or send undecodable messages run. A recovery would drop their
+ * writes for no reason.
+ */
 function hintsWithoutMajority({ voters, silent, replaced, gap, peers }: Leaderless): string[] {
   // A rejecting address has no id. It may belong to a voter that is counted already.
   const rejectingAddresses = gap?.type === "rejected" ? gap.addresses.length : 0;
   const rejecting = Math.max(countRejecting(silent, peers), rejectingAddresses);
   const down = silent.length + replaced.length - rejecting;
   const hints = rejecting > 0 ? [REJECTION_HINT] : [];
-  if (2 * down >= voters.length) {
+  if (down > 0 && peers.undecodable !== undefined) {
+    hints.push(CODEC_HINT, "start the voters that are down, with their data");
+  } else if (2 * down >= voters.length) {
     hints.push(
       "start a majority of the voters with their data, or recover the cluster if that is lost " +
         "(quorate recover)",
@@ -259,8 +267,9 @@ function hintsWithoutMajority({ voters, silent, replaced, gap, peers }: Leaderle
 function hintsForInitialVoters(silent: readonly NodeId[], peers: PeerRegistry): string[] {
   const rejecting = countRejecting(silent, peers);
   const hints = rejecting > 0 ? [REJECTION_HINT] : [];
-  if (rejecting < silent.length) hints.push("start all initial voters, and check their addresses");
-  return hints;
+  if (rejecting === silent.length) return hints;
+  if (peers.undecodable !== undefined) hints.push(CODEC_HINT);
+  return [...hints, "start all initial voters, and check their addresses"];
 }
 
 function countRejecting(ids: readonly NodeId[], peers: PeerRegistry): number {
@@ -272,5 +281,7 @@ function describeSilent(ids: readonly NodeId[], peers: PeerRegistry): string {
     const cause = peers.get(id)?.failure?.detail;
     return printable(cause === undefined ? id : `${id} (${cause})`);
   });
-  return described.join(", ");
+  const isExplained = countRejecting(ids, peers) === ids.length;
+  if (peers.undecodable === undefined || isExplained) return described.join(", ");
+  return `${described.join(", ")}. It cannot decode the data of ${printable(peers.undecodable)}`;
 }

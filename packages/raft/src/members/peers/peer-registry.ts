@@ -32,10 +32,18 @@ export type Peer = {
 const KEEP_MS = 10_000;
 /** Remote hosts choose their own ids, so the registry needs a bound. */
 const MAX_NON_MEMBERS = 64;
+/** How long a report of undecodable data counts. A peer with another codec causes new reports. */
+const UNDECODABLE_MS = 30_000;
 
 export class PeerRegistry {
   /** Why the broker cannot be used. While it is set, the silence of a peer means nothing. */
   brokerFailure: string | undefined;
+  /**
+   * The sender and the error of data that this node has recently failed to decode. While it is set,
+   * a silent peer may be running with another codec.
+   */
+  undecodable: string | undefined;
+  #undecodableUntilMs = 0;
   readonly #loop: Loop;
   readonly #peers = new Map<NodeId, Peer>();
   /** Extracts the peer address from an address in the form that the log stores. */
@@ -99,7 +107,12 @@ export class PeerRegistry {
   }
 
   /** Records the cause of a failed connection, for the conditions. */
-  noteFailure(event: TransportEvent): void {
+  noteFailure(event: TransportEvent, nowMs: number): void {
+    if (event.type === "garbageReceived" && event.code === "QUORATE_DECODE_FAILED") {
+      // Keep the first text, because each new text would be logged as a new condition.
+      if (nowMs >= this.#undecodableUntilMs) this.undecodable = `${event.from} (${event.detail})`;
+      this.#undecodableUntilMs = nowMs + UNDECODABLE_MS;
+    }
     if ("broker" in event) this.brokerFailure = "detail" in event ? event.detail : undefined;
     if (event.type !== "peerUnreachable" && event.type !== "peerConnected") return;
     const peer = this.#peers.get(event.peer);
@@ -157,6 +170,7 @@ export class PeerRegistry {
   }
 
   expire(nowMs: number): void {
+    if (nowMs >= this.#undecodableUntilMs) this.undecodable = undefined;
     if (nowMs >= this.#settlesAtMs) this.followConfiguration(nowMs);
     for (const { id, keptUntilMs } of this.#peers.values()) {
       if (!this.isMember(id) && nowMs >= keptUntilMs) this.#peers.delete(id);
