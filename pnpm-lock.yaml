@@ -918,9 +918,6 @@ importers:
       '@quorate/cli':
         specifier: workspace:^
         version: link:../cli
-      '@quorate/codec-msgpack':
-        specifier: workspace:^
-        version: link:../codec-msgpack
       '@quorate/conformance':
         specifier: workspace:^
         version: link:../conformance

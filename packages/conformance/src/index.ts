@@ -20,5 +20,5 @@ export type { SnapshotStoreConformance, SnapshotToWrite } from "./snapshot-store
 export { snapshotStoreConformance } from "./snapshot-store/suite.ts";
 export { stateMachineConformance, type StateMachineConformance } from "./state-machine/suite.ts";
 export type { StorageCrash, StoreFiles, StoreSetup } from "./stores.ts";
-export type { TestNode, TransportConformance, TransportNetwork } from "./transport/session.ts";
+export type { TransportConformance, TransportNetwork, TransportPlace } from "./transport/setup.ts";
 export { transportConformance } from "./transport/suite.ts";

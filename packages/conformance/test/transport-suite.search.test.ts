@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import type { PeerDirectory, Transport, TransportReceiver } from "@quorate/contracts";
 import { laneOf } from "@quorate/contracts/adapter-kit";
 import { transportConformance } from "../src/index.ts";
-import { brokenLaws, collectLaws } from "./suite-runner.ts";
+import { brokenLaws, collectLaws, failureOf } from "./suite-runner.ts";
 
 type Message = Parameters<Transport["send"]>[0];
 
@@ -40,6 +40,9 @@ type Mistake =
   | "keeps whatever is sent"
   | "delivers invalid data"
   | "does not report invalid data"
+  | "throws in a callback"
+  | "leaves a rejection unhandled"
+  | "ignores addresses"
   | "leaks a handle";
 
 type Member = {
@@ -99,6 +102,8 @@ class HandOver implements Transport {
 
   async start(receiver: TransportReceiver): Promise<void> {
     openCount += 1;
+    if (this.#mistake === "throws in a callback") setImmediate(throwPlanted);
+    if (this.#mistake === "leaves a rejection unhandled") void Promise.resolve().then(throwPlanted);
     if (this.#mistake === "forgets the peers at start") this.#peers = undefined;
     const onStart = (nodeId: string) => this.#reportLink(nodeId);
     this.#self = { receiver, isOpen: true, peers: this.#peers, onStart };
@@ -127,6 +132,7 @@ class HandOver implements Transport {
       this.#early.push(message);
     }
     if (this.#self?.isOpen !== true || this.#isPausing) return;
+    if (this.#mistake === "ignores addresses") return;
     if (message.to === this.#nodeId && this.#mistake !== "delivers to itself") return;
     this.#network.count += 1;
     const bytes = message.type === "appendRequest" ? (message.entries[0]?.data.length ?? 0) : 0;
@@ -202,6 +208,7 @@ class HandOver implements Transport {
   }
 
   #reportLink(peer: string): void {
+    if (peer === this.#nodeId) return;
     if (this.#self?.isOpen !== true || this.#peers?.has(peer) !== true) return;
     if (this.#hasConnected && this.#mistake === "reports only the first link") return;
     this.#hasConnected = true;
@@ -223,6 +230,10 @@ class HandOver implements Transport {
   }
 }
 
+function throwPlanted(): never {
+  throw new Error("planted");
+}
+
 function altered(message: Message): Message {
   if (message.type !== "appendRequest") return message;
   return {
@@ -231,17 +242,25 @@ function altered(message: Message): Message {
   };
 }
 
-function lawsOf(mistake: Mistake): ReturnType<typeof collectLaws> {
+function lawsOf(
+  mistake: Mistake,
+  reasons: object = { hasNoAddresses: "it uses node ids", hasNoWire: "it uses references" },
+): ReturnType<typeof collectLaws> {
+  const transports = new Map<string, HandOver>();
   return collectLaws((framework) =>
     transportConformance(framework, {
       name: "hand over",
       newNetwork: () => {
         const network: Network = { members: new Map(), kept: [], underWay: 0, count: 0 };
-        return { transport: (nodeId) => new HandOver(nodeId, network, mistake) };
+        const transport = (nodeId: string): HandOver => {
+          const made = new HandOver(nodeId, network, mistake);
+          transports.set(nodeId, made);
+          return made;
+        };
+        return { transport };
       },
-      sendNoise: async ({ transport }) => {
-        if (transport instanceof HandOver) transport.noise();
-      },
+      ...reasons,
+      sendNoise: async ({ nodeId }) => transports.get(nodeId)?.noise(),
       openHandles: () => openCount,
     }),
   );
@@ -389,6 +408,7 @@ describe("the transport suite", () => {
         name: "bare",
         newNetwork: () => expect.unreachable(),
         hasNoSizeLimit: "it measures nothing",
+        hasNoWire: "it uses references",
       },
     );
     for (const body of groups.values()) body();
@@ -397,26 +417,55 @@ describe("the transport suite", () => {
     expect(printed).toEqual([expect.stringMatching(/not apply to bare:[^]*leaves nothing open/)]);
   });
 
-  test("lists why a case does not apply", () => {
+  test("lists each case that a reason leaves out", () => {
     const { inapplicable } = collectLaws((framework) =>
       transportConformance(framework, {
-        name: "hand over",
-        newNetwork: () => ({
-          transport: () => Promise.reject(new Error("not made here")) as never,
-        }),
-        hasNoSizeLimit: "it measures nothing",
+        name: "over UDP",
+        newNetwork: () => expect.unreachable(),
+        hasNoTcp: "it sends packets",
+        hasDiscovery: true,
+        openHandles: () => 0,
       }),
     );
-    const ofDiscovery = inapplicable.filter((line) => line.includes("it has no discovery"));
-    expect(ofDiscovery).toHaveLength(8);
-    expect(inapplicable.filter((line) => !ofDiscovery.includes(line))).toEqual([
-      "drops and reports a message that is too large, and delivers the next one " +
-        "(reason: it measures nothing)",
-      "drops and counts messages that exceed its queue, and continues " +
-        "(reason: it measures nothing)",
-      "reports invalid data, delivers nothing of it, and continues " +
-        "(reason: this transport receives no bytes from outside)",
-      "leaves nothing open when it is closed (reason: this transport has no handles to count)",
-    ]);
+    expect(inapplicable).toHaveLength(6);
+    expect(inapplicable).toContain(
+      "reconnects each time that a connection is reset (reason: it sends packets)",
+    );
   });
+
+  test("leaves out no case without a reason", async () => {
+    const setup = {
+      name: "bare",
+      newNetwork: () => ({ transport: () => expect.unreachable() }),
+    };
+    const lawsWith = (more: object) =>
+      collectLaws((framework) => transportConformance(framework, { ...setup, ...more }));
+    expect(lawsWith({ hasDiscovery: true }).inapplicable).toEqual([]);
+    expect(() => lawsWith({ hasNoAddresses: true })).toThrow("hasNoAddresses");
+    expect(() => lawsWith({ hasNoTcp: "" })).toThrow("hasNoTcp");
+    const noiseLaw = "reports invalid data, delivers nothing of it, and continues";
+    expect(await failureOf(lawsWith({ usesBroker: true }), noiseLaw)).toMatch("has sendNoise");
+  });
+
+  // This test is not concurrent, because an unhandled error fails all tests in progress.
+  test.for(["throws in a callback", "leaves a rejection unhandled"] as const)(
+    "catches a transport that %s, and restores the listeners of the test runner",
+    async (mistake) => {
+      const listeners = () => [
+        process.listeners("uncaughtException"),
+        process.listeners("unhandledRejection"),
+      ];
+      const before = listeners();
+      const failure = await failureOf(lawsOf(mistake), "delivers in both directions");
+      expect(failure).toMatch(/handles every error.*: planted$/);
+      expect(listeners()).toEqual(before);
+    },
+  );
+
+  test("names the rule in every test if the very first delivery fails", async () => {
+    const laws = lawsOf("ignores addresses", {});
+    const rule = "a message from n1 reaches n2 at the address that setPeers gave";
+    expect(await failureOf(laws, "delivers in both directions")).toMatch(rule);
+    expect(await failureOf(laws, "reports peerConnected after a peer has moved")).toMatch(rule);
+  }, 30_000);
 });

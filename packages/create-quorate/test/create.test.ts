@@ -48,11 +48,11 @@ test.each(["app", "sqlite"])(
 );
 
 test("an adapter gets its name, and the contracts as its only peer", () => {
-  create(".", "--template", "transport", "--name", "@you/udp");
+  create(".", "--template", "transport", "--name", "@you/sockets");
   expect(Object.keys(JSON.parse(read("package.json")).peerDependencies)).toEqual([
     "@quorate/contracts",
   ]);
-  expect(read("README.md")).toContain('from "@you/udp"');
+  expect(read("README.md")).toContain('from "@you/sockets"');
 });
 
 test.each([

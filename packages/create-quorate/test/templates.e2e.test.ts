@@ -12,7 +12,7 @@ test.each([
   ["archive", /^# pass 2\d$/, 2],
   ["codec", /^# pass \d\d+$/, 0],
   ["storage", /^# pass 11\d$/, 11],
-  ["transport", /^# pass 2\d$/, 9],
+  ["transport", /^# pass 4\d$/, 8],
 ])(
   "the template %s passes every test of its suite that applies to it",
   (template, passed, inapplicable) => {

@@ -18,6 +18,8 @@ transportConformance(
       return { transport: (nodeId) => faults.wrap(network.transport(nodeId)) };
     },
     largestDataBytes: 8 * 1024 * 1024,
+    hasNoAddresses: "nodes are reached by their ids",
+    hasNoWire: "messages pass by reference",
     hasNoSizeLimit: "messages pass by reference and have no encoded size",
   },
 );

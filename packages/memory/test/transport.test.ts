@@ -10,12 +10,12 @@ transportConformance(
   {
     name: "memory",
     newNetwork: () => memoryNetwork(),
+    hasNoAddresses: "nodes are reached by their ids",
     largestDataBytes: 8 * 1024 * 1024,
+    hasNoWire: "messages pass by reference",
     hasNoSizeLimit: "messages pass by reference and have no encoded size",
   },
 );
-
-const addresses = new WeakMap<Transport, string>();
 
 transportConformance(
   { describe, test },
@@ -23,19 +23,11 @@ transportConformance(
     name: "memory with addresses",
     newNetwork() {
       const network = memoryNetwork();
-      let count = 0;
-      return {
-        transport() {
-          count += 1;
-          const address = `10.0.0.${count}:7100`;
-          const transport = network.listen(address);
-          addresses.set(transport, address);
-          return transport;
-        },
-      };
+      return { transport: (_nodeId, { address }) => network.listen(address) };
     },
-    addressOf: ({ transport }) => addresses.get(transport) ?? "",
+    hasDiscovery: true,
     largestDataBytes: 8 * 1024 * 1024,
+    hasNoWire: "messages pass by reference",
     hasNoSizeLimit: "messages pass by reference and have no encoded size",
   },
 );

@@ -1,22 +1,17 @@
 // Runs the conformance suite for transports over a real broker, with own and shared connections.
 
 import { connect, type NatsConnection } from "@nats-io/transport-node";
-import {
-  plainCodec,
-  type TestNode,
-  transportConformance,
-  type TransportNetwork,
-} from "@quorate/conformance";
+import { transportConformance, type TransportNetwork } from "@quorate/conformance";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, describe, test } from "vitest";
-import { type NatsTransport, nats } from "../src/index.ts";
+import { nats } from "../src/index.ts";
 import { NatsServer } from "../src/test-server.ts";
 
 beforeEach(skipWithoutNatsServer);
 
 let broker: NatsServer | undefined;
 
-async function sendNoise({ nodeId }: TestNode, bytes: Uint8Array): Promise<void> {
+async function sendNoise({ nodeId }: { nodeId: string }, bytes: Uint8Array): Promise<void> {
   const stranger = await connect({ servers: broker?.url ?? "" });
   stranger.publish(`raft.c-1.${nodeId}.n1`, bytes);
   await stranger.drain();
@@ -35,7 +30,7 @@ transportConformance(
       const server = await NatsServer.start();
       broker = server;
       return {
-        transport: () => nats({ servers: server.url, codec: plainCodec() }),
+        transport: (_nodeId, { codec }) => nats({ servers: server.url, codec }),
         close: () => server.close(),
       };
     },
@@ -52,7 +47,7 @@ async function sharedConnection(): Promise<TransportNetwork> {
   broker = server;
   const connection: NatsConnection = await connect({ servers: server.url });
   return {
-    transport: (): NatsTransport => nats({ connection, codec: plainCodec() }),
+    transport: (_nodeId, { codec }) => nats({ connection, codec }),
     close: async () => {
       await connection.close();
       await server.close();

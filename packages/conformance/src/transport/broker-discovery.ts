@@ -1,22 +1,16 @@
 // The tests of `discovery` through a broker: nodes find each other without any address.
 
 import type { FoundNode } from "@quorate/contracts";
-import {
-  assertEqual,
-  assertRejects,
-  assertThat,
-  failureOf,
-  type Suite,
-  withDeadline,
-} from "../harness.ts";
+import { assertEqual, assertRejects, assertThat, failureOf, withDeadline } from "../harness.ts";
 import { discoveryOf } from "./discovery.ts";
-import type { TestNode, TransportConformance, TransportSession } from "./session.ts";
+import type { TransportSuite } from "./session.ts";
+import type { TestNode } from "./test-node.ts";
 
 /** A single lookup may omit a slow node, or still contain a closed one. */
 const MAX_LOOKUPS = 20;
 
 /** Declares the tests for a transport with `usesBroker`. */
-export function declareBrokerDiscovery(suite: Suite<TransportConformance, TransportSession>): void {
+export function declareBrokerDiscovery(suite: TransportSuite): void {
   suite.law("finds itself and nodes that are not peers, in its cluster only", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2");
@@ -47,7 +41,7 @@ export function declareBrokerDiscovery(suite: Suite<TransportConformance, Transp
     const address = found?.ownAddress ?? "";
     assertThat(/^[^@]+@[^@]+$/.test(address), "the address has the form process@host");
     assertEqual((await discoveryOf(n1).identify(address)).nodeId, "n2", "the node id");
-    await n2.transport.close();
+    await n2.close();
     await assertRejects(discoveryOf(n1).identify(address), "QUORATE_PEER_UNREACHABLE", "identify");
     await findNodes(n1, 1);
   });
@@ -55,7 +49,7 @@ export function declareBrokerDiscovery(suite: Suite<TransportConformance, Transp
   suite.law("settles a lookup in flight at close, and rejects later ones", async ({ start }) => {
     const n1 = await start("n1");
     const inFlight = failureOf(discoveryOf(n1).resolve(""));
-    await n1.transport.close();
+    await n1.close();
     await withDeadline(inFlight, "the lookup in flight settles");
     await assertRejects(discoveryOf(n1).resolve(""), "QUORATE_CLOSED", "resolve");
     await assertRejects(discoveryOf(n1).identify("1@host"), "QUORATE_CLOSED", "identify");

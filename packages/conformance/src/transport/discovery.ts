@@ -1,34 +1,21 @@
 // The tests of `discovery`: a node learns which node listens at an address, and its own address.
 
 import type { Discovery } from "@quorate/contracts";
-import {
-  assertEqual,
-  assertRejects,
-  assertThat,
-  failureOf,
-  type Suite,
-  withDeadline,
-} from "../harness.ts";
-import type { TestNode, TransportConformance, TransportSession } from "./session.ts";
+import { assertEqual, assertRejects, assertThat, failureOf, withDeadline } from "../harness.ts";
+import type { TransportSuite } from "./session.ts";
+import type { TestNode } from "./test-node.ts";
 
-type TransportSuite = Suite<TransportConformance, TransportSession>;
-
-/** Declares the tests of `discovery`. They need the option `addressOf`. */
+/** Declares the tests of `discovery`. They need the option `hasDiscovery`. */
 export function declareDiscovery(suite: TransportSuite): void {
-  const { options } = suite;
-  const hasAddresses = options.addressOf !== undefined;
-  if (!hasAddresses) {
-    suite.law("has no discovery, because the option addressOf is not set", ({ add }) => {
-      const hasDiscovery = add("n1").transport.discovery !== undefined;
-      assertThat(!hasDiscovery, "addressOf is set for a transport with discovery");
+  const { hasDiscovery = false } = suite.options;
+  if (!hasDiscovery) {
+    suite.law("has no discovery, because the option hasDiscovery is not set", ({ add }) => {
+      const { discovery } = add("n1").transport;
+      assertThat(discovery === undefined, "hasDiscovery is set for a transport with discovery");
     });
   }
-  const law = suite.lawUnless(hasAddresses ? undefined : "it has no discovery (addressOf)");
-  const addressOf = (node: TestNode): string => {
-    assertThat(options.addressOf !== undefined, "the option addressOf is set");
-    return options.addressOf(node);
-  };
-  const identify = (from: TestNode, to: TestNode) => discoveryOf(from).identify(addressOf(to));
+  const law = suite.lawUnless(hasDiscovery ? undefined : "it has no discovery");
+  const identify = (from: TestNode, to: TestNode) => discoveryOf(from).identify(to.address);
 
   law("identifies a node that is not a peer, and delivers nothing to it", async ({ start }) => {
     const n1 = await start("n1");
@@ -60,15 +47,18 @@ export function declareDiscovery(suite: TransportSuite): void {
     const n2 = await start("n2");
     const { ownAddress } = await identify(n1, n2);
     assertEqual((await discoveryOf(n2).identify(ownAddress)).nodeId, "n1", "the node id");
-    n2.transport.setPeers(new Map([["n1", ownAddress]]));
+    n2.setAddresses({ n1: ownAddress });
     await n2.reach(n1);
   });
 
   law("rejects an address at which no node listens any more", async ({ connect }) => {
     const [n1, n2] = await connect();
-    const address = addressOf(n2);
-    await n2.transport.close();
-    await assertRejects(discoveryOf(n1).identify(address), "QUORATE_PEER_UNREACHABLE", "identify");
+    await n2.close();
+    await assertRejects(
+      discoveryOf(n1).identify(n2.address),
+      "QUORATE_PEER_UNREACHABLE",
+      "identify",
+    );
   });
 
   law("distinguishes a node of another cluster from no response", async ({ start }) => {
@@ -79,20 +69,20 @@ export function declareDiscovery(suite: TransportSuite): void {
 
   law("resolves the address of a node to itself", async ({ connect }) => {
     const [n1, n2] = await connect();
-    assertEqual(await discoveryOf(n1).resolve(addressOf(n2)), [addressOf(n2)], "the addresses");
+    assertEqual(await discoveryOf(n1).resolve(n2.address), [n2.address], "the addresses");
   });
 
   law("settles a request in flight at close, and rejects later ones", async ({ connect }) => {
     const [n1, n2] = await connect();
     const inFlight = failureOf(identify(n1, n2));
-    await n1.transport.close();
+    await n1.close();
     await withDeadline(inFlight, "the request in flight settles");
     await assertRejects(identify(n1, n2), "QUORATE_CLOSED", "identify");
-    await assertRejects(discoveryOf(n1).resolve(addressOf(n2)), "QUORATE_CLOSED", "resolve");
+    await assertRejects(discoveryOf(n1).resolve(n2.address), "QUORATE_CLOSED", "resolve");
   });
 }
 
 export function discoveryOf({ transport }: TestNode): Discovery {
-  assertThat(transport.discovery !== undefined, "a transport with addresses has discovery");
+  assertThat(transport.discovery !== undefined, "the transport has discovery, as its setup says");
   return transport.discovery;
 }

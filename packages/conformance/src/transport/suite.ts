@@ -2,49 +2,48 @@
 // deliver every message while nothing fails. It must never alter or misdirect a message.
 
 import type { DropReason, Message } from "@quorate/contracts";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { appendRequest } from "../codec/sample-envelopes.ts";
 import {
   assertEqual,
   assertThat,
-  type Check,
   declareSuite,
   eventually,
   range,
-  type Suite,
   type TestFramework,
   withDeadline,
 } from "../harness.ts";
 import { declareAddressBook } from "./address-book.ts";
+import { declareAddresses } from "./addresses.ts";
+import { declareBrokenConnections } from "./broken-connections.ts";
 import { declareBrokerDiscovery } from "./broker-discovery.ts";
 import { declareDiscovery } from "./discovery.ts";
-import {
-  assertOnlyMarkers,
-  heartbeat,
-  type TestNode,
-  type TransportConformance,
-  type TransportSession,
-  withNetwork,
-} from "./session.ts";
-
-type TransportSuite = Suite<TransportConformance, TransportSession>;
+import { declareForeignData } from "./foreign-data.ts";
+import { declareLinks } from "./links.ts";
+import { sessionsOf, type TransportSuite } from "./session.ts";
+import { type TransportConformance, whyNoTcp } from "./setup.ts";
+import { countTcpHandles } from "./sockets.ts";
+import { assertOnlyMarkers, heartbeat, type TestNode } from "./test-node.ts";
 
 /**
- * Declares the tests that every `Transport` must pass.
+ * Declares the tests that every `Transport` must pass. They use ports of 127.0.0.1 from 10,000 to
+ * 14,999. While a test runs, every uncaught exception or unhandled rejection fails that test.
  *
+ * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if a `hasNo…` of the setup states no reason.
  * @example
  * transportConformance({ describe, test }, {
  *   name: "my transport",
- *   newNetwork: () => {
- *     const addresses = new Map();
- *     return { transport: (nodeId) => myTransport({ nodeId, addresses }) };
- *   },
+ *   newNetwork: () => ({
+ *     transport: (_nodeId, { address, codec }) => myTransport({ codec })(address),
+ *   }),
  * });
  */
 export function transportConformance(
   framework: TestFramework,
   options: TransportConformance,
 ): void {
-  const inSession = (check: Check<TransportSession>) => withNetwork(options, check);
+  checkArgument(setupSchema, "options", options);
+  const inSession = sessionsOf(options);
   declareSuite(framework, { port: "transport", options, inSession }, (suite) => {
     suite.group("delivery", () => declareDelivery(suite));
     suite.group("size", () => declareSize(suite));
@@ -52,10 +51,23 @@ export function transportConformance(
     suite.group("peers", () => declarePeers(suite));
     suite.group("stress", () => declareStress(suite));
     suite.group("address book", () => declareAddressBook(suite));
+    suite.group("addresses", () => declareAddresses(suite));
+    suite.group("links", () => declareLinks(suite));
+    suite.group("broken connections", () => declareBrokenConnections(suite));
+    suite.group("foreign data", () => declareForeignData(suite));
     const declare = options.usesBroker === true ? declareBrokerDiscovery : declareDiscovery;
     suite.group("discovery", () => declare(suite));
   });
 }
+
+const optionalReason = schema.optional(schema.text);
+const setupSchema = schema.object({
+  hasNoSizeLimit: optionalReason,
+  hasNoPeerLinks: optionalReason,
+  hasNoAddresses: optionalReason,
+  hasNoTcp: optionalReason,
+  hasNoWire: optionalReason,
+});
 
 const snapshotChunk: Message = {
   type: "snapshotRequest",
@@ -83,12 +95,12 @@ function declareDelivery({ law }: TransportSuite): void {
     await openAppendLane(n1, n2);
     // The snapshot lane may not be connected yet, and may lose messages until it is.
     await eventually(() => {
-      n1.transport.send(snapshotChunk);
+      n1.send(snapshotChunk);
       return n2.messages.some((message) => message.type === "snapshotRequest");
     }, "a message on the snapshot lane");
     n2.messages.splice(0);
     const sent = [appendRequest(300), heartbeat({ from: "n1", to: "n2", round: 7 }), snapshotChunk];
-    for (const message of sent) n1.transport.send(message);
+    for (const message of sent) n1.send(message);
     const arrived = () => sent.map((message) => findLike(n2, message));
     await eventually(() => !arrived().includes(undefined), "all messages arrive");
     assertEqual(arrived(), sent, "the received messages");
@@ -147,7 +159,7 @@ function declareSize({ law, lawUnless, options }: TransportSuite): void {
         options.largestDataBytes ?? Math.min(n1.transport.maxMessageBytes - 4096, 8 * 2 ** 20),
       );
       await openAppendLane(n1, n2);
-      n1.transport.send(large);
+      n1.send(large);
       await n1.reach(n2);
       await eventually(
         () => findLike(n2, large) !== undefined,
@@ -164,7 +176,7 @@ function declareSize({ law, lawUnless, options }: TransportSuite): void {
     async ({ connect }) => {
       const [n1, n2] = await connect();
       await openAppendLane(n1, n2);
-      n1.transport.send(appendRequest(n1.transport.maxMessageBytes + 1));
+      n1.send(appendRequest(n1.transport.maxMessageBytes + 1));
       await untilDropped(n1, "tooLarge");
       await n1.reach(n2);
       await openAppendLane(n1, n2);
@@ -187,7 +199,7 @@ function declareLifetime({ law }: TransportSuite): void {
     const [n1, n2] = await connect();
     const n3 = await start("n3");
     await n3.reach(n1);
-    await n1.transport.close();
+    await n1.close();
     const received = () => ({ messages: n1.messages.length, events: n1.events.length });
     const known = received();
     n1.sendHeartbeats("n2", 1);
@@ -211,7 +223,7 @@ function declareLifetime({ law }: TransportSuite): void {
   law("can be closed while messages are in flight", async ({ connect }) => {
     const [n1, n2] = await connect();
     for (const round of range(1, 100)) {
-      n1.transport.send(appendRequest(50_000));
+      n1.send(appendRequest(50_000));
       n2.sendHeartbeats("n1", round);
     }
     await withDeadline(
@@ -224,12 +236,19 @@ function declareLifetime({ law }: TransportSuite): void {
 function declarePeers({ law }: TransportSuite): void {
   law("reaches a peer that starts later, and one that was restarted", async ({ start }) => {
     const n1 = await start("n1");
+    n1.setPeers(["n2"]);
     n1.sendHeartbeats("n2", 1);
     const n2 = await start("n2");
-    await reachEachOther(n1, n2);
-    await n2.transport.close();
+    await reachEachOther(n1, n2, "after a late start: a transport repeats a failed attempt");
+    await n2.close();
     n1.sendHeartbeats("n2", ...range(1, 100));
-    await reachEachOther(n1, await start("n2"));
+    const restarted = await start("n2", { incarnation: "new store" });
+    await reachEachOther(
+      n1,
+      restarted,
+      "after a restart in the same place: a transport reconnects",
+    );
+    assertEqual(n1.incarnations.at(-1), "new store", "the incarnation of the restarted peer");
   });
 
   law("ignores a message to an unknown node", async ({ start }) => {
@@ -251,8 +270,9 @@ function declarePeers({ law }: TransportSuite): void {
 
   law("bounds the queue of an unreachable peer", async ({ start }) => {
     const n1 = await start("n1");
+    n1.setPeers(["n2"]);
     const megabyte = appendRequest(Math.min(2 ** 20, n1.transport.maxMessageBytes / 2));
-    for (let count = 0; count < 200; count += 1) n1.transport.send(megabyte);
+    for (let count = 0; count < 200; count += 1) n1.send(megabyte);
     const n2 = await start("n2");
     await n1.reach(n2);
     await openAppendLane(n1, n2);
@@ -287,7 +307,7 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
       const sent = Math.ceil(2 ** 27 / dataBytes);
       // Send all messages in one turn of the event loop, so that none can leave the queue
       // meanwhile.
-      for (let count = 0; count < sent; count += 1) n1.transport.send(large);
+      for (let count = 0; count < sent; count += 1) n1.send(large);
       await untilDropped(n1, "queueFull");
       await n1.reach(n2);
       assertThat(
@@ -297,50 +317,35 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
     },
   );
 
-  const noiseLaw = lawUnless(
-    options.sendNoise ? undefined : "this transport receives no bytes from outside",
-  );
-  noiseLaw("reports invalid data, delivers nothing of it, and continues", async ({ connect }) => {
-    const [n1, n2] = await connect();
-    const otherProtocol = new TextEncoder().encode("GET / HTTP/1.1\r\nHost: example\r\n\r\n");
-    const noises = [
-      otherProtocol,
-      new Uint8Array(64),
-      new Uint8Array(64).fill(0xff),
-      Uint8Array.from(range(0, 4999)),
-    ];
-    for (const noise of noises) await options.sendNoise?.(n2, noise);
-    await eventually(
-      () => n2.events.some((event) => event.type === "garbageReceived"),
-      "an event garbageReceived",
-    );
-    await n1.reach(n2);
-    assertOnlyMarkers(n2, "no message is delivered from invalid data");
-  });
-
-  const handlesLaw = lawWith(options.openHandles, "this transport has no handles to count");
+  const usualHandles = whyNoTcp(options) === undefined ? countTcpHandles : undefined;
+  const handlesLaw = lawWith(options.openHandles ?? usualHandles, "openHandles is not set");
   handlesLaw("leaves nothing open when it is closed", async (openHandles) => {
     // The handles of earlier tests may need a few turns of the event loop to close.
     const counts: number[] = [];
     await eventually(() => counts.push(openHandles()) >= 10, "ten counts of the open handles");
     const before = Math.min(...counts);
-    await withNetwork(options, async ({ connect }) => {
+    await sessionsOf(options)(async ({ connect }) => {
       const [n1, n2] = await connect();
       await n2.reach(n1);
-      // n9 never starts. Closing must also end the attempts to connect to it.
+      // n3 and n9 do not start. The removal of n3 and `close` must end the attempts to connect.
+      n1.setPeers(["n2", "n3", "n9"]);
+      n1.sendHeartbeats("n3", 1);
       n1.sendHeartbeats("n9", 1);
+      await n1.reach(n2);
+      n1.setPeers(["n2", "n9"]);
+      await n1.reach(n2);
       assertThat(openHandles() > before, "openHandles counts the handles of running transports");
     });
     await eventually(
       () => openHandles() <= before,
-      `no more than the ${before} handles from before are open`,
+      `close releases all sockets and timers, and leaves the ${before} handles from before`,
     );
   });
 }
 
-async function reachEachOther(one: TestNode, other: TestNode): Promise<void> {
-  await one.reach(other);
-  await other.reach(one);
+async function reachEachOther(one: TestNode, other: TestNode, when?: string): Promise<void> {
+  await one.reach(other, when);
+  await other.reach(one, when);
 }
 
 /** Sends one-byte entries from n1 to n2 until a new entry arrives. */
@@ -348,7 +353,7 @@ async function openAppendLane(n1: TestNode, n2: TestNode): Promise<void> {
   const countSmall = () => n2.messages.filter((message) => entryBytes(message) === 1).length;
   const known = countSmall();
   await eventually(() => {
-    n1.transport.send(appendRequest(1));
+    n1.send(appendRequest(1));
     return countSmall() > known;
   }, "a message on the append lane from n1 to n2");
 }

@@ -1,0 +1,78 @@
+// The tests of data that a transport cannot decode: noise, and the messages of another codec.
+
+import { type Codec, QuorateError, type TransportEvent } from "@quorate/contracts";
+import { plainCodec } from "../codec/plain-codec.ts";
+import { assertEqual, assertThat, eventually, range } from "../harness.ts";
+import type { TransportSuite } from "./session.ts";
+import { whyNoTcp } from "./setup.ts";
+import { assertOnlyMarkers } from "./test-node.ts";
+
+const noises = [
+  new TextEncoder().encode("GET / HTTP/1.1\r\nHost: example\r\n\r\n"),
+  new Uint8Array(64),
+  new Uint8Array(64).fill(0xff),
+  Uint8Array.from(range(0, 4999)),
+];
+
+export function declareForeignData({ lawUnless, options }: TransportSuite): void {
+  const noiseLaw = lawUnless(options.sendNoise === undefined ? options.hasNoWire : undefined);
+  noiseLaw("reports invalid data, delivers nothing of it, and continues", async (session) => {
+    assertThat(
+      options.sendNoise !== undefined || whyNoTcp(options) === undefined,
+      "the setup has sendNoise, because the transport listens on no TCP port",
+    );
+    const [n1, n2] = await session.connect();
+    for (const noise of noises) {
+      await (options.sendNoise?.(n2, noise) ?? session.sockets.send(n2.address, noise));
+    }
+    await eventually(
+      () => n2.countEvents("garbageReceived") > 0,
+      "invalid data is reported with the event garbageReceived",
+    );
+    await n1.reach(n2, "after invalid data");
+    assertOnlyMarkers(n2, "no message is delivered from invalid data");
+  });
+
+  // Without these events, a node cannot tell such a peer from a dead one. It would advise to
+  // recover the cluster, which loses writes.
+  const codecLaw = lawUnless(options.hasNoWire);
+  codecLaw("names the codec if a peer uses another one", async ({ add }) => {
+    const n1 = await add("n1", { codec: exclusiveCodec("codec-1", 1) }).start();
+    const n2 = await add("n2", { codec: exclusiveCodec("codec-2", 2) }).start();
+    const isReported = (): boolean => {
+      n1.sendHeartbeats("n2", 1);
+      n2.sendHeartbeats("n1", 1);
+      // A node forgets old garbage, so the reports must continue.
+      return n1.events.some(isRejectionForCodec) || n1.events.filter(isErrorOfCodec).length > 1;
+    };
+    await eventually(
+      () => isReported() || n1.messages.length > 0,
+      "another codec is reported again and again as garbageReceived, with the code and the " +
+        "message of the codec's error; or as peerUnreachable, with isRejection and the name of a codec",
+    );
+    assertEqual(n1.messages.length, 0, "messages that the codec from the suite cannot decode");
+  });
+}
+
+function isErrorOfCodec(event: TransportEvent): boolean {
+  if (event.type !== "garbageReceived") return false;
+  return event.code === "QUORATE_DECODE_FAILED" && event.detail.includes("codec-1");
+}
+
+function isRejectionForCodec(event: TransportEvent): boolean {
+  if (event.type !== "peerUnreachable") return false;
+  return event.isRejection === true && /codec-[12]/.test(event.detail);
+}
+
+/** Creates a codec that decodes only the messages which begin with its own mark. */
+function exclusiveCodec(name: string, mark: number): Codec {
+  const plain = plainCodec({ name });
+  return {
+    ...plain,
+    encode: (envelope) => Uint8Array.of(mark, ...plain.encode(envelope)),
+    decode(bytes) {
+      if (bytes[0] === mark) return plain.decode(bytes.subarray(1));
+      throw new QuorateError({ code: "QUORATE_DECODE_FAILED", message: `Not ${name}.` });
+    },
+  };
+}
