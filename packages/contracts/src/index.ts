@@ -61,5 +61,6 @@ export type {
   TransportEvent,
   TransportIdentity,
   TransportReceiver,
+  TransportWithoutCodec,
 } from "./transport.ts";
 export type { Logger } from "./logger.ts";

@@ -72,7 +72,8 @@ export type LoadedCertificate = {
 export type TransportEvent =
   /**
    * A link to a peer was established: at first, after a disconnect, or after a change of address.
-   * Earlier messages may be lost, so the node sends its announcement again.
+   * Earlier messages may be lost, so the node sends its announcement again. Followers send each
+   * other nothing else, so only this event tells them that a peer has restarted.
    */
   | { readonly type: "peerConnected"; readonly peer: string }
   | ({ readonly type: "peerDisconnected" } & PeerFailure)
@@ -103,8 +104,9 @@ export type TransportEvent =
       readonly detail: string;
     }
   /**
-   * The transport received data of another protocol. It discarded the data and closed the
-   * connection.
+   * The transport received data of another protocol, and discarded it. If the codec rejected the
+   * data, pass on the code and the message of its error, and repeat the event every few seconds
+   * while such data arrives. The node then names the codec, and does not advise a recovery.
    */
   | {
       readonly type: "garbageReceived";
@@ -229,6 +231,9 @@ export type Discovery = {
  *
  * - Messages may be lost, reordered and, after a reconnect, duplicated. They are never altered.
  * - Messages that are sent to one peer in one turn of the event loop should leave in one write.
+ * - A transport with connections dials each peer, and redials after every failure, even while there
+ *   is nothing to send. It reports each new connection with `peerConnected`.
+ * - No failure of a peer or of the network causes an uncaught exception or an unhandled rejection.
  * - Messages from every node with the same cluster name are delivered, even if the sender is not
  *   a peer. The resources for such senders are bounded, and are never taken from peers.
  * - If two processes use the same node id, the messages of both are delivered. The transport cannot
@@ -248,11 +253,6 @@ export type Transport = {
   /** Undefined if the transport has no addresses, or requires all node ids in advance. */
   readonly discovery?: Discovery | undefined;
   /**
-   * Present if the transport was created without a codec. Returns a transport with the same options
-   * and this codec. `start` of the package `quorate` calls it.
-   */
-  readonly withCodec?: ((codec: Codec) => Transport) | undefined;
-  /**
    * Starts to listen and to deliver messages. Called once. Rejects if the address cannot be used,
    * for example with `QUORATE_ADDRESS_IN_USE`.
    */
@@ -261,7 +261,8 @@ export type Transport = {
    * Replaces the address book. Until the first call, the transport's options define the peers.
    *
    * Messages to nodes outside the address book are dropped. Receiving is not affected, so
-   * connections from a removed node stay open. An entry for this node itself is ignored.
+   * connections from a removed node stay open. An entry for this node itself is ignored. The old
+   * address of a moved peer is no longer used, even if a process still listens there.
    *
    * A message that is sent directly after its peer was added or has moved is delivered if the peer
    * is reachable. Earlier failed attempts to connect do not delay the message.
@@ -280,4 +281,13 @@ export type Transport = {
   send(message: Message): void;
   /** Stops delivering messages and releases all resources. Idempotent. */
   close(): Promise<void>;
+};
+
+/**
+ * A transport that still needs a codec, such as `nats({ servers })`. `start` and `openDatabase`
+ * supply one. `RaftNode.start` and `startNode` do not.
+ */
+export type TransportWithoutCodec = {
+  /** Returns a transport with the same options and this codec. */
+  withCodec(codec: Codec): Transport;
 };

@@ -2,7 +2,7 @@
 // otherwise uses files, and TCP with msgpack.
 
 import { resolve } from "node:path";
-import type { Codec, Transport } from "@quorate/contracts";
+import type { Codec, TransportWithoutCodec } from "@quorate/contracts";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import type { NodeStores } from "@quorate/raft";
 import { files } from "@quorate/storage-file";
@@ -27,7 +27,9 @@ export function defaultStores(data: string): NodeStores {
 }
 
 /** Returns the option `transport` for `startNode`. Loads a default adapter only if it is used. */
-export async function transportOf(options: OwnOptions): Promise<OwnOptions["transport"]> {
+export async function transportOf(
+  options: OwnOptions,
+): Promise<Exclude<OwnOptions["transport"], TransportWithoutCodec>> {
   const { transport, secret } = options;
   if (needsCodec(transport)) return transport.withCodec(await codecFor(options));
   if (transport !== undefined) return transport;
@@ -43,8 +45,6 @@ async function codecFor({ codec }: OwnOptions): Promise<Codec> {
 }
 
 /** True for a transport that was created without a codec, such as `nats({ servers })`. */
-export function needsCodec(
-  transport: unknown,
-): transport is { withCodec(codec: Codec): Transport } {
+export function needsCodec(transport: unknown): transport is TransportWithoutCodec {
   return typeof Object(transport).withCodec === "function";
 }

@@ -8,6 +8,7 @@ import {
   QuorateError,
   type SnapshotStore,
   type Transport,
+  type TransportWithoutCodec,
 } from "@quorate/contracts";
 import { type HostPort, parseHostPort, schema } from "@quorate/contracts/adapter-kit";
 import { type OptionTable, row } from "@quorate/contracts/internal";
@@ -96,7 +97,12 @@ export type OwnOptions = {
    * returns a transport. With `nats({ servers })`, nodes find each other through the broker, and
    * `peers`, `listen` and `address` have no effect.
    */
-  readonly transport?: Transport | ((address: string) => Transport) | AdapterModule | undefined;
+  readonly transport?:
+    | Transport
+    | TransportWithoutCodec
+    | ((address: string) => Transport)
+    | AdapterModule
+    | undefined;
   /** Replaces msgpack. All nodes need the same codec. */
   readonly codec?: Codec | AdapterModule | undefined;
 };

@@ -77,7 +77,10 @@ test("a node alone accepts a log storage without a snapshot store", async () => 
 });
 
 test.each<[string, Options]>([
-  ["a broker inside a function", { transport: (_address) => nats({ servers: "127.0.0.1:1" }) }],
+  [
+    "a broker inside a function",
+    { transport: (_address) => nats({ servers: "127.0.0.1:1", codec: jsonCodec() }) },
+  ],
   ["TCP", { transport: tcp({ codec: jsonCodec() }) }],
   ["TCP in a worker", { transport: tcp({ codec: jsonCodec() }), worker: true }],
   ["a network in memory", { transport: memoryNetwork().transport("a") }],

@@ -14,6 +14,7 @@ import {
   type Transport,
   type TransportEvent,
   type TransportReceiver,
+  type TransportWithoutCodec,
 } from "@quorate/contracts";
 import {
   alreadyStarted,
@@ -62,7 +63,13 @@ export type NatsTransport = Transport & {
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, or if a broker
  * beyond loopback has no `subjectPrefix`.
  */
-export function nats(options: NatsTransportOptions): NatsTransport {
+export function nats(options: NatsTransportOptions & { readonly codec: Codec }): NatsTransport;
+/**
+ * Without `codec`, the result is only for `start` and `openDatabase`, which supply the codec. For
+ * `RaftNode.start`, pass `codec: msgpackCodec()`.
+ */
+export function nats(options: NatsTransportOptions): TransportWithoutCodec;
+export function nats(options: NatsTransportOptions): NatsTransport | TransportWithoutCodec {
   const origin = { meta: import.meta, file: "nats-transport", export: "nats", options };
   return portable(new RunningTransport(options), origin);
 }
@@ -78,7 +85,7 @@ type Parts = {
 class RunningTransport implements NatsTransport {
   readonly maxMessageBytes: number;
   readonly discovery: Discovery;
-  readonly withCodec: Transport["withCodec"];
+  readonly withCodec: TransportWithoutCodec["withCodec"] | undefined;
   readonly #discovery = new BrokerDiscovery();
   readonly #settings: Settings;
   readonly #reports = new ReportThrottle(systemClock);

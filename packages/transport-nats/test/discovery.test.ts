@@ -58,7 +58,7 @@ test("noise is reported, and a node on another machine makes a local broker remo
 test("a broker beyond loopback requires subjectPrefix, because others may use it too", () => {
   const servers = ["nats://127.0.0.1", "tls://broker.internal"];
   expect(() => nats({ servers })).toThrow("subjectPrefix is missing");
-  expect(nats({ servers, subjectPrefix: "orders-staging" }).isRemote).toBe(true);
+  expect(nats({ servers, subjectPrefix: "orders-staging" })).toHaveProperty("isRemote", true);
 });
 
 test("without subjectPrefix, nodes of different directories do not find each other", async () => {

@@ -46,13 +46,14 @@ export class Stage {
   make({
     identity: _identity,
     isDiscoverable: _isDiscoverable,
+    codec = plainCodec(),
     ...settings
   }: Settings = {}): NatsTransport {
     const transport = nats({
       servers: this.broker.url,
-      codec: plainCodec(),
       ...quick,
       ...settings,
+      codec,
     });
     this.#transports.push(transport);
     return transport;

@@ -1,6 +1,7 @@
 // Every name becomes exactly one token of a subject, and different names get different tokens.
 
 import { plainCodec } from "@quorate/conformance";
+import type { Transport } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import { nats, subjectToken } from "../src/index.ts";
 import { readOwnConnection } from "../src/options.ts";
@@ -96,4 +97,12 @@ test.each([
   expect(() => nats({ servers: "nats://localhost", codec: plainCodec(), ...options })).toThrow(
     expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
   );
+});
+
+test("without a codec, the result neither compiles as a transport nor starts", async () => {
+  // @ts-expect-error: `RaftNode.start` takes a `Transport`, and supplies no codec
+  const transport: Transport = nats({ servers: "localhost" });
+  const identity = { clusterName: "c", nodeId: "n1", incarnation: "i" };
+  const starting = transport.start({ identity, onMessage() {}, onEvent() {} });
+  await expect(starting).rejects.toThrow("has no codec");
 });
