@@ -235,8 +235,18 @@ export type Discovery = {
  *   tell which process is the member, so preferring either could lock the member out.
  */
 export type Transport = {
-  /** The size of the largest encoded message that `send` can carry. */
+  /**
+   * The size of the largest encoded message that `send` can carry. The lane `control` may have a
+   * lower limit of at least 16 KiB. The value never changes: if `start` finds that the network
+   * carries less, it rejects.
+   */
   readonly maxMessageBytes: number;
+  /**
+   * The codec with which `send` encodes. Undefined only if messages are not encoded. A node
+   * measures the codec before `start`, and accepts only commands that fit into `maxMessageBytes`
+   * after encoding. A transport that wraps another must pass on both properties.
+   */
+  readonly codec?: Codec | undefined;
   /**
    * True if the transport's own options lead beyond loopback, such as to a remote broker. Empty
    * nodes then bootstrap a cluster only with `bootstrapUntil`. Undefined if the transport uses no

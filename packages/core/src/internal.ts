@@ -2,7 +2,7 @@
 // semantic versioning. This entry point loads only `data/`, and none of the rules of Raft.
 
 export { incarnationOf, isJoint, membersOf, votersOf } from "./data/configuration.ts";
-export { maxEntriesPerMessage } from "./data/message.ts";
+export { ENTRY_OVERHEAD_BYTES, maxEntriesPerMessage } from "./data/message.ts";
 export {
   entryKinds,
   type FieldKind,

@@ -1,6 +1,7 @@
 // Every queue and cache of the core has a limit, and a request beyond the limit is rejected with a
 // reason.
 import { describe, expect, test } from "vitest";
+import { encodeConfiguration } from "../src/index.ts";
 import { bytes, entryOf, LoneServer, logOf } from "./support/lone-server.ts";
 
 const accepted = { type: "appendResponse", accepted: true } as const;
@@ -27,6 +28,18 @@ describe("a leader rejects", () => {
       leaderId: "n1",
     });
     expect(server.raft.propose(new Uint8Array(8))).toMatchObject({ accepted: true });
+  });
+
+  test("a change that makes the configuration too large, but not one that shrinks it", () => {
+    const addition = { changes: [{ type: "addLearner", id: "n4" }] } as const;
+    const grown = encodeConfiguration({ voters: ["n1", "n2", "n3"], learners: ["n4"] }).length;
+    const fitting = leader({ maxConfigurationBytes: grown });
+    expect(fitting.raft.proposeConfiguration(addition)).toMatchObject({ accepted: true });
+    const full = leader({ maxConfigurationBytes: grown - 1 });
+    expect(full.raft.proposeConfiguration(addition)).toMatchObject({ reason: "tooLarge" });
+    const removal = { changes: [{ type: "remove", id: "n3" }] } as const;
+    const overfull = leader({ maxConfigurationBytes: 1 });
+    expect(overfull.raft.proposeConfiguration(removal)).toMatchObject({ accepted: true });
   });
 
   test("commands while too many bytes are uncommitted, until some are committed", () => {

@@ -193,6 +193,10 @@ class FaultyTransport implements Transport {
     return this.#inner.maxMessageBytes;
   }
 
+  get codec(): Transport["codec"] {
+    return this.#inner.codec;
+  }
+
   async start(receiver: TransportReceiver): Promise<void> {
     this.#receiver = receiver;
     await this.#inner.start({

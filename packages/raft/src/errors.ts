@@ -75,11 +75,19 @@ export function busy(what: string): QuorateError {
   return new QuorateError({ code: "QUORATE_BUSY", message: `too many ${what} are waiting` });
 }
 
-export function commandTooLarge(details: { sizeBytes: number; limitBytes: number }): QuorateError {
+/** `limitCause` is the node's `commandLimitCause`. */
+export function commandTooLarge(
+  what: "command" | "call",
+  details: { readonly sizeBytes: number; readonly limitBytes: number },
+  limitCause: string | undefined,
+): QuorateError {
+  const excess = `the ${what} has ${details.sizeBytes} bytes, the limit is ${details.limitBytes}`;
+  const content = what === "call" ? "input" : "command";
+  const setting = limitCause === undefined ? "maxCommandBytes" : "maxMessageBytes of the transport";
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: `the command has ${details.sizeBytes} bytes, the limit is ${details.limitBytes}`,
-    hint: "split the command, or raise maxCommandBytes on every node",
+    message: limitCause === undefined ? excess : `${excess}, because ${limitCause}`,
+    hint: `split the ${content}, or raise ${setting} on every node`,
     details,
   });
 }

@@ -25,6 +25,7 @@ export { StatusFeed, withoutLeader } from "./driver/status.ts";
 export { DEFAULT_TIMEOUT_MS, Waiting } from "./driver/waiting.ts";
 export {
   busy,
+  commandTooLarge,
   failedEvent,
   failureOf,
   mayHaveRun,

@@ -77,6 +77,7 @@ type Parts = {
 
 class RunningTransport implements NatsTransport {
   readonly maxMessageBytes: number;
+  readonly codec: Transport["codec"];
   readonly discovery: Discovery;
   readonly withCodec: Transport["withCodec"];
   readonly #discovery = new BrokerDiscovery();
@@ -105,6 +106,7 @@ class RunningTransport implements NatsTransport {
     };
     this.#settings = settings;
     this.maxMessageBytes = settings.limits.maxMessageBytes;
+    this.codec = settings.codec;
   }
 
   /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */

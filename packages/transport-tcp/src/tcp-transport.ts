@@ -106,6 +106,7 @@ export function tcp(options: TcpOptions): (address: string) => TcpTransport {
 
 class RunningTransport implements TcpTransport {
   readonly maxMessageBytes: number;
+  readonly codec: Transport["codec"];
   readonly discovery: Discovery | undefined;
   readonly #discovery = new TcpDiscovery();
   readonly #settings: Settings;
@@ -123,6 +124,7 @@ class RunningTransport implements TcpTransport {
     this.#settings = settings;
     this.#directory = new Directory(settings.peers);
     this.maxMessageBytes = settings.limits.maxMessageBytes;
+    this.codec = settings.codec;
     // A certificate names its node, so it cannot exist before a random node id is drawn.
     this.discovery = settings.tls === undefined ? this.#discovery : undefined;
   }

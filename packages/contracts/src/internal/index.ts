@@ -25,6 +25,9 @@ export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 export { hex } from "../adapter-kit/bytes.ts";
 export { RecentMap } from "./recent-map.ts";
 
+// The sizes of messages
+export { measureCapacity, type MessageCapacity } from "./message-capacity.ts";
+
 // Calls between threads
 export { aborted } from "./aborted.ts";
 export { decodeError, type EncodedError, encodeError } from "./thrown.ts";

@@ -235,3 +235,6 @@ export type MessageType = Message["type"];
  * more entries, to limit the memory that a hostile message needs.
  */
 export const maxEntriesPerMessage = 8192;
+
+/** The memory of an entry besides its data. Without it, no byte limit would bound empty entries. */
+export const ENTRY_OVERHEAD_BYTES = 64;

@@ -116,6 +116,8 @@ const readRules: Rules<ReadOptions> = {
 export type LimitOptions = {
   /** The largest command in bytes. Larger commands are rejected. Default 1 MiB + 64 KiB. */
   readonly maxCommandBytes: number;
+  /** The largest encoded configuration that a change may produce. Default 1 MiB. */
+  readonly maxConfigurationBytes: number;
   /** Bytes of uncommitted proposals, beyond which a leader is `busy`. Default 64 MiB. */
   readonly maxUncommittedBytes: number;
   /** Reads that wait for confirmation. Further reads are rejected as `busy`. Default 10,000. */
@@ -139,6 +141,7 @@ export type LimitOptions = {
 
 const limitRules: Rules<LimitOptions> = {
   maxCommandBytes: limit(MiB + 64 * KiB),
+  maxConfigurationBytes: limit(MiB),
   maxUncommittedBytes: limit(64 * MiB),
   maxPendingReads: limit(10_000),
   maxPromotionLag: limit(1_000),

@@ -128,6 +128,8 @@ type ChangeRejection =
   | "wouldLoseQuorum"
   /** `id` would have two incarnations in a joint configuration; readmit it in a separate change. */
   | "readmitAlone"
+  /** The configuration would grow beyond `maxConfigurationBytes`. */
+  | "tooLarge"
   /**
    * The members `ids` could bootstrap a second cluster after the change; see
    * `Raft.reportInitialVoters`.

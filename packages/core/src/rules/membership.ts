@@ -78,6 +78,7 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
   const next = firstStep(configuration, target);
   const ambiguous = findVoterWithTwoStores(configuration, next);
   if (ambiguous !== undefined) return reject(server, "readmitAlone", ambiguous);
+  if (growsTooLarge(server, next)) return reject(server, "tooLarge");
   const appendedIndex = appendConfiguration(server, leader, next);
   return { accepted: true, index: appendedIndex, term: server.term };
 }
@@ -139,6 +140,16 @@ export function maintainMembership(server: Server, leader: Leader): void {
   for (const change of [dueReadmission(server, leader), duePromotion(server, leader)]) {
     if (change !== undefined && proposeChange(server, { changes: [change] }).accepted) return;
   }
+}
+
+/**
+ * An entry that fits into no message would block every later entry. A configuration that is too
+ * large already, because the limit was lowered, may still shrink.
+ */
+function growsTooLarge(server: Server, next: Configuration): boolean {
+  const sizeBytes = encodeConfiguration(next).length;
+  const currentBytes = encodeConfiguration(server.configuration).length;
+  return sizeBytes > Math.max(server.options.limits.maxConfigurationBytes, currentBytes);
 }
 
 /** Appends a configuration, uses it at once, and returns its index. Thesis 4.1. */

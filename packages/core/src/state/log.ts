@@ -2,10 +2,8 @@
 // Older entries are only in storage.
 
 import { assert } from "../data/errors.ts";
+import { ENTRY_OVERHEAD_BYTES } from "../data/message.ts";
 import type { Entry, EntryId, LogSummary, TermRun } from "../data/types.ts";
-
-/** The memory of an entry besides its data. Without it, no byte limit would bound empty entries. */
-const ENTRY_OVERHEAD_BYTES = 64;
 
 /** Returns the size of an entry as counted by all byte limits. */
 export function sizeOf(entry: Entry): number {

@@ -12,6 +12,7 @@ const defaults = {
   membership: { readmission: "automatic" },
   limits: {
     maxCommandBytes: 1_114_112,
+    maxConfigurationBytes: 1_048_576,
     maxUncommittedBytes: 67_108_864,
     maxPendingReads: 10_000,
     maxPromotionLag: 1_000,

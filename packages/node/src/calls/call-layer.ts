@@ -22,14 +22,15 @@
 //   committed/      the state that every node derives from the log
 //   format/         the bytes of entries and snapshots
 
-import {
-  type Clock,
-  type CommittedCommand,
-  type Engine,
-  type EngineContext,
-  type EntryId,
+import type {
+  Clock,
+  CommittedCommand,
+  Engine,
+  EngineContext,
+  EntryId,
   QuorateError,
 } from "@quorate/contracts";
+import { commandTooLarge } from "@quorate/raft/internal";
 import { CallStart } from "@quorate/state/internal";
 import type { CallRequest } from "@quorate/state/protocol";
 import type { ResultsSize } from "./committed/result-cache.ts";
@@ -130,7 +131,8 @@ export class CallLayer {
     if (log === undefined) throw new Error("the layer for calls is not connected to a log");
     const { request } = submission;
     if (request.type === "call" && request.body.length > log.maxCommandBytes) {
-      submission.onFailure(tooLarge(request.body.length, log.maxCommandBytes));
+      const sizes = { sizeBytes: request.body.length, limitBytes: log.maxCommandBytes };
+      submission.onFailure(commandTooLarge("call", sizes, log.commandLimitCause));
     } else if (this.#leader === undefined) {
       submission.onFailure(log.notLeading());
     } else {
@@ -246,14 +248,4 @@ export class CallLayer {
     if (term !== this.#committed.lastBatch.term) this.#elapsedAtMs = this.#clock.now();
     this.#leader?.onBarrier(name);
   }
-}
-
-/** Returns the error for a call that exceeds `maxCommandBytes`. */
-export function tooLarge(sizeBytes: number, limitBytes: number): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_TOO_LARGE",
-    message: `the call has ${sizeBytes} bytes, the limit is ${limitBytes}`,
-    hint: "split the input, or raise maxCommandBytes on every node",
-    details: { sizeBytes, limitBytes },
-  });
 }

@@ -19,5 +19,7 @@ export type Log = {
   /** Stops the node because of a defect. */
   readonly fail: (error: unknown) => void;
   readonly maxCommandBytes: number;
+  /** Why `maxCommandBytes` is below its option or default. Undefined if it is not. */
+  readonly commandLimitCause?: string | undefined;
   readonly maxUncommittedBytes: number;
 };

@@ -7,10 +7,17 @@
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions, NodeMonitor } from "@quorate/raft";
-import { failureOf, mayHaveRun, notLeader, type Operation, stopped } from "@quorate/raft/internal";
+import {
+  commandTooLarge,
+  failureOf,
+  mayHaveRun,
+  notLeader,
+  type Operation,
+  stopped,
+} from "@quorate/raft/internal";
 import { type CallRequest, type CallResult, traceBytesOf } from "@quorate/state/protocol";
 import type { StateRaft } from "../state/state-raft.ts";
-import { type CallLayer, tooLarge } from "./call-layer.ts";
+import type { CallLayer } from "./call-layer.ts";
 import { ClientRequests } from "./callers/client-requests.ts";
 import {
   handleForwarded,
@@ -28,7 +35,14 @@ type NodeCallsDependencies = {
   readonly layer: CallLayer;
   readonly raft: Pick<
     StateRaft,
-    "propose" | "activeMs" | "expectPause" | "fail" | "limits" | "currentStatus" | "peerCalls"
+    | "propose"
+    | "activeMs"
+    | "expectPause"
+    | "fail"
+    | "limits"
+    | "commandLimitCause"
+    | "currentStatus"
+    | "peerCalls"
   >;
   readonly clock: Clock;
   readonly monitor: Pick<NodeMonitor, "measurements">;
@@ -74,6 +88,7 @@ export class NodeCalls {
       notLeading: () => this.#notLeading(),
       fail: (error) => raft.fail(failureOf(error, "QUORATE_INVARIANT_VIOLATED")),
       maxCommandBytes: raft.limits.maxCommandBytes,
+      commandLimitCause: raft.commandLimitCause,
       maxUncommittedBytes: raft.limits.maxUncommittedBytes,
     });
     if (ending.aborted) this.#close();
@@ -82,12 +97,15 @@ export class NodeCalls {
 
   /** Sends a call to the current leader, and retries it until it gets a response or times out. */
   call(call: Omit<CallRequest, "requestId">, options: OwnCallOptions): Promise<CallResult> {
-    const { maxCommandBytes } = this.#dependencies.raft.limits;
+    const { raft } = this.#dependencies;
+    const limitBytes = raft.limits.maxCommandBytes;
     try {
       // Check the size before forwarding, because a transport would silently drop the message.
       // The calls of a bundle that is too large are sent again, each on its own.
       const sizeBytes = call.body.length + (call.isBundle ? traceBytesOf(call) : 0);
-      if (sizeBytes > maxCommandBytes) throw tooLarge(sizeBytes, maxCommandBytes);
+      if (sizeBytes > limitBytes) {
+        throw commandTooLarge("call", { sizeBytes, limitBytes }, raft.commandLimitCause);
+      }
       return this.#ownCalls.submit(call, options);
     } catch (error) {
       if (!call.isBundle) this.#writes.failed(error);

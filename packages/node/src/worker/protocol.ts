@@ -58,6 +58,7 @@ export type HostSettings = Pick<
 /** The facts of a started node that never change. */
 export type Started = {
   readonly limits: Required<NodeLimits>;
+  readonly commandLimitCause: string | undefined;
   readonly timing: NodeMonitor["timing"];
 };
 

@@ -55,6 +55,7 @@ export class RemoteRaft implements StateRaft {
   readonly #activeTime: ActiveTime;
   readonly #events = new Broadcast<api.NodeEvent>();
   #limits: Required<NodeLimits> | undefined;
+  #commandLimitCause: string | undefined;
   #hasCrashed = false;
   #closing: Promise<void> | undefined;
   #closeByMs = Infinity;
@@ -124,6 +125,10 @@ export class RemoteRaft implements StateRaft {
   get limits(): Required<NodeLimits> {
     if (this.#limits === undefined) throw new Error("the worker has not started yet");
     return this.#limits;
+  }
+
+  get commandLimitCause(): string | undefined {
+    return this.#commandLimitCause;
   }
 
   get appliedIndex(): number {
@@ -295,6 +300,7 @@ export class RemoteRaft implements StateRaft {
     };
     const started = await this.#channel.call("start", settings, { signal });
     this.#limits = started.limits;
+    this.#commandLimitCause = started.commandLimitCause;
     this.#thread.keepProcessAlive(this.#mirror.state === "running");
     this.#activeTime.maxPauseMs = started.timing.electionTimeoutMs[1];
     const queue = (name: "proposals" | "reads") => {

@@ -142,6 +142,7 @@ export function rejectingTransfers(transport: Transport, isHanging: () => boolea
     get isRemote() {
       return transport.isRemote;
     },
+    codec: transport.codec,
     discovery: transport.discovery,
     start: (receiver) =>
       transport.start({

@@ -30,6 +30,7 @@ function started({ maxUncommittedBytes = MIB, ending = new AbortController() } =
     expectPause: vi.fn<Raft["expectPause"]>(),
     fail: vi.fn<Raft["fail"]>(),
     limits: { maxCommandBytes: MIB, maxUncommittedBytes },
+    commandLimitCause: undefined,
     currentStatus: () => status,
     peerCalls: { call: vi.fn<Raft["peerCalls"]["call"]>(() => never) },
   };

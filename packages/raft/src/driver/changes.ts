@@ -182,6 +182,10 @@ const changeRejections: Readonly<Record<Rejection<ChangeResult>, ChangeRejection
     problem: "the voters that respond now would be no majority afterwards",
     hint: "bring the other nodes back first, or force the change if they are gone for good",
   },
+  tooLarge: {
+    problem: "the configuration would not fit into a message of the transport",
+    hint: "remove members first, or raise maxMessageBytes of the transport on every node",
+  },
   listsTooFew: {
     problem: "would list less than a majority of the voters, and could bootstrap a second cluster",
     hint:

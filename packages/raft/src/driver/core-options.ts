@@ -1,8 +1,13 @@
 // The options `raft` and `limits`, which a node passes on to its core. Their types, names and
 // checks derive from the core. This file adds their help, which a bundle of the core need not load.
 
-import { QuorateError, type StoreIdentity, type Transport } from "@quorate/contracts";
-import { type OptionRow, type OptionTable, row } from "@quorate/contracts/internal";
+import { QuorateError, type StoreIdentity } from "@quorate/contracts";
+import {
+  type MessageCapacity,
+  type OptionRow,
+  type OptionTable,
+  row,
+} from "@quorate/contracts/internal";
 import {
   type LimitOptions,
   type MembershipOptions,
@@ -23,7 +28,7 @@ export type RaftTuning = Partial<
 
 /**
  * The limits of a node's queues and messages, with the core's defaults. The node lowers
- * `maxCommandBytes` to the size that fits into a message of the transport.
+ * `maxCommandBytes` to the size that fits into a message of the transport after encoding.
  */
 export type NodeLimits = Partial<Omit<LimitOptions, HiddenLimit>>;
 
@@ -33,16 +38,14 @@ type Groups = { readonly raft?: RaftTuning; readonly limits?: NodeLimits };
 type Source = Groups &
   MembersOptions & {
     readonly random?: RaftOptions["random"];
-    readonly transport: Pick<Transport, "maxMessageBytes">;
   };
 
 /**
- * The limits of the core that neither a node nor the configuration file offers. They only set the
- * size of the pieces in which the driver works, and no caller is rejected because of them.
- *
- * To offer `maxAppendBytes`, also change `coreOptions`, which sets it to fit the transport.
+ * The limits of the core that neither a node nor the configuration file offers. `coreOptions` sets
+ * the first two to fit the transport. The others set the size of the pieces in which the driver
+ * works.
  */
-type HiddenLimit = "maxAppendBytes" | "maxApplyBytes" | "maxCachedBytes";
+type HiddenLimit = "maxAppendBytes" | "maxConfigurationBytes" | "maxApplyBytes" | "maxCachedBytes";
 
 type Rule = Omit<typeof optionRules.timing.adaptive, "default"> & { readonly default: unknown };
 type Kind = Pick<OptionRow, "json" | "argument"> & {
@@ -129,13 +132,13 @@ export const limitOptions: OptionTable<keyof NodeLimits> = {
   ),
 };
 
-/** The room that a message needs around the entries that it carries. */
-const MESSAGE_OVERHEAD_BYTES = 4 * 1024;
-
 /** Returns the options for the core of a node. */
-export function coreOptions(options: Source, { nodeId, incarnation }: StoreIdentity): RaftOptions {
+export function coreOptions(
+  options: Source,
+  { nodeId, incarnation }: StoreIdentity,
+  capacity: MessageCapacity,
+): RaftOptions {
   const { maxCommandBytes = defaultLimits.maxCommandBytes } = options.limits ?? {};
-  const roomBytes = options.transport.maxMessageBytes - MESSAGE_OVERHEAD_BYTES;
   return {
     id: nodeId,
     incarnation,
@@ -144,8 +147,9 @@ export function coreOptions(options: Source, { nodeId, incarnation }: StoreIdent
     ...coreGroups(options.raft),
     limits: {
       ...options.limits,
-      maxCommandBytes: Math.min(maxCommandBytes, roomBytes),
-      maxAppendBytes: Math.min(defaultLimits.maxAppendBytes, roomBytes),
+      maxCommandBytes: Math.min(maxCommandBytes, capacity.commandBytes),
+      maxConfigurationBytes: capacity.commandBytes,
+      maxAppendBytes: capacity.appendBytes,
     },
   };
 }

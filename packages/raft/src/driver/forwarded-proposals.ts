@@ -129,8 +129,11 @@ export class ForwardedProposals<Result> {
   }
 
   #rejectionOfSize(sizeBytes: number): QuorateError | undefined {
-    const limitBytes = this.#loop.raft.options.limits.maxCommandBytes;
-    if (sizeBytes > limitBytes) return commandTooLarge({ sizeBytes, limitBytes });
+    const { raft, capacity } = this.#loop;
+    const limitBytes = raft.options.limits.maxCommandBytes;
+    if (sizeBytes > limitBytes) {
+      return commandTooLarge("command", { sizeBytes, limitBytes }, capacity.commandLimitCause);
+    }
     return this.#sentBytes >= MAX_SENT_BYTES ? busy("forwarded proposals") : undefined;
   }
 

@@ -12,6 +12,7 @@ import type { Entry, Message as RaftMessage, Raft } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
 import type { Descent } from "../members/identity/descent.ts";
 import type { Metadata } from "../members/identity/metadata.ts";
+import type { Capacity } from "./capacity.ts";
 
 /** Everything that happens to a node, except the calls of its methods. */
 export type Input =
@@ -38,6 +39,7 @@ export type Loop = {
   readonly storage: LogStorage;
   /** Only `Members` sends through the transport. Other parts use `send`. */
   readonly transport: Transport;
+  readonly capacity: Capacity;
   /** Returns the durable id of the cluster whose data this node stores. */
   readonly clusterId: () => string;
   /** Undefined unless that cluster was restored. */

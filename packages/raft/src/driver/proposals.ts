@@ -7,6 +7,7 @@ import { RecentMap } from "@quorate/contracts/internal";
 import type { Entry, EntryId, Raft, Ready } from "@quorate/core";
 import type { Condition, Proposed } from "../api.ts";
 import { busy, commandTooLarge, notLeader, outcomeUnknown, transferring } from "../errors.ts";
+import type { Loop } from "./loop.ts";
 import type { Waiting } from "./waiting.ts";
 
 /** A command that the core has not received yet. */
@@ -24,6 +25,7 @@ type Appended<Result> = { readonly term: number; readonly caller: Waiting<Propos
 /** The proposals of one node that have not ended. */
 export class Proposals<Result> {
   readonly #raft: Raft;
+  readonly #commandLimitCause: string | undefined;
   readonly #conditions: () => readonly Condition[];
   /** The proposals that wait for the end of a disk write. They share the next write. */
   #queued: Proposal<Result>[] = [];
@@ -36,8 +38,9 @@ export class Proposals<Result> {
   /** The size of the commands that this node appended in its latest term, and has not applied. */
   #unapplied = { term: 0, sizeBytes: 0 };
 
-  constructor(raft: Raft, conditions: () => readonly Condition[]) {
+  constructor({ raft, capacity }: Loop, conditions: () => readonly Condition[]) {
     this.#raft = raft;
+    this.#commandLimitCause = capacity.commandLimitCause;
     this.#conditions = conditions;
   }
 
@@ -182,7 +185,7 @@ export class Proposals<Result> {
     if (reason === "transferring") return transferring(this.#raft.status());
     if (reason === "busy") return busy("uncommitted proposals");
     const limitBytes = this.#raft.options.limits.maxCommandBytes;
-    return commandTooLarge({ sizeBytes, limitBytes });
+    return commandTooLarge("command", { sizeBytes, limitBytes }, this.#commandLimitCause);
   }
 
   #keep(proposal: Proposal<Result>): void {

@@ -64,6 +64,7 @@ import {
   type RaftStartOptions,
   resolveOptions,
 } from "./options.ts";
+import { type Capacity, capacityOf } from "./capacity.ts";
 import { coreOptions, type NodeLimits } from "./core-options.ts";
 import { PeerCalls } from "./peer-calls.ts";
 import { ownBytes, type Proposal, Proposals } from "./proposals.ts";
@@ -459,6 +460,15 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   }
 
   /**
+   * Why `limits.maxCommandBytes` is below its option or default. Undefined if it is not.
+   *
+   * @internal
+   */
+  get commandLimitCause(): string | undefined {
+    return this.#loop.capacity.commandLimitCause;
+  }
+
+  /**
    * Returns monotonic milliseconds that leave out long pauses of this node's loop. Use them for
    * deadlines that others can only meet while this node runs.
    *
@@ -581,8 +591,9 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     const machine = durableMachineOf(options);
     try {
       checkDiscovery(options, options.transport);
+      const capacity = capacityOf(options.transport, options.limits);
       const recovered = await recover(options, machine, restoreIfEmpty);
-      const node = new RaftNode(options, recovered, machine);
+      const node = new RaftNode(options, recovered, machine, capacity);
       await node.#join();
       return node;
     } catch (error) {
@@ -636,6 +647,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     options: RaftNodeOptions<Query, QueryResult, Result>,
     recovered: Recovered,
     machine: DurableStateMachine<Query, QueryResult, Result>,
+    capacity: Capacity,
   ) {
     checkConstruction(options, recovered);
     const { snapshots = {}, monitor, random = secureRandom } = options;
@@ -643,8 +655,8 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#options = options;
     this.#identity = identity;
     this.#zeroCopy = options.stateMachine.zeroCopy === true;
-    this.#raft = new Raft(coreOptions(options, identity), restored);
-    const loop = this.#newLoop();
+    this.#raft = new Raft(coreOptions(options, identity, capacity), restored);
+    const loop = this.#newLoop(capacity);
     const replica = this.#newReplica(machine, lastApplied);
     this.#loop = loop;
     this.#replica = replica;
@@ -653,7 +665,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       turn: () => this.#run(() => this.#turn()),
     });
     this.#log = new LogWork(loop);
-    this.#proposals = new Proposals(this.#raft, () => this.#members.conditions);
+    this.#proposals = new Proposals(loop, () => this.#members.conditions);
     this.#readyCalls = new ReadyCalls(loop, this);
     this.#reads = new PendingReads(loop, replica, () => this.#members.conditions);
     this.#changes = new PendingChanges(loop);
@@ -690,7 +702,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     }
   }
 
-  #newLoop(): Loop {
+  #newLoop(capacity: Capacity): Loop {
     const { storage, transport, monitor } = this.#options;
     const { onEvent, clock = systemClock } = this.#options;
     return {
@@ -698,6 +710,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       clock,
       storage,
       transport,
+      capacity,
       clusterId: () => this.#members.storedClusterId,
       descent: () => this.#members.descent,
       send: (message) => this.#send(message),

@@ -188,7 +188,7 @@ function* nodeConditions(monitor: NodeMonitor, status: NodeStatus): Generator<Co
     if (matchIndex === status.lastIndex || !monitor.hasDroppedLargeMessage(peer)) continue;
     const detail =
       `${id} cannot send an entry to ${peer}: ` +
-      `raise limits.maxMessageBytes of its transport to the value of the other members`;
+      "raise limits.maxMessageBytes of its transport until the entry fits after encoding";
     yield { code: "QUORATE_TOO_LARGE", detail, peer };
   }
 }

@@ -46,6 +46,7 @@ type Transfer = {
 export class SnapshotSender {
   readonly #loop: Loop;
   readonly #store: SnapshotStore;
+  /** The size of a chunk, unless the codec or the configuration leaves less room. */
   readonly #chunkBytes: number;
   readonly #transfers = new Map<NodeId, Transfer>();
   readonly #opening = new Set<NodeId>();
@@ -146,7 +147,7 @@ export class SnapshotSender {
   }
 
   async #open(peer: NodeId): Promise<void> {
-    const { raft, clock } = this.#loop;
+    const { raft, clock, capacity } = this.#loop;
     const { term } = raft.status();
     const reader = await this.#store.openLatest();
     const isStillWanted = this.#opening.delete(peer);
@@ -154,9 +155,12 @@ export class SnapshotSender {
       await reader?.close();
       return;
     }
+    // Every request carries the configuration beside its chunk.
+    const configurationBytes = encodeConfiguration(reader.snapshot.configuration).length;
+    const roomBytes = Math.max(1, capacity.dataBytes - configurationBytes);
     const window = new SnapshotWindow({
       sizeBytes: reader.snapshot.sizeBytes,
-      chunkBytes: this.#chunkBytes,
+      chunkBytes: Math.min(this.#chunkBytes, roomBytes),
       heartbeatMs: raft.options.timing.heartbeatMs,
       nextSequence: () => this.#nextSequence(),
     });

@@ -42,7 +42,8 @@ test("a read that fails because its transfer has ended is not a failure of the d
   // A sender that never gets a chunk uses no other part of the loop.
   const raft = { options: { id: "n1", timing: { heartbeatMs: 50 } }, status: () => ({ term: 1 }) };
   const transport = { maxMessageBytes: 20 };
-  const parts: unknown = { raft, clock: systemClock, transport, send: () => {}, onStorageFailed };
+  const sizes = { transport, capacity: { dataBytes: Infinity } };
+  const parts: unknown = { raft, clock: systemClock, ...sizes, send: () => {}, onStorageFailed };
   const loop = parts as Loop;
   const sender = new SnapshotSender(loop, store);
   sender.begin("n2");

@@ -123,6 +123,7 @@ export class SnapshotLink {
       },
       clock: this.clock,
       transport: { maxMessageBytes: 2 * chunkBytes },
+      capacity: { dataBytes: Infinity },
       clusterId: () => this.clusterId,
       send: (message: Message) => this.#send(message),
       input: ({ type }: Input) => (this.#isReceived ||= type === "snapshotReceived"),

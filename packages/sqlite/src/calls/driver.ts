@@ -248,9 +248,9 @@ export class Driver {
 
   async #send(work: Work, options: SendOptions): Promise<readonly Result[]> {
     const payload = encodePayload(work);
-    const { chunkBytes } = this.link;
+    const { chunkBytes, chunkLimitCause } = this.link;
     if (payload.length > chunkBytes && options.idempotencyKey !== undefined) {
-      throw tooLargeForKey({ sizeBytes: payload.length, limitBytes: chunkBytes });
+      throw tooLargeForKey({ sizeBytes: payload.length, limitBytes: chunkBytes }, chunkLimitCause);
     }
     const { mark } = options;
     // Chunks carry no mark, so such a write is skipped here until its predecessor has ended.
@@ -286,11 +286,15 @@ export class Driver {
 }
 
 /** Each attempt has another ticket, so the leader would not recognise a duplicate. */
-function tooLargeForKey(details: { sizeBytes: number; limitBytes: number }): QuorateError {
+function tooLargeForKey(
+  details: { sizeBytes: number; limitBytes: number },
+  limitCause: string | undefined,
+): QuorateError {
   const { sizeBytes, limitBytes } = details;
+  const excess = `a write with an idempotencyKey has ${sizeBytes} bytes, the limit is ${limitBytes}`;
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: `a write with an idempotencyKey has ${sizeBytes} bytes, the limit is ${limitBytes}`,
+    message: limitCause === undefined ? excess : `${excess}, because ${limitCause}`,
     hint: "split the write, or store the key in a column with a UNIQUE constraint",
     details,
   });

@@ -27,6 +27,8 @@ export class LeaderLink {
   readonly node: DatabaseNode;
   /** The most bytes of a payload or of a result in one message. */
   readonly chunkBytes: number;
+  /** Defined if the transport and its codec have lowered `chunkBytes`. */
+  readonly chunkLimitCause: string | undefined;
   /** The index of this node's latest write, while this node has not applied it. */
   unappliedIndex: number | undefined;
   readonly #timeoutMs: number;
@@ -36,6 +38,7 @@ export class LeaderLink {
     const roomBytes = node.raft.limits.maxCommandBytes - OVERHEAD_BYTES;
     this.node = node;
     this.chunkBytes = Math.max(1, Math.min(MAX_CHUNK_BYTES, roomBytes));
+    this.chunkLimitCause = roomBytes < MAX_CHUNK_BYTES ? node.raft.commandLimitCause : undefined;
     this.#timeoutMs = timeoutMs;
     this.#statementHangMs = statementHangMs;
   }

@@ -3,7 +3,7 @@
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { decodeJson } from "../../driver/json.ts";
+import { decodeJson, encodeJson } from "../../driver/json.ts";
 import { type Descent, descentSchema } from "../identity/descent.ts";
 import {
   historySchema,
@@ -163,6 +163,23 @@ export function isSameList<Id>(
 ): boolean {
   if (one === undefined || other === undefined) return one === other;
   return one.length === other.length && one.every((id, at) => id === other[at]);
+}
+
+/**
+ * Encodes an announcement, and shortens its lists until it has at most `maxBytes`. The transport
+ * would drop a larger announcement, and the receiver would then admit no message of this node.
+ *
+ * Routes go first, because they are only hints. The latest known store always stays.
+ */
+export function encodeAnnouncement(announcement: Announcement, maxBytes: number): Uint8Array {
+  const data = encodeJson(announcement);
+  if (data.length <= maxBytes) return data;
+  const { routes, known } = announcement;
+  if (routes.length > 0) {
+    return encodeAnnouncement({ ...announcement, routes: routes.slice(0, -1) }, maxBytes);
+  }
+  if (known.length <= 1) return data;
+  return encodeAnnouncement({ ...announcement, known: known.slice(1) }, maxBytes);
 }
 
 /** Returns undefined if the bytes are not a valid announcement. */

@@ -5,7 +5,6 @@ import type { Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { incarnationOf } from "@quorate/core/internal";
 import { storeOutdated } from "../../errors.ts";
-import { encodeJson } from "../../driver/json.ts";
 import type { Loop } from "../../driver/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
 import type { Suspension } from "../forks/suspension.ts";
@@ -23,6 +22,7 @@ import {
   type Announcement,
   type Introduction,
   isSameIntroduction,
+  encodeAnnouncement,
   MAX_LISTED,
 } from "./announcement.ts";
 import { RETRY_MS } from "./timer.ts";
@@ -284,7 +284,7 @@ export class AnnouncementExchange {
       from: id,
       to,
       term: sentTerm(),
-      data: encodeJson(announcement),
+      data: encodeAnnouncement(announcement, loop.capacity.announcementBytes),
     });
   }
 
