@@ -1,6 +1,7 @@
 // Tests the codec suite itself: a correct codec passes, and each defect fails the test that forbids
 // it. The codec is JSON that accepts only its own output.
 
+import { isAscii, isUtf8 } from "node:buffer";
 import { describe, expect, test } from "vitest";
 import { type Codec, type Envelope, QuorateError } from "@quorate/contracts";
 import { findMalformed } from "@quorate/contracts/internal";
@@ -22,7 +23,9 @@ type Mistake =
   | "throws a code instead of an error"
   | "accepts whatever can be parsed"
   | "accepts bytes after the end"
-  | "has no limit";
+  | "has no limit"
+  | "has a lower limit than it declares"
+  | "pads text that is not ASCII";
 
 const reject = (code: string): QuorateError =>
   new QuorateError({ code, message: code, hint: code });
@@ -30,14 +33,16 @@ const reject = (code: string): QuorateError =>
 class JsonCodec implements Codec {
   readonly name = "json";
   readonly version: number;
+  readonly maxBytes: number;
   readonly #mistake: Mistake;
   readonly #maxBytes: number;
-  readonly #shared = new Uint8Array(100_000);
+  readonly #shared = new Uint8Array(1_000_000);
   readonly #remembered: WeakMap<object, Uint8Array> = new WeakMap();
 
-  constructor(mistake: Mistake, maxBytes = 1_000_000) {
+  constructor(mistake: Mistake, maxBytes = 8_000_000) {
     this.#mistake = mistake;
-    this.#maxBytes = maxBytes;
+    this.maxBytes = maxBytes;
+    this.#maxBytes = mistake === "has a lower limit than it declares" ? maxBytes / 8 : maxBytes;
     this.version = mistake === "has version 0" ? 0 : 1;
   }
 
@@ -82,10 +87,18 @@ class JsonCodec implements Codec {
   }
 
   #write(envelope: Envelope): Uint8Array {
-    const text = JSON.stringify(envelope, (key, value: unknown) => {
-      if (value instanceof Uint8Array) return { base64: Buffer.from(value).toString("base64") };
-      if (key === "reason" && this.#mistake === "forgets a reason") return undefined;
-      return typeof value === "number" && this.#mistake === "cuts numbers to 32 bits"
+    const mistake = this.#mistake;
+    const text = JSON.stringify(envelope, function (this: Record<string, unknown>, key, value) {
+      // `value` is the result of `toJSON` for a `Buffer`.
+      const data = this[key];
+      if (data instanceof Uint8Array) {
+        const isPadded = mistake === "pads text that is not ASCII" && isWideText(data);
+        return {
+          base64: Buffer.from(data).toString("base64") + " ".repeat(isPadded ? data.length : 0),
+        };
+      }
+      if (key === "reason" && mistake === "forgets a reason") return undefined;
+      return typeof value === "number" && mistake === "cuts numbers to 32 bits"
         ? value >>> 0
         : value;
     });
@@ -110,6 +123,10 @@ class JsonCodec implements Codec {
     }
     return envelope;
   }
+}
+
+function isWideText(bytes: Uint8Array): boolean {
+  return isUtf8(bytes) && !isAscii(bytes);
 }
 
 function lawsOf(mistake: Mistake): ReturnType<typeof collectLaws> {
@@ -170,6 +187,14 @@ describe("the codec suite", () => {
       law: "rejects a long run of the same byte after any valid prefix, at any nesting depth",
     },
     { mistake: "has no limit", law: "rejects messages over its limit, in both directions" },
+    {
+      mistake: "has a lower limit than it declares",
+      law: "carries the largest messages of a node with the default limits",
+    },
+    {
+      mistake: "pads text that is not ASCII",
+      law: "encodes no message larger than a node has measured",
+    },
   ])("catches a codec that $mistake: it $law", async ({ mistake, law }) => {
     expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);
   });

@@ -4,14 +4,28 @@ import type { Envelope } from "./message.ts";
 
 /**
  * Encodes envelopes as bytes, and decodes them. Build a codec with `createCodec` of the adapter
- * kit. For every envelope, `decode(encode(envelope))` equals `envelope`.
+ * kit. `codecConformance` checks these rules:
+ *
+ * - Every envelope is decoded to what was encoded.
+ * - Every message can be decoded on its own, by a new instance in another process. Messages are
+ *   lost, duplicated and reordered, nodes restart, and one instance serves all peers. So no table,
+ *   dictionary or counter may pass from one message to the next, in an instance or in a module.
+ * - A call changes neither its argument nor the result of an earlier call.
+ * - Bytes may be any view into a buffer, including a `Buffer`. Decoded bytes are plain
+ *   `Uint8Array`s.
+ * - Input that is not a message is rejected with `QUORATE_DECODE_FAILED`.
+ * - The encoded size follows from the size of the content. A node measures it at its start, with
+ *   random bytes and with the costliest repeated byte, and derives its limit for commands.
  */
 export type Codec = {
   /** Identifies the format. Transports may reject a peer whose codec has another name. */
   readonly name: string;
   /** The version of the format that `encode` writes. `decode` accepts all versions up to it. */
   readonly version: number;
-  /** The size of the largest encoded envelope. A transport rejects a codec below its own limit. */
+  /**
+   * The size of the largest encoded envelope. Undefined only if there is no limit. A transport
+   * rejects a codec below its own limit.
+   */
   readonly maxBytes?: number;
   /**
    * Returns bytes that neither the codec nor the caller modifies afterwards.

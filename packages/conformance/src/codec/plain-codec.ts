@@ -39,9 +39,11 @@ function decode(bytes: Uint8Array): Envelope {
     );
     let offset = end + 1;
     for (const [position, length] of lengths.entries()) {
-      envelope.message.entries[position].data = bytes.subarray(offset, offset + length);
+      const data = new Uint8Array(bytes.buffer, bytes.byteOffset + offset, length);
+      envelope.message.entries[position].data = data;
       offset += length;
     }
+    if (offset !== bytes.length) throw new Error(`${bytes.length} bytes instead of ${offset}`);
     if (envelope.message.type !== "appendRequest") delete envelope.message.entries;
     return envelope;
   } catch (cause) {
@@ -51,9 +53,13 @@ function decode(bytes: Uint8Array): Envelope {
   }
 }
 
-/** Writes one string, because JSON would call this function again for each element of an array. */
-function wrapBytes(_key: string, value: unknown): unknown {
-  return value instanceof Uint8Array ? { bytes: `[${value.join()}]` } : value;
+/**
+ * Writes one string, because JSON would call this function again for each element of an array. It
+ * reads `this[key]`, because JSON has already converted a `Buffer` with its `toJSON`.
+ */
+function wrapBytes(this: Record<string, unknown>, key: string, value: unknown): unknown {
+  const original = this[key];
+  return original instanceof Uint8Array ? { bytes: `[${original.join()}]` } : value;
 }
 
 function unwrapBytes(_key: string, value: { readonly bytes?: string } | null): unknown {

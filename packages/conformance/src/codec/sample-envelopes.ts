@@ -97,6 +97,33 @@ export function appendRequest(dataBytes: number): Message {
   };
 }
 
+/** Returns the envelope of `appendRequest(dataBytes)`. */
+export function withData(dataBytes: number): Envelope {
+  return envelopeOf(appendRequest(dataBytes));
+}
+
+export function envelopeOf(message: Message): Envelope {
+  return { clusterName: "c-1", incarnation: "i-1", message };
+}
+
+/** Returns an envelope of every type of message, in which `id` is each of the ids. */
+export function envelopesWithId(id: string): readonly Envelope[] {
+  const draw = (kind: FieldKind) => (kind.startsWith("name") ? id : sampleValues[kind][0]);
+  return types.map((type) => createEnvelope(type, draw));
+}
+
+/** Returns a copy in which `convert` has replaced the bytes of each field and entry. */
+export function mapBytes(envelope: Envelope, convert: (bytes: Uint8Array) => Uint8Array): Envelope {
+  const copy = (value: unknown): unknown => {
+    if (value instanceof Uint8Array) return convert(value);
+    if (Array.isArray(value)) return value.map(copy);
+    if (typeof value !== "object" || value === null) return value;
+    return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, copy(field)]));
+  };
+  // The copy has the same fields.
+  return copy(envelope) as Envelope;
+}
+
 function createEnvelope(type: MessageType, draw: (kind: FieldKind) => unknown): Envelope {
   const fill = (fields: Fields, values: Record<string, unknown>): Record<string, unknown> => {
     visitFields(fields, (field, kind) => {

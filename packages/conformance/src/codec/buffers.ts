@@ -1,0 +1,131 @@
+// The laws for the memory of messages. Encoded bytes wait in the queues of a transport, decoded
+// entries stay in the log, and sockets and storages pass views into buffers of their own.
+
+import type { Envelope } from "@quorate/contracts";
+import { assertEqual, assertThat, range, SeededRandom } from "../harness.ts";
+import { assertRoundTrip } from "./fuzz.ts";
+import { mapBytes, sampleEnvelopes, withData } from "./sample-envelopes.ts";
+import { type CodecSuite, copyOf } from "./session.ts";
+
+export function declareBuffers(suite: CodecSuite): void {
+  declareOwnership(suite);
+  declareViews(suite);
+}
+
+function declareOwnership({ lawOf, options, seeds }: CodecSuite): void {
+  const law = lawOf("ownership");
+
+  law("does not write again to bytes that it returned", (codec) => {
+    const results = sampleEnvelopes().map((envelope) => {
+      const bytes = codec.encode(envelope);
+      return { bytes, copy: copyOf(bytes) };
+    });
+    for (const envelope of laterTraffic(seeds.seed)) codec.encode(envelope);
+    for (const { bytes, copy } of results) assertEqual(bytes, copy, "bytes returned earlier");
+  });
+
+  law("does not change an envelope that it decoded earlier", (codec) => {
+    const sender = options.makeCodec();
+    const receive = (envelope: Envelope) => codec.decode(copyOf(sender.encode(envelope)));
+    const results = sampleEnvelopes().map(receive);
+    const copies = results.map((envelope) => mapBytes(envelope, copyOf));
+    for (const envelope of laterTraffic(seeds.seed)) receive(envelope);
+    assertEqual(results, copies, "envelopes decoded earlier");
+    assertEqual(results, sampleEnvelopes(), "envelopes decoded earlier");
+  });
+
+  law("is not changed by a caller that overwrites the bytes it got", (codec) => {
+    const envelope = withData(40);
+    codec.encode(envelope).fill(0xff);
+    assertRoundTrip(codec, envelope);
+    assertEqual(envelope, withData(40), "the envelope that was encoded");
+  });
+
+  law("leaves the input of encode as it was", (codec) => {
+    for (const envelope of sampleEnvelopes()) {
+      // The samples share their bytes, so the codec gets a copy.
+      const input = mapBytes(envelope, copyOf);
+      codec.encode(input);
+      assertEqual(input, envelope, "the envelope that was encoded");
+    }
+  });
+
+  law("leaves the input of decode as it was, and reads it the same way twice", (codec) => {
+    const bytes = codec.encode(withData(40));
+    const copy = copyOf(bytes);
+    const first = codec.decode(bytes);
+    assertEqual(bytes, copy, "the input");
+    assertEqual(codec.decode(bytes), first, "the second decoding");
+  });
+}
+
+function declareViews({ lawOf }: CodecSuite): void {
+  const law = lawOf("views");
+
+  law("reads bytes that are a part of a larger buffer", (codec) => {
+    for (const envelope of sampleEnvelopes()) {
+      const bytes = codec.encode(envelope);
+      for (const offset of range(0, 8)) {
+        assertEqual(codec.decode(viewOf(bytes, offset)), envelope, `at offset ${offset}, envelope`);
+      }
+    }
+  });
+
+  law("reads one message after another from the same buffer", (codec) => {
+    const envelopes = [1, 2].map((byte) => mapBytes(withData(40), (data) => data.fill(byte)));
+    const buffer = new Uint8Array(65_536);
+    // Messages of the same length arrive in the same view.
+    const views = new Map<number, Uint8Array>();
+    for (const envelope of [...envelopes, ...sampleEnvelopes()]) {
+      const bytes = codec.encode(envelope);
+      const view = views.get(bytes.length) ?? buffer.subarray(0, bytes.length);
+      views.set(bytes.length, view);
+      view.set(bytes);
+      assertEqual(codec.decode(view), envelope, "from a reused buffer, envelope");
+    }
+  });
+
+  law("encodes data that is a part of a larger buffer, or a Buffer", (codec) => {
+    for (const envelope of sampleEnvelopes()) {
+      for (const convert of [(data: Uint8Array) => viewOf(data, 3), asBuffer]) {
+        const bytes = codec.encode(mapBytes(envelope, convert));
+        assertEqual(codec.decode(bytes), envelope, envelope.message.type);
+      }
+    }
+  });
+
+  law("returns the bytes of entries as plain Uint8Array", (codec) => {
+    for (const envelope of sampleEnvelopes()) {
+      const bytes = codec.encode(envelope);
+      for (const input of [copyOf(bytes), asBuffer(bytes)]) {
+        mapBytes(codec.decode(input), assertPlain);
+      }
+    }
+  });
+}
+
+/** Yields small and large messages, 9 MiB in all, so that a ring of the default maxBytes wraps. */
+function* laterTraffic(seed: number): Generator<Envelope> {
+  const samples = sampleEnvelopes();
+  const data = new SeededRandom(seed).bytes(2 ** 18);
+  const large = mapBytes(withData(0), () => data);
+  for (let round = 0; round < 36; round += 1) yield* [...samples, large];
+}
+
+function viewOf(bytes: Uint8Array, offset: number): Uint8Array {
+  const larger = new Uint8Array(bytes.length + 20).fill(0x5b);
+  larger.set(bytes, offset);
+  return larger.subarray(offset, offset + bytes.length);
+}
+
+/** Returns the bytes as a socket of Node passes them. Other runtimes have no `Buffer`. */
+function asBuffer(bytes: Uint8Array): Uint8Array {
+  const runtime: { Buffer?: { from(bytes: Uint8Array): Uint8Array } } = Object(globalThis);
+  return runtime.Buffer?.from(bytes) ?? bytes;
+}
+
+/** `slice` of a `Buffer` does not copy, so a follower would apply it differently from the leader. */
+function assertPlain(data: Uint8Array): Uint8Array {
+  assertThat(data.constructor === Uint8Array, "decoded data is a Uint8Array and not a subclass");
+  return data;
+}

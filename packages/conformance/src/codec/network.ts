@@ -1,0 +1,149 @@
+// The laws for messages between different instances, on a network that loses, duplicates and
+// reorders them. One instance that reads its own messages in order would hide all shared state.
+
+import { type Codec, type Envelope, messageOf } from "@quorate/contracts";
+import { assertEqual, assertThat, failureOf, range, SeededRandom } from "../harness.ts";
+import { corruptedInput } from "./fuzz.ts";
+import { mapBytes, randomEnvelope, sampleEnvelopes, withData } from "./sample-envelopes.ts";
+import { type CodecSuite, copyOf, decodeEachAlone } from "./session.ts";
+
+/** A message on the network. */
+type Sent = { readonly envelope: Envelope; readonly bytes: Uint8Array };
+
+export function declareNetwork(suite: CodecSuite): void {
+  declareDeliveries(suite);
+  declareDisturbances(suite);
+  declareHiddenTables(suite);
+}
+
+function declareDeliveries({ lawOf, options, seeds }: CodecSuite): void {
+  const law = lawOf("noState");
+  const { makeCodec } = options;
+
+  law("is read by another instance", (sender) => {
+    const receiver = makeCodec();
+    assertThat(receiver !== sender, "makeCodec returns a new instance for each call");
+    for (const sent of sendAll(sender, traffic(seeds.seed))) {
+      assertReceives(receiver, sent, "Another instance");
+    }
+  });
+
+  law(
+    "is read by a receiver that has just started, and has missed all earlier messages",
+    (sender) => {
+      const sent = sendAll(sender, traffic(seeds.seed));
+      const messages = sent.map(({ bytes }) => bytes);
+      const decoded = decodeEachAlone(options, messages);
+      for (const [position, { envelope }] of sent.entries()) {
+        assertEqual(decoded[position], envelope, `message ${position}, read by a new instance`);
+      }
+    },
+  );
+
+  law("reads messages that were lost in part, duplicated and reordered", (sender) => {
+    const random = new SeededRandom(seeds.seed);
+    const sent = sendAll(sender, traffic(seeds.seed));
+    const receiver = makeCodec();
+    for (const position of sent.keys()) {
+      const delivered = random.pick(sent);
+      assertReceives(receiver, delivered, `In delivery ${position}, the receiver`);
+      if (random.chance(0.2)) assertReceives(receiver, delivered, "As a duplicate, the receiver");
+    }
+  });
+
+  law("serves several peers with one instance, while nodes restart", () => {
+    const random = new SeededRandom(seeds.seed);
+    const nodes = range(1, 3).map((number) => ({ id: `n${number}`, codec: makeCodec() }));
+    const inFlight: (Sent & { readonly receiver: (typeof nodes)[number] })[] = [];
+    for (const { message, ...identity } of traffic(seeds.seed)) {
+      const sender = random.pick(nodes);
+      const receiver = random.pick(nodes.filter((node) => node !== sender));
+      const envelope = { ...identity, message: { ...message, from: sender.id, to: receiver.id } };
+      inFlight.push({ ...send(sender.codec, envelope), receiver });
+      if (random.chance(0.1)) random.pick(nodes).codec = makeCodec();
+      const delivered = random.pick(inFlight.slice(-5));
+      assertReceives(delivered.receiver.codec, delivered, delivered.receiver.id);
+    }
+  });
+}
+
+function declareDisturbances({ lawOf, options, seeds }: CodecSuite): void {
+  const law = lawOf("noState");
+
+  law("reads a message after garbage", async (sender) => {
+    const random = new SeededRandom(seeds.seed);
+    const receiver = options.makeCodec();
+    for (const sent of sendAll(sender, traffic(seeds.seed))) {
+      const truncated = sent.bytes.slice(0, random.integer(0, sent.bytes.length - 1));
+      for (const garbage of [truncated, corruptedInput(random, [sent.bytes])]) {
+        // The laws of rejections check how the garbage fails.
+        await failureOf(Promise.resolve().then(() => receiver.decode(garbage)));
+        assertReceives(receiver, sent, "After garbage, the receiver");
+      }
+    }
+  });
+
+  law("writes a message after one that was too large", async (receiver) => {
+    const sender = options.makeLimited(4096);
+    const tooLarge = mapBytes(withData(0), () => new SeededRandom(seeds.seed).bytes(8192));
+    await failureOf(Promise.resolve().then(() => sender.encode(tooLarge)));
+    assertReceives(receiver, send(sender, withData(40)), "After a failed encode, the receiver");
+  });
+}
+
+/**
+ * All instances in a process share the variables of a module, so they can read each other's
+ * references into a table there. The sizes of the messages reveal a table of ids or of data.
+ */
+function declareHiddenTables({ lawOf, seeds }: CodecSuite): void {
+  lawOf("noState")("puts ids and data into every message, not into a shared table", (codec) => {
+    const random = new SeededRandom(seeds.seed);
+    const empty = withData(0);
+    const { message } = empty;
+    // Each value has 256 random bytes, which no compression makes shorter.
+    const id = () => String.fromCharCode(...random.bytes(256));
+    const carriers: Readonly<Record<string, Envelope>> = {
+      clusterName: { ...empty, clusterName: id() },
+      incarnation: { ...empty, incarnation: id() },
+      from: { ...empty, message: { ...message, from: id() } },
+      to: { ...empty, message: { ...message, to: id() } },
+      "the data of an entry": mapBytes(empty, () => random.bytes(256)),
+    };
+    const emptyBytes = codec.encode(empty).length;
+    // A format with fields of a fixed width is large already without the values.
+    const leastBytes = Math.min(emptyBytes + 128, 1024);
+    for (const [field, envelope] of Object.entries(carriers)) {
+      const sizes = range(1, 3).map(() => codec.encode(envelope).length);
+      const sizeBytes = Math.min(...sizes);
+      assertThat(
+        sizeBytes >= leastBytes,
+        `a message contains ${field}, ` +
+          `but 256 random bytes there add only ${sizeBytes - emptyBytes} bytes to its size`,
+      );
+    }
+  });
+}
+
+/** Returns every kind of message twice, so that a codec could refer to the first, and others. */
+function traffic(seed: number): Envelope[] {
+  const random = new SeededRandom(seed);
+  const others = range(1, 50).map(() => randomEnvelope(random));
+  return [...sampleEnvelopes().flatMap((envelope) => [envelope, envelope]), ...others];
+}
+
+function send(sender: Codec, envelope: Envelope): Sent {
+  return { envelope, bytes: copyOf(sender.encode(envelope)) };
+}
+
+function sendAll(sender: Codec, envelopes: readonly Envelope[]): Sent[] {
+  return envelopes.map((envelope) => send(sender, envelope));
+}
+
+function assertReceives(receiver: Codec, { envelope, bytes }: Sent, who: string): void {
+  try {
+    assertEqual(receiver.decode(copyOf(bytes)), envelope, "envelope");
+  } catch (cause) {
+    const message = `${who} cannot read the ${envelope.message.type}: ${messageOf(cause)}`;
+    throw new Error(message, { cause });
+  }
+}
