@@ -124,7 +124,7 @@ function asBuffer(bytes: Uint8Array): Uint8Array {
   return runtime.Buffer?.from(bytes) ?? bytes;
 }
 
-/** `slice` of a `Buffer` does not copy, so a follower would apply it differently from the leader. */
+/** `slice` of a `Buffer` does not copy, so a follower could apply it unlike the leader. */
 function assertPlain(data: Uint8Array): Uint8Array {
   assertThat(data.constructor === Uint8Array, "decoded data is a Uint8Array and not a subclass");
   return data;

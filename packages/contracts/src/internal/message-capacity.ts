@@ -152,9 +152,10 @@ class CodecGauge {
         const sizeBytes = cause instanceof QuorateError ? Number(cause.details["sizeBytes"]) : 0;
         return sizeBytes > maxBytes ? sizeBytes : Infinity;
       }
+      const { type } = envelope.message;
       throw new QuorateError({
         code: "QUORATE_OPTIONS_INVALID",
-        message: `the codec "${name}" cannot encode a ${envelope.message.type}: ${messageOf(cause)}`,
+        message: `the codec "${name}" cannot encode a large ${type}: ${messageOf(cause)}`,
         hint: "correct the codec until it passes codecConformance of @quorate/conformance",
         cause,
       });

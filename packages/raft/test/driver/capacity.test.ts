@@ -71,7 +71,8 @@ describe.each([hex, numbers, escapes, padded, compressed])("with the codec $name
     const limitBytes = leader.limits.maxCommandBytes;
     const filled = [1, 255].map((byte) => new Uint8Array(limitBytes).fill(byte));
     for (const node of [leader, follower]) {
-      const propose = (data: Uint8Array) => node.propose(data, { forward: true });
+      const propose = (data: Uint8Array) =>
+        cluster.clock.settle(node.propose(data, { forward: true }));
       expect(await rejectionOf(propose(new Uint8Array(limitBytes + 1)))).toMatchObject({
         code: "QUORATE_TOO_LARGE",
         outcome: "none",
@@ -82,7 +83,7 @@ describe.each([hex, numbers, escapes, padded, compressed])("with the codec $name
         hint: "split the command, or raise maxMessageBytes of the transport on every node",
       });
       for (const data of [...filled, randomBytes(limitBytes)]) {
-        await cluster.clock.settle(propose(data));
+        await propose(data);
       }
     }
     expect(dropped).toEqual([]);
@@ -109,7 +110,8 @@ test("a configuration that fits into no message is rejected, and writes go on", 
   const changes = Array.from({ length: 30 }, (_, at) => {
     return { type: "addLearner", id: `${at}`.padEnd(250, "x") } as const;
   });
-  expect(await rejectionOf(leader.changeMembership(changes))).toMatchObject({
+  const changing = cluster.clock.settle(leader.changeMembership(changes));
+  expect(await rejectionOf(changing)).toMatchObject({
     code: "QUORATE_CHANGE_REJECTED",
     details: { reason: "tooLarge" },
   });

@@ -291,7 +291,8 @@ function tooLargeForKey(
   limitCause: string | undefined,
 ): QuorateError {
   const { sizeBytes, limitBytes } = details;
-  const excess = `a write with an idempotencyKey has ${sizeBytes} bytes, the limit is ${limitBytes}`;
+  const size = `a write with an idempotencyKey has ${sizeBytes} bytes`;
+  const excess = `${size}, the limit is ${limitBytes}`;
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
     message: limitCause === undefined ? excess : `${excess}, because ${limitCause}`,
