@@ -84,6 +84,7 @@ type Parts = {
 
 class RunningTransport implements NatsTransport {
   readonly maxMessageBytes: number;
+  readonly codec: Transport["codec"];
   readonly discovery: Discovery;
   readonly withCodec: TransportWithoutCodec["withCodec"] | undefined;
   readonly #discovery = new BrokerDiscovery();
@@ -112,6 +113,7 @@ class RunningTransport implements NatsTransport {
     };
     this.#settings = settings;
     this.maxMessageBytes = settings.limits.maxMessageBytes;
+    this.codec = settings.codec;
   }
 
   /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
