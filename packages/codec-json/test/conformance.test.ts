@@ -7,7 +7,8 @@ codecConformance(
   { describe, test },
   {
     name: "codec-json",
-    makeCodec: () => jsonCodec(),
+    makeCodec: jsonCodec,
+    module: new URL("../src/index.ts", import.meta.url),
     makeLimited: (maxBytes) => jsonCodec({ maxBytes }),
   },
 );

@@ -7,7 +7,8 @@ codecConformance(
   { describe, test },
   {
     name: "codec-msgpack",
-    makeCodec: () => msgpackCodec(),
+    makeCodec: msgpackCodec,
+    module: new URL("../src/index.ts", import.meta.url),
     makeLimited: (maxBytes) => msgpackCodec({ maxBytes }),
   },
 );

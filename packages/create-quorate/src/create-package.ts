@@ -134,7 +134,8 @@ function manifestOf(folder: string, template: Template, files: readonly File[]):
     engines: { node },
     scripts: {
       build: "tsc",
-      test: 'tsc && node --test "dist/test/*.js"',
+      // Without this flag, a run would never end after a test has found a leaked socket or timer.
+      test: 'tsc && node --test --test-force-exit "dist/test/*.js"',
       ...(isApp ? { start: "node dist/src/main.js" } : { prepublishOnly: "npm test" }),
     },
     // An adapter has peer dependencies, so that it uses the contracts that the application has

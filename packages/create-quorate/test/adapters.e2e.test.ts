@@ -10,7 +10,7 @@ test.each([
   { template: "archive", inapplicable: 1, isDurable: true },
   { template: "codec", inapplicable: 0, isDurable: false },
   { template: "storage", inapplicable: 6, isDurable: true },
-  { template: "transport", inapplicable: 9, isDurable: false },
+  { template: "transport", inapplicable: 8, isDurable: false },
 ])("a generated $template passes its tests, and says what they leave out", async (expected) => {
   const { exitCode, output } = await npmTest(generate(expected.template));
 

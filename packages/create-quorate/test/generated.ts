@@ -14,7 +14,7 @@ const ownFolder = join(import.meta.dirname, "..");
 /** Builds the packages that adapters import, unless turbo has done so. */
 export async function buildDependencies(): Promise<void> {
   if (process.env["QUORATE_BUILT"] === "true") return;
-  await run(["tsc", "-b", "../conformance", "../codec-msgpack"], { cwd: ownFolder });
+  await run(["tsc", "-b", "../conformance"], { cwd: ownFolder });
 }
 
 /** Returns the folder of a new package. */

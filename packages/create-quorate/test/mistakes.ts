@@ -109,7 +109,87 @@ const ofArchive: readonly Omit<Mistake, "template">[] = [
   },
 ];
 
-const byTemplate = { storage: ofStorage, archive: ofArchive };
+const CREATE_CODEC = 'return createCodec({ name: "text", version, write, read }, options);';
+const NO_STATE = "a codec keeps no state between messages";
+
+/** Numbers the types of messages in a table, as some encoders number the shapes of objects. */
+const withTable = (table: string) => `
+  const types: string[] = ${table};
+  const numbered = ({ message, ...rest }: Envelope) => {
+    if (!types.includes(message.type)) types.push(message.type);
+    return write({ ...rest, message: Object({ ...message, type: types.indexOf(message.type) }) });
+  };
+  const named = (bytes: Uint8Array) => {
+    const { message, ...rest } = Object(read(bytes));
+    return { ...rest, message: { ...message, type: types[message.type] } };
+  };
+  return createCodec({ name: "text", version, write: numbered, read: named }, options);`;
+
+const ofCodec: readonly Omit<Mistake, "template">[] = [
+  {
+    mistake: "shares state between its encoder and its decoder",
+    edits: [["src/index.ts", CREATE_CODEC, withTable("[]")]],
+    law: "is read by another instance",
+    rule: NO_STATE,
+  },
+  {
+    mistake: "shares state between all instances in a process",
+    edits: [["src/index.ts", CREATE_CODEC, withTable("(Object(textCodec).types ??= [])")]],
+    law: "is read by another process",
+    rule: NO_STATE,
+  },
+];
+
+const ofTransport: readonly Omit<Mistake, "template">[] = [
+  {
+    mistake: "ignores addresses",
+    edits: [["src/transport.ts", "this.#peers.get(peer) ?? this.#givenPeers", "this.#givenPeers"]],
+    law: "delivers in both directions",
+    rule: "at the address that setPeers gave",
+  },
+  {
+    mistake: "never reconnects",
+    edits: [["src/link.ts", "this.#redialTimer = setTimeout(() => this.dial(), REDIAL_MS);", ""]],
+    law: "every new link",
+    rule: "reconnects without traffic",
+  },
+  {
+    mistake: "leaves an error of a socket unhandled",
+    edits: [["src/listener.ts", 'socket.on("error", () => {});', ""]],
+    law: "broken connections",
+    rule: "handles every error of its sockets",
+  },
+  {
+    mistake: "hides its codec from the node",
+    edits: [
+      ["src/index.ts", "new SocketTransport(options)", "withoutCodec(options)"],
+      [
+        "src/index.ts",
+        "function invalid(",
+        `function withoutCodec(options: SocketTransportOptions): Transport {
+      const inner = new SocketTransport(options);
+      return {
+        maxMessageBytes: inner.maxMessageBytes,
+        start: (receiver) => inner.start(receiver),
+        setPeers: (peers) => inner.setPeers(peers),
+        send: (message) => inner.send(message),
+        close: () => inner.close(),
+      };
+    }
+    function invalid(`,
+      ],
+    ],
+    law: "exposes its codec",
+    rule: "a node accepts only commands that fit",
+  },
+];
+
+const byTemplate = {
+  storage: ofStorage,
+  archive: ofArchive,
+  codec: ofCodec,
+  transport: ofTransport,
+};
 
 export const mistakes: readonly Mistake[] = Object.entries(byTemplate).flatMap(([template, list]) =>
   list.map((mistake) => ({ template, ...mistake })),

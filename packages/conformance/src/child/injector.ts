@@ -38,7 +38,7 @@ export class Injector {
   step(moment: string, beforeKill?: () => void): void {
     this.progress.steps += 1;
     if (this.#fault.type !== "kill" || this.#fault.step !== this.progress.steps) return;
-    this.report({ fault: `a kill ${moment}` });
+    this.report({ fault: `a kill ${moment}`, hasKilledItself: true });
     beforeKill?.();
     process.kill(process.pid, "SIGKILL");
   }

@@ -50,10 +50,13 @@ export type Trial = { readonly location: unknown; readonly fault: Fault };
 
 export type PortName = "log storage" | "snapshot store" | "archive" | "durable state machine";
 
+/** A function of the user's setup, as a child finds it. */
+export type SetupExport = { readonly module: string; readonly exportName: string };
+
+export type DecoderJob = SetupExport & { readonly messages: readonly Uint8Array[] };
+
 /** A child runs the trials one after the other. It closes no store, and waits to be killed. */
-export type Job = {
-  readonly module: string;
-  readonly exportName: string;
+export type Job = SetupExport & {
   readonly port: PortName;
   readonly script: Script<unknown>;
   readonly trials: readonly Trial[];
@@ -73,6 +76,7 @@ export type Progress = {
   operations: number;
   /** Describes the fault, once it has happened. */
   fault?: string;
+  hasKilledItself?: boolean;
   /** True if the store wrote to a file, and so needed a sync, while the syncs were failing. */
   neededSync?: boolean;
   /** The first rejection, which ends the trial. */

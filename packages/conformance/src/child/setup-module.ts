@@ -1,9 +1,11 @@
 // Finds a function of the user's setup in a child process.
 
-type Export = { readonly module: string; readonly exportName: string };
+import type { SetupExport } from "./protocol.ts";
 
 /** Imports the module, and returns its function. Throws if the module has no such function. */
-export async function importOpen(origin: Export): Promise<(...args: unknown[]) => unknown> {
+export async function importFunction<Result>(
+  origin: SetupExport,
+): Promise<(...args: unknown[]) => Result> {
   const { module, exportName } = origin;
   const found = (await import(module))[exportName];
   if (typeof found === "function") return found;

@@ -2,6 +2,7 @@
 // reorders them. One instance that reads its own messages in order would hide all shared state.
 
 import { type Codec, type Envelope, messageOf } from "@quorate/contracts";
+import type { DecoderJob } from "../child/protocol.ts";
 import { assertEqual, assertThat, failureOf, range, SeededRandom } from "../harness.ts";
 import { corruptedInput } from "./fuzz.ts";
 import { mapBytes, randomEnvelope, sampleEnvelopes, withData } from "./sample-envelopes.ts";
@@ -14,6 +15,7 @@ export function declareNetwork(suite: CodecSuite): void {
   declareDeliveries(suite);
   declareDisturbances(suite);
   declareHiddenTables(suite);
+  declareOtherProcess(suite);
 }
 
 function declareDeliveries({ lawOf, options, seeds }: CodecSuite): void {
@@ -121,6 +123,29 @@ function declareHiddenTables({ lawOf, seeds }: CodecSuite): void {
           `but 256 random bytes there add only ${sizeBytes - emptyBytes} bytes to its size`,
       );
     }
+  });
+}
+
+function declareOtherProcess({ lawOf, options, seeds }: CodecSuite): void {
+  const noModule = "the setup names no module that exports makeCodec (module)";
+  const law = lawOf("noState", options.module === undefined ? noModule : undefined);
+  law("is read by another process", async (sender) => {
+    // In this order, the child meets each reference to a table before the table's entry.
+    const sent = sendAll(sender, traffic(seeds.seed)).toReversed();
+    const job: DecoderJob = {
+      module: String(options.module),
+      exportName: options.makeCodec.name,
+      messages: sent.map(({ bytes }) => bytes),
+    };
+    // Node's modules load only here, so that the other tests run in a browser too.
+    const { startProgram } = await import("../child/start-program.ts");
+    const decoder = startProgram("decoder", job);
+    let decoded: unknown;
+    decoder.process.on("message", (envelopes) => (decoded = envelopes));
+    await decoder.ended;
+    assertThat(decoded !== undefined, `another process decodes. It printed:\n${decoder.output()}`);
+    const expected = sent.map(({ envelope }) => envelope);
+    assertEqual(decoded, expected, "the messages that another process has read");
   });
 }
 

@@ -11,6 +11,12 @@ export type CodecConformance = {
    * receiver, so it must not return the same object twice.
    */
   readonly makeCodec: () => Codec;
+  /**
+   * The URL of a module that exports `makeCodec` under the function's own name. A child process
+   * imports it without a test runner, and decodes the messages of this process. Only that reveals
+   * every table that the instances in one process share.
+   */
+  readonly module?: string | URL;
   /** Creates a codec that accepts messages of at most `maxBytes`, which is 4096 or more. */
   readonly makeLimited: (maxBytes: number) => Codec;
   /** The first seed of the random tests. Default 1. */
@@ -33,16 +39,16 @@ const rules = {
 export type CodecSuite = {
   readonly options: CodecConformance;
   readonly seeds: { readonly seed: number; readonly runs: number };
-  /** Declares the laws of a rule. Each law receives a new codec. */
-  readonly lawOf: (rule: keyof typeof rules) => Law<Codec>;
+  /** Declares the laws of a rule. Each law receives a new codec. `unless` omits them. */
+  readonly lawOf: (rule: keyof typeof rules, unless?: string) => Law<Codec>;
 };
 
-export function codecSuite({ law, options }: Suite<CodecConformance, Codec>): CodecSuite {
+export function codecSuite({ lawUnless, options }: Suite<CodecConformance, Codec>): CodecSuite {
   return {
     options,
     seeds: { seed: options.seed ?? 1, runs: options.runs ?? 300 },
-    lawOf: (rule) => (title, check) =>
-      law(title, async (codec) => {
+    lawOf: (rule, unless) => (title, check) =>
+      lawUnless(unless)(title, async (codec) => {
         try {
           await check(codec);
         } catch (cause) {

@@ -3,6 +3,8 @@
 
 import type { DropReason, Message } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { measureCapacity } from "@quorate/contracts/internal";
+import { fullMessages } from "../codec/full-messages.ts";
 import { appendRequest } from "../codec/sample-envelopes.ts";
 import {
   assertEqual,
@@ -181,6 +183,26 @@ function declareSize({ law, lawUnless, options }: TransportSuite): void {
       await n1.reach(n2);
       await openAppendLane(n1, n2);
       assertThat(countLarge(n2) === 0, "the large message is not delivered");
+    },
+  );
+
+  limitLaw(
+    "exposes its codec, and delivers the largest messages that a node builds for it",
+    async ({ connect }) => {
+      const [n1, n2] = await connect();
+      assertThat(
+        n1.transport.codec !== undefined,
+        "the property codec is the transport's codec, so that a node accepts only commands that fit",
+      );
+      const capacity = measureCapacity(n1.transport, 100_000);
+      const content = new Uint8Array(capacity.dataBytes).fill(255);
+      await openAppendLane(n1, n2);
+      for (const [what, message] of fullMessages(capacity, content)) {
+        const count = () => n2.messages.filter(({ type }) => type === message.type).length;
+        const before = count();
+        n1.transport.send(message);
+        await eventually(() => count() > before, `${what} arrives`, 10_000);
+      }
     },
   );
 }

@@ -105,7 +105,7 @@ const table: Readonly<Record<string, Arrows>> = {
   // It writes its ranges of these packages into new projects. All but `contracts` are optional
   // peers, so that it is released when a range changes.
   "packages/create-quorate": {
-    mayImport: ["cli", "codec-msgpack", "conformance", "contracts", "quorate", "sqlite"],
+    mayImport: ["cli", "conformance", "contracts", "quorate", "sqlite"],
   },
   "packages/simulator": {
     mayImport: ["core", "contracts", "node", "raft", "state"],

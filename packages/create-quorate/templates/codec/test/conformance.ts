@@ -1,14 +1,16 @@
 // Runs the conformance suite, which every adapter of this kind must pass.
 
-import { describe, test } from "node:test";
+import { after, describe, test } from "node:test";
 import { codecConformance } from "@quorate/conformance";
 import { textCodec } from "../src/index.ts";
+import { makeCodec, module } from "./open.ts";
 
 codecConformance(
-  { describe, test },
+  { describe, test, after },
   {
     name: "textCodec",
-    makeCodec: () => textCodec(),
+    makeCodec,
+    module,
     makeLimited: (maxBytes) => textCodec({ maxBytes }),
   },
 );

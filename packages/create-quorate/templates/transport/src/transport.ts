@@ -36,6 +36,8 @@ export type SocketTransportOptions = {
 
 export class SocketTransport implements Transport {
   readonly maxMessageBytes = MAX_MESSAGE_BYTES;
+  /** The node measures it, and accepts only commands that fit into a message after encoding. */
+  readonly codec: Codec;
   readonly isRemote: boolean;
   readonly #options: SocketTransportOptions;
   readonly #givenPeers: PeerDirectory;
@@ -50,6 +52,7 @@ export class SocketTransport implements Transport {
   constructor(options: SocketTransportOptions) {
     checkCodecLimit(options.codec, this.maxMessageBytes);
     const peers = Object.entries(options.peers ?? {});
+    this.codec = options.codec;
     this.isRemote = !isLoopback(options.listen.host);
     this.#options = options;
     this.#givenPeers = new Map(peers.map(([peer, address]) => [peer, formatHostPort(address)]));
@@ -60,7 +63,7 @@ export class SocketTransport implements Transport {
     if (this.#listener !== undefined || this.#closing !== undefined) {
       throw alreadyStarted("socketTransport");
     }
-    this.#listener = new Listener(this.#options.codec, receiver);
+    this.#listener = new Listener(this.codec, receiver);
     await this.#listener.listen(this.#options.listen);
     if (this.#closing !== undefined) return;
     this.#receiver = receiver;
@@ -78,7 +81,7 @@ export class SocketTransport implements Transport {
     const { clusterName, incarnation } = this.#receiver.identity;
     let bytes: Uint8Array;
     try {
-      bytes = this.#options.codec.encode({ clusterName, incarnation, message });
+      bytes = this.codec.encode({ clusterName, incarnation, message });
     } catch (error) {
       const reason = codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable";
       this.#reportDrop(message, reason);

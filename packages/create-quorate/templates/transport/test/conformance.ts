@@ -1,11 +1,11 @@
 // Runs the conformance suite, which every adapter of this kind must pass.
 
-import { describe, test } from "node:test";
+import { after, describe, test } from "node:test";
 import { transportConformance } from "@quorate/conformance";
 import { sockets } from "../src/index.ts";
 
 transportConformance(
-  { describe, test },
+  { describe, test, after },
   {
     name: "sockets",
     newNetwork: () => ({

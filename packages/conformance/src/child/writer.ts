@@ -1,5 +1,5 @@
-// The program of a child process. It receives one job, runs a script on the user's store for each
-// trial of the job, and then waits to be killed.
+// The program of a child process that writes to the user's store. It receives one job, runs a script
+// for each trial of the job, and then waits to be killed.
 
 import { createHook } from "node:async_hooks";
 import { once } from "node:events";
@@ -12,7 +12,7 @@ import { openSnapshots } from "../snapshot-store/kills.ts";
 import { interceptFileOperations } from "./file-operations.ts";
 import { Injector } from "./injector.ts";
 import { callsOf, type Job, type OpenStore, type PortName, type Trial } from "./protocol.ts";
-import { importOpen } from "./setup-module.ts";
+import { importFunction } from "./setup-module.ts";
 
 const openers: Record<PortName, (adapter: never) => Promise<OpenStore<unknown>>> = {
   "log storage": openLog,
@@ -33,7 +33,7 @@ const stores: OpenStore<unknown>[] = [];
 process.on("disconnect", () => process.exit());
 const job: Job = (await once(process, "message"))[0];
 await interceptFileOperations((operation) => injector?.onOperation(operation));
-const open = await importOpen(job);
+const open = await importFunction(job);
 countResponses();
 for (const [position, trial] of job.trials.entries()) {
   injector = new Injector(position, trial.fault);
