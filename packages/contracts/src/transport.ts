@@ -235,6 +235,8 @@ export type Discovery = {
  *   tell which process is the member, so preferring either could lock the member out.
  */
 export type Transport = {
+  /** A short name, such as `tcp`, that the status of the node shows. Default: none. */
+  readonly name?: string | undefined;
   /** The size of the largest encoded message that `send` can carry. */
   readonly maxMessageBytes: number;
   /**

@@ -185,6 +185,10 @@ class FaultyTransport implements Transport {
     return "FaultyTransport";
   }
 
+  get name(): string | undefined {
+    return this.#inner.name;
+  }
+
   get isRemote(): boolean | undefined {
     return this.#inner.isRemote;
   }

@@ -133,6 +133,7 @@ function memoryTransport(
   let self: Member | undefined;
 
   const transport: Transport = {
+    name: "memory",
     maxMessageBytes: Number.MAX_SAFE_INTEGER,
     async start(receiver) {
       const { nodeId } = receiver.identity;

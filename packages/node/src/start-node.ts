@@ -205,11 +205,13 @@ async function startHere<S extends State>(
 ) {
   const { storage, snapshots, host } = options;
   const start = host?.startRaft ?? startRaft;
+  const transport = transportFor(placement, options);
+  setup.monitor.transportName ??= transport.name;
   const raft = await start({
     ...setup,
     // `withSeparateStores` has moved any snapshot store.
     storage: storage as LogStorage,
-    transport: transportFor(placement, options),
+    transport,
     archive: options.archive,
     isIdleEntry,
     restoreCommands: () => [restoreCommand(Math.floor(setup.wallClock()))],

@@ -61,6 +61,8 @@ test("variables alone make a cluster whose nodes know each other's admin ports",
   await first.ready();
 
   expect(first.addresses.of(second.id)?.http).toBe(`http://${addresses[4]}`);
+  const response = await fetch(`${first.adminUrl}/v1/status`);
+  expect(await response.json()).toMatchObject({ transport: "tcp" });
   expect(readdirSync(".")).toEqual(["node-0", "node-1", "node-2"]);
 });
 

@@ -76,6 +76,7 @@ type Parts = {
 };
 
 class RunningTransport implements NatsTransport {
+  readonly name = "nats";
   readonly maxMessageBytes: number;
   readonly discovery: Discovery;
   readonly withCodec: Transport["withCodec"];

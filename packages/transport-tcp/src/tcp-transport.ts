@@ -105,6 +105,7 @@ export function tcp(options: TcpOptions): (address: string) => TcpTransport {
 }
 
 class RunningTransport implements TcpTransport {
+  readonly name = "tcp";
   readonly maxMessageBytes: number;
   readonly discovery: Discovery | undefined;
   readonly #discovery = new TcpDiscovery();

@@ -98,6 +98,7 @@ function conditionOf(health: ClusterHealth): string {
     node.id,
     node.status?.role,
     node.status?.term,
+    node.status?.transport,
     errorsOf(node, health),
   ]);
   return JSON.stringify([summaryOf(health), health.leaderId, nodes]);
@@ -115,6 +116,7 @@ function textOf(cli: Cli, health: ClusterHealth): string {
     "LAG",
     "LAST CONTACT",
     "VERSION",
+    "TRANSPORT",
     "ERRORS",
   ];
   const leaderCell = io.isTerminal && !io.env["NO_COLOR"] ? { bold: "LEADER" } : "LEADER";
@@ -134,6 +136,7 @@ function textOf(cli: Cli, health: ClusterHealth): string {
       leader && status && Math.max(0, leader.commitIndex - status.lastApplied),
       durationText(leader?.members.find((member) => member.id === id)?.lastContactMs),
       status?.version ?? memberOf(health, id)?.version,
+      status?.transport,
       cli.forPeople(errorsOf(report, health)),
     ];
   });
@@ -158,6 +161,7 @@ function reportedRowOf(id: string, health: ClusterHealth) {
     ...unknownProgress,
     leads ? undefined : durationText(reported?.lastContactMs),
     version,
+    undefined,
     state === "ok" ? "" : state,
   ];
 }

@@ -10,11 +10,13 @@ test("the table shows the status of reachable nodes, and marks unreachable nodes
   expect(shown.exitCode).toBe(0);
   expect(shown.stdout).toBe(
     [
-      "NODE  ADDRESS         ROLE    TERM  COMMIT  APPLIED  LAG  LAST CONTACT  VERSION  ERRORS",
-      "n1    127.0.0.1:8101  LEADER  2     1       1        -    -             1.2.3",
-      "n2    127.0.0.1:8102  -       -     -       -        -    12 ms         -        unreachable",
+      "NODE  ADDRESS         ROLE    TERM  COMMIT  APPLIED  LAG  LAST CONTACT  VERSION  " +
+        "TRANSPORT  ERRORS",
+      "n1    127.0.0.1:8101  LEADER  2     1       1        -    -             1.2.3    -",
+      "n2    127.0.0.1:8102  -       -     -       -        -    12 ms         " +
+        "-        -          unreachable",
       "n3    127.0.0.1:8103  -       -     -       -        -    480 ms        " +
-        "-        unreachable, silent",
+        "-        -          unreachable, silent",
       "cluster demo  3 voters  quorum 2  tolerates 0 more failures (2 down)  id 5f0c2a9e41d7b386",
       "",
     ].join("\n"),
@@ -30,19 +32,29 @@ test("members are found through one endpoint, and a follower shows how far it is
   const argv = ["status", "--endpoints", "127.0.0.1:8101"];
   const shown = await run(argv, { ...nodes, "127.0.0.1:8102": follower });
   expect(shown.stdout.split("\n").slice(1)).toEqual([
-    "n1    127.0.0.1:8101  LEADER    2     2       2        -    -             1.2.3",
-    "n2    127.0.0.1:8102  follower  2     2       1        1    12 ms         1.2.3",
+    "n1    127.0.0.1:8101  LEADER    2     2       2        -    -             1.2.3    -",
+    "n2    127.0.0.1:8102  follower  2     2       1        1    12 ms         1.2.3    -",
     "n3    127.0.0.1:8103  -         -     -       -        -    480 ms        " +
-      "-        unreachable, silent",
+      "-        -          unreachable, silent",
     "cluster demo  3 voters  quorum 2  tolerates 0 more failures (1 down)  id 5f0c2a9e41d7b386",
     "",
   ]);
 });
 
+test("the table and the JSON show the transport of a node", async () => {
+  const { service, nodes } = oneNode();
+  service.monitor.transportName = "ws";
+  expect((await run(["status"], nodes)).stdout).toContain("1.2.3    ws\n");
+  const { stdout } = await run(["status", "-o", "json"], nodes);
+  expect(JSON.parse(stdout).nodes[0].status.transport).toBe("ws");
+});
+
 test("a contact longer ago than a second is shown in seconds", async () => {
   const { service, nodes } = oneNode();
   service.peerContactMs = 4249;
-  expect((await run(["status"], nodes)).stdout).toContain("4.2 s         -        unreachable");
+  expect((await run(["status"], nodes)).stdout).toContain(
+    "4.2 s         -        -          unreachable",
+  );
 });
 
 test("-o json has a version and a stable form", async () => {

@@ -59,6 +59,7 @@ export type HostSettings = Pick<
 export type Started = {
   readonly limits: Required<NodeLimits>;
   readonly timing: NodeMonitor["timing"];
+  readonly transportName: string | undefined;
 };
 
 /**

@@ -151,7 +151,7 @@ export class RaftHost {
     this.#running = { raft, reporter, watchdog };
     if (this.#failure !== undefined) raft.fail(this.#failure);
     const timing = { electionTimeoutMs, heartbeatMs };
-    return { limits: raft.limits, timing };
+    return { limits: raft.limits, timing, transportName: transport.name };
   }
 
   async #query(options: QueryOptions): Promise<protocol.Confirmed> {

@@ -295,6 +295,7 @@ export class RemoteRaft implements StateRaft {
     };
     const started = await this.#channel.call("start", settings, { signal });
     this.#limits = started.limits;
+    monitor.transportName ??= started.transportName;
     this.#thread.keepProcessAlive(this.#mirror.state === "running");
     this.#activeTime.maxPauseMs = started.timing.electionTimeoutMs[1];
     const queue = (name: "proposals" | "reads") => {

@@ -83,6 +83,12 @@ export class NodeMonitor {
    */
   dataDirectory: string | undefined;
   /**
+   * The name of the node's transport, if the transport or the program has reported it.
+   *
+   * @internal
+   */
+  transportName: string | undefined;
+  /**
    * The option `logger` of the node or its default, also for its server and its jobs.
    *
    * @internal

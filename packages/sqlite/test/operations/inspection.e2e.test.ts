@@ -42,7 +42,7 @@ test("a query sees the file and the committed WAL, and leaves the node as it was
     rows: [["first"], ["9223372036854775807"], ["x'0aff'"], [null]],
     hasMore: false,
   });
-  expect(await send("/v1/status")).toMatchObject({ database });
+  expect(await send("/v1/status")).toMatchObject({ database, transport: "none" });
   expect(readdirSync(data, { recursive: true })).toEqual(files);
   expect(await send("/v1/data")).toMatchObject({ hasDatabase: true });
   expect((await send("/v1/status/usage")).disk.dataBytes).toBeGreaterThan(0);

@@ -32,6 +32,7 @@ const ALONE_MESSAGE_BYTES = 8 * 1024 * 1024;
 
 /** The transport of a node that runs alone. */
 export const noTransport: Transport = {
+  name: "none",
   maxMessageBytes: ALONE_MESSAGE_BYTES,
   start: async () => {},
   setPeers: () => {},

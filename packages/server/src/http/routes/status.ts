@@ -48,6 +48,8 @@ export type NodeStatus = Omit<StatusReport & Health, "leader" | "members"> & {
   /** The time since the last message of a leader, or since the start. Absent on the leader. */
   readonly leaderContactMs?: number | undefined;
   readonly members: readonly MemberStatus[];
+  /** The name of the transport, such as `tcp`. Absent if the transport has none. */
+  readonly transport?: string | undefined;
   readonly broker?: BrokerStatus | undefined;
   /** The certificates of the ports `peer`, `http` and `client`. Absent without TLS. */
   readonly certificates?: Readonly<Record<string, LoadedCertificate>> | undefined;
@@ -147,6 +149,7 @@ const statusSchema = v.object({
     }),
   ),
   conditions: v.array(conditionSchema),
+  transport: v.optional(text),
   broker: v.optional(v.object({ name: text, connected: v.boolean(), lastError })),
   certificates: v.optional(v.record(text, certificate)),
   lastElection: v.optional(election),
@@ -190,6 +193,7 @@ function statusOf(service: Service): NodeStatus {
     })),
     ...health,
     archive: status.archive && progressOf(status.archive),
+    transport: monitor.transportName,
     broker: monitor.links.broker,
     certificates:
       monitor.certificates.size === 0 ? undefined : Object.fromEntries(monitor.certificates),
