@@ -29,7 +29,7 @@ const english = {
   needsAll: (voters: number) => `A new cluster needs the votes of all ${voters} initial voters`,
   allNote: "Otherwise, nodes that lost their disks could bootstrap a second cluster.",
   remedy: "Start the missing nodes, or repair the network",
-  remedyNote: "If the data of a majority is lost, the cluster must be recovered.",
+  remedyNote: "They may still run, and have a leader. quorate doctor asks every node.",
   lostTerms: (from: number, to: number) =>
     `${from === to ? `Term ${to} has` : `Terms ${from}–${to} have`} no known winner`,
   lostTermsNote: "A term stays without a leader if votes are split or lost.",
@@ -90,7 +90,7 @@ const texts = translated(english, {
   needsAll: (voters) => `新集群需要全部 ${voters} 个创始节点的选票`,
   allNote: "否则，丢失磁盘的节点可能组建出第二个集群。",
   remedy: "请启动缺失的节点，或修复网络",
-  remedyNote: "如果多数节点的数据已经丢失，就必须恢复集群。",
+  remedyNote: "它们可能仍在运行，并且有领导者。quorate doctor 会询问每个节点。",
   lostTerms: (from, to) => `任期 ${from === to ? to : `${from}–${to}`} 没有已知的当选者`,
   lostTermsNote: "选票被瓜分或丢失时，该任期就没有领导者。",
   oldLeader: "原领导者",

@@ -11,7 +11,9 @@ import {
   diagnosisOf,
   foreignClusterOf,
   conditionsOf,
+  mixedTransportsIn,
   stateOf,
+  TRANSPORT_HINT,
 } from "./health.ts";
 import { wrongPortHintOf } from "./http.ts";
 import type { NodeReport } from "./node-reports.ts";
@@ -156,6 +158,12 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
       : [{ code: error.code, reason: reasonOf(error), detail: error.message }];
   const findings = conditions.map((condition) => findingOf(node, condition));
   if (status === undefined || view === undefined) return findings;
+  const hasOtherTransport = status.transport !== view.transport && !confirmsLeader;
+  const mixed = hasOtherTransport ? mixedTransportsIn(health.statuses) : undefined;
+  if (mixed !== undefined) {
+    const detail = `the nodes have different transports: ${mixed}`;
+    findings.unshift({ kind: "fault", node, detail, hint: TRANSPORT_HINT });
+  }
   if (status.diagnosis === undefined && !confirmsLeader) {
     findings.push({
       kind: "symptom",
@@ -201,7 +209,5 @@ export function findingOf(node: string, condition: Condition): Finding {
   const { detail, hint = describeCode(fullCode).hint } = condition;
   const listedKind = kindOfCode[fullCode] ?? kindOfCode[condition.code];
   const kind = listedKind ?? (condition.rejectsWrites === true ? "writes" : "fault");
-  // A node without a leader may advise a recovery, although the other nodes have a leader.
-  const isRash = kind === "leaderless" && hint.includes("recover");
-  return { kind, node, detail, hint: isRash ? "Check that it can reach the other voters." : hint };
+  return { kind, node, detail, hint };
 }

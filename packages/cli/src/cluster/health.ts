@@ -13,11 +13,14 @@ import {
   type NodeReport,
   relayedReport,
 } from "./node-reports.ts";
+import { withoutRashAdvice } from "./rash-advice.ts";
 
 /** The remedy for a member that the commands cannot find. */
 export const ADDRESS_HINT =
   "Add its HTTP address to --endpoints or QUORATE_ENDPOINTS. To let the commands find it, start " +
   "it with advertise: { http }, or with { peer, http } as its entry in members.";
+
+export const TRANSPORT_HINT = "Restart the nodes with one transport, and with their data.";
 
 export type ClusterHealth = {
   readonly reports: readonly NodeReport[];
@@ -47,7 +50,8 @@ export type ClusterHealth = {
 };
 
 export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promise<ClusterHealth> {
-  const reports = await collectReports(cli, endpoints, { confirm: true });
+  const collected = await collectReports(cli, endpoints, { confirm: true });
+  const reports = canWork(collected) ? collected.map(withoutRashAdvice) : collected;
   const clusterId = mainClusterOf(reports);
   const dispute = clusterId === undefined ? disputeOf(reports) : undefined;
   const own = reports.filter((report) => foreignClusterOf(report, clusterId) === undefined);
@@ -111,6 +115,12 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   return { ...details, tolerates, exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
 }
 
+/** True if a cluster has a leader, or if a majority of its voters runs with its data. */
+function canWork(reports: readonly NodeReport[]): boolean {
+  const hasLeader = reports.some(({ confirmsLeader }) => confirmsLeader);
+  return hasLeader || clustersOf(reports).some(hasMajority);
+}
+
 function unlocatedOf(view: NodeStatus | undefined, reports: readonly NodeReport[]): string[] {
   const withoutAddress = view?.members.filter(({ http }) => http === null) ?? [];
   const ids = withoutAddress.map(({ id }) => id);
@@ -170,6 +180,17 @@ function disputeOf(reports: readonly NodeReport[]): string | undefined {
     "decides, so this command cannot tell which cluster is the right one. Do not empty any " +
     "directory. Start the missing voters, or compare the ids with those in the names of backups."
   );
+}
+
+/** Names the transport of each node, if the transports differ, as they do during a swap. */
+export function mixedTransportsIn(statuses: readonly NodeStatus[]): string | undefined {
+  const named = statuses.filter(({ transport }) => transport !== undefined);
+  const byTransport = Map.groupBy(named, ({ transport }) => transport);
+  if (byTransport.size < 2) return undefined;
+  const groups = Array.from(byTransport, ([transport, nodes]) => {
+    return `${transport} on ${nodes.map(({ id }) => id).join(", ")}`;
+  });
+  return groups.join("; ");
 }
 
 /** Returns why a node is suspended, with the remedy, or undefined if no node is. */

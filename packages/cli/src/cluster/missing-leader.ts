@@ -10,9 +10,12 @@ import {
   ADDRESS_HINT,
   type ClusterHealth,
   foreignClusterOf,
+  mixedTransportsIn,
   suspensionIn,
+  TRANSPORT_HINT,
   withRemedy,
 } from "./health.ts";
+import { isSeenRunning } from "./rash-advice.ts";
 
 const LATE_VOTES =
   "Enough voters run, but their votes do not arrive in time. " +
@@ -31,6 +34,7 @@ export function explainMissingLeader(health: ClusterHealth): string | undefined 
     suspensionIn(running) ??
     explainAbsentVoters(health, running) ??
     reportedCause(running, preventsVote) ??
+    explainMixedTransports(running) ??
     explainImpairedVoters(health, running) ??
     reportedCause(running, ({ code, reason }) => code === "QUORATE_SLOW" && reason !== "link") ??
     LATE_VOTES
@@ -59,6 +63,14 @@ function explainAbsentVoters(
     const cause = reportedCause(running, ({ code }) => code === "QUORATE_NOT_BOOTSTRAPPED");
     if (cause !== undefined) return cause;
   }
+  const withData = running.filter(hasData).length;
+  const seen = down.filter((id) => isSeenRunning(id, reports, statuses));
+  if (withData < quorum && withData + seen.length >= quorum) {
+    return (
+      `${quorumText(health)}. Enough of them run, but the connections to ${seen.join(", ")} ` +
+      "are rejected. Correct the setting that the conditions below name."
+    );
+  }
   if (running.length >= quorum) return undefined;
   const unlocated = down.filter((id) => health.unlocated.includes(id));
   if (unlocated.length > 0) {
@@ -81,6 +93,11 @@ function explainAbsentVoters(
     `${cause} Check their volumes, because a node with an empty directory has a new id. ` +
     "Other nodes cannot replace them: if their data is lost, use quorate recover."
   );
+}
+
+function explainMixedTransports(running: readonly NodeStatus[]): string | undefined {
+  const mixed = mixedTransportsIn(running);
+  return mixed && `The nodes have different transports: ${mixed}. ${TRANSPORT_HINT}`;
 }
 
 function explainImpairedVoters(

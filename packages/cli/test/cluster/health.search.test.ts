@@ -177,8 +177,45 @@ test("doctor advises no recovery for a node that is cut off from a working clust
   cluster.loses = ({ from, to }) => from === "n3" || to === "n3";
   await cluster.clock.run(7000);
   const { stdout } = await cluster.cli(["doctor"]);
-  expect(stdout).toMatch(/^Cause: n3 has no leader.*Check that it can reach/);
+  expect(stdout).toMatch(/^Cause: n3 has no leader.*check that it can reach/);
   expect(stdout).not.toContain("recover");
+  expect(await adviceOf(cluster)).not.toContain("recover");
+});
+
+/** Returns all output of `status` and `doctor`, as text and as JSON. */
+async function adviceOf(cluster: OperatedCluster): Promise<string> {
+  let output = "";
+  for (const line of ["status", "status -o json", "doctor", "doctor -o json"]) {
+    const { stdout, stderr } = await cluster.cli(line.split(" "));
+    output += stdout + stderr;
+  }
+  return output;
+}
+
+test("no command advises a recovery while all voters run without a leader", async () => {
+  await using cluster = await OperatedCluster.start();
+  cluster.loses = () => true;
+  await cluster.clock.run(7000);
+  expect(await adviceOf(cluster)).not.toContain("recover");
+});
+
+test("no command advises a recovery while the missing voters reject connections", async () => {
+  await using cluster = await OperatedCluster.start();
+  await Promise.all(["n2", "n3"].map((id) => cluster.kill(id)));
+  const rejection = { peer: "n2", code: "QUORATE_TLS_FAILED", detail: "another secret" };
+  cluster.report("n1", { type: "peerUnreachable", ...rejection });
+  const advice = await adviceOf(cluster);
+  expect(advice).toContain("the connections to n2 are rejected");
+  expect(advice).not.toContain("recover");
+});
+
+test("a node's own advice to recover is dropped if the command sees a leader", async () => {
+  await using cluster = await OperatedCluster.start();
+  const condition = { code: "QUORATE_NO_LEADER", detail: "other disks", hint: "quorate recover" };
+  cluster.report("n3", { type: "condition", ...condition, until: "restart" });
+  const advice = await adviceOf(cluster);
+  expect(advice).toContain("other disks");
+  expect(advice).not.toContain("recover");
 });
 
 test("a bundle has events and metrics of all nodes, and neither passwords nor data", async () => {

@@ -26,6 +26,14 @@ test("a member names the missing voters after 5 s, until it has a leader", async
   expect(warningsOf(a)).toEqual([]);
 });
 
+test("a member advises no recovery for silent voters, because they may have a leader", async () => {
+  const [a, b, c] = await site.bootstrap(0);
+  await closeAll([b, c]);
+  await site.run(10_000);
+  expect(a.raft.explain()).toContain("No response: b, c");
+  expect(a.raft.explain()).not.toContain("recover");
+});
+
 /** Makes the transport of a report these peers as unreachable. The code reveals no cause. */
 function reportFailures(ids: string, { rejecting }: { readonly rejecting: string }): void {
   for (const peer of ids) {
@@ -36,8 +44,8 @@ function reportFailures(ids: string, { rejecting }: { readonly rejecting: string
 
 test.each([
   ["bc", /^correct the secret[^;]*names$/],
-  ["b", /^correct the secret[^;]*; start the voters that are down, with their data$/],
-  ["", /^start a majority.*recover/],
+  ["b", /^correct the secret[^;]*; start the voters that are down, with their data/],
+  ["", /^start the voters that are down.*the same transport/],
 ])("a member that is rejected by '%s' of b and c gives each remedy", async (rejecting, hint) => {
   const [a, b, c] = await site.bootstrap(0);
   await closeAll([b, c]);
@@ -56,7 +64,7 @@ test("one rejecting voter does not hide that a majority is down", async () => {
   reportFailures("bcde", { rejecting: "b" });
   await site.run(10_000);
   expect(a.raft.currentStatus().conditions).toMatchObject([
-    { hint: expect.stringMatching(/^correct the secret.*; start a majority.*recover/) },
+    { hint: expect.stringMatching(/^correct the secret.*; start the voters that are down/) },
   ]);
 });
 

@@ -12,6 +12,9 @@ import { clusterOf, list } from "./messages.ts";
 
 const REJECTION_HINT = "correct the secret, or the other setting that the error names";
 const BROKER_HINT = "check the broker, its permissions, and the connections to it";
+const SILENCE_HINT =
+  "start the voters that are down, with their data. If they run, check that it can reach them, " +
+  "and that all nodes use the same transport. quorate doctor asks every node";
 const RESTORE_HINT =
   "if its disks are lost, stop the empty nodes, move their data directories aside, and run " +
   "quorate restore ARCHIVE --data DIRECTORY for one node. " +
@@ -104,8 +107,8 @@ function describeWaitReason(
     case "dataExists":
       return [
         `${clusterOf(cause.holder)}, and no leader of that cluster has responded`,
-        "start a majority of that cluster, or recover it from a node with data. To bootstrap a new " +
-          "cluster instead, stop the nodes with data, then restart the empty nodes",
+        "start a majority of that cluster, and see the conditions of its nodes. To bootstrap a " +
+          "new cluster instead, stop the nodes with data, then restart the empty nodes",
       ];
     case "notAdded":
       return [
@@ -238,20 +241,23 @@ function describeGap(gap: Gap): readonly [reason: string, hint: string] {
   }
 }
 
-/** Nodes that reject a connection run. A recovery would drop their writes for no reason. */
+/**
+ * A recovery loses writes, so it is advised only if other disks run in the place of so many voters
+ * that no majority is left. A silent voter may run and have a leader: behind a partition, or on
+ * another transport.
+ */
 function hintsWithoutMajority({ voters, silent, replaced, gap, peers }: Leaderless): string[] {
   // A rejecting address has no id. It may belong to a voter that is counted already.
   const rejectingAddresses = gap?.type === "rejected" ? gap.addresses.length : 0;
   const rejecting = Math.max(countRejecting(silent, peers), rejectingAddresses);
-  const down = silent.length + replaced.length - rejecting;
   const hints = rejecting > 0 ? [REJECTION_HINT] : [];
-  if (2 * down >= voters.length) {
+  if (2 * replaced.length >= voters.length) {
     hints.push(
       "start a majority of the voters with their data, or recover the cluster if that is lost " +
         "(quorate recover)",
     );
-  } else if (down > 0) {
-    hints.push("start the voters that are down, with their data");
+  } else if (silent.length + replaced.length > rejecting) {
+    hints.push(SILENCE_HINT);
   }
   return hints;
 }

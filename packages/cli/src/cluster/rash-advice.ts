@@ -1,0 +1,50 @@
+// Keeps the commands from advising a new cluster while the old one can still work. A recovery or a
+// restore loses writes, and leaves two clusters if the other nodes run.
+
+import type { NodeStatus } from "@quorate/server/http";
+import type { NodeReport } from "./node-reports.ts";
+
+const ADVISES_NEW_CLUSTER = /quorate (recover|restore)\b/;
+const LEADERLESS_CODES = new Set(["QUORATE_NO_LEADER", "QUORATE_NOT_BOOTSTRAPPED"]);
+/** Only a running process causes these errors, at its HTTP port or at its peer port. */
+const REJECTION_CODES: ReadonlySet<string | undefined> = new Set([
+  "QUORATE_UNAUTHENTICATED",
+  "QUORATE_FORBIDDEN",
+  "QUORATE_RATE_LIMITED",
+  "QUORATE_TLS_FAILED",
+  "QUORATE_CLUSTER_MISMATCH",
+  "QUORATE_VERSION_MISMATCH",
+  "QUORATE_DECODE_FAILED",
+]);
+const REACH_HINT =
+  "check that it can reach the other voters, and that all nodes use the same transport";
+
+/**
+ * Replaces that advice in the report of a node without a leader. Call it if the command sees a
+ * leader or a majority, which such a node cannot see.
+ */
+export function withoutRashAdvice(report: NodeReport): NodeReport {
+  if (report.status === undefined) return report;
+  let { diagnosis } = report.status;
+  const conditions = report.status.conditions.map((condition) => {
+    const { code, hint = "" } = condition;
+    if (!LEADERLESS_CODES.has(code) || !ADVISES_NEW_CLUSTER.test(hint)) return condition;
+    diagnosis = diagnosis?.replaceAll(hint, REACH_HINT);
+    return { ...condition, hint: REACH_HINT };
+  });
+  return { ...report, status: { ...report.status, conditions, diagnosis } };
+}
+
+/** True if a node that has sent no status gives another sign that it runs. */
+export function isSeenRunning(
+  id: string,
+  reports: readonly NodeReport[],
+  observers: readonly NodeStatus[],
+): boolean {
+  const { error } = reports.find((report) => report.id === id) ?? {};
+  if (REJECTION_CODES.has(error?.code)) return true;
+  return observers.some(({ members }) => {
+    const { lastError } = members.find((member) => member.id === id) ?? {};
+    return lastError?.current === true && REJECTION_CODES.has(lastError.code);
+  });
+}
