@@ -34,7 +34,11 @@ export type StorageContext = {
 export type TransportRow = {
   /** True if the nodes meet at a broker, so that members need no `peer`. Default false. */
   readonly usesBroker?: boolean;
-  /** If the configuration has a secret, `options.secret` is the list of its secrets. */
+  /**
+   * True if the transport protects its traffic with the secrets of the configuration. It receives
+   * their list as `options.secret`. Default: true for the row `tcp`, and otherwise false.
+   */
+  readonly usesSecret?: boolean;
   readonly create: AdapterFactory<Transport, TransportContext>;
 };
 
@@ -45,6 +49,11 @@ export type TransportContext = {
   /** The addresses of the other named members, by id. `setPeers` reports later changes. */
   readonly peers: Readonly<Record<string, HostPort>>;
 };
+
+/** True if the row with the key `type` receives the secrets of the configuration. */
+export function usesSecret(type: string, { transports }: Adapters): boolean {
+  return transports[type]?.usesSecret ?? type === "tcp";
+}
 
 /** The defaults of `start`, for a program that passes no table. */
 export const defaultAdapters: Adapters = {

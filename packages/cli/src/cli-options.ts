@@ -35,7 +35,13 @@ const honoApp = port("a Hono app", "fetch", "route");
 
 const adapters = exactObject<Adapters>({
   storages: schema.recordOf(callback),
-  transports: schema.recordOf(exactObject({ create: callback, usesBroker: optional(schema.flag) })),
+  transports: schema.recordOf(
+    exactObject({
+      create: callback,
+      usesBroker: optional(schema.flag),
+      usesSecret: optional(schema.flag),
+    }),
+  ),
   codecs: schema.recordOf(callback),
 });
 

@@ -55,7 +55,7 @@ export function checkConfig(
   const peers = checkPeers(settings, { listen, placement }, problems);
   const isDirect = rows !== undefined && rows.transport.usesBroker !== true;
   if (isDirect) requirePeerAddresses(members, problems);
-  const secret = isDirect ? checkSecret(settings, problems) : undefined;
+  const secret = isDirect ? checkSecret(settings, adapters, problems) : undefined;
   const { data } = settings;
   if (rows === undefined || data === undefined) throw problems.toError();
   problems.throwIfAny();

@@ -37,6 +37,7 @@ export function checkOptionsOfStart(parsed: Parsed, problems: Problems): Placeme
     id: "Select one of the members with --id ID or QUORATE_ID.",
     members: "Without both, a service needs peers.",
     ...(!("secret" in options) && { secret: OTHER_PROTECTIONS }),
+    ...(parsed.settings.secretFile !== undefined && { secret: "The key secretFile sets secret." }),
   };
   return problems.collect(() => checkCombinations(options), furtherHints);
 }

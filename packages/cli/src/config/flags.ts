@@ -35,26 +35,42 @@ export function configOptions(): readonly Option[] {
   ];
 }
 
-/**
- * Merges the three sources of a configuration. Key by key, a flag overrides a variable, and a
- * variable overrides the file. Throws `QUORATE_CONFIG_INVALID` if a variable cannot be parsed.
- */
+/** The keys that each source of a configuration sets. */
+export type Sources = Readonly<Record<"file" | "variables" | "flags", Unchecked>>;
+
+/** Merges the three sources of a configuration. Throws the errors of `readSources`. */
 export function override(file: Unchecked, env: Environment, flags: Unchecked): Unchecked {
+  return mergeSources(readSources(file, env, flags));
+}
+
+/** Throws `QUORATE_CONFIG_INVALID` if a variable cannot be parsed, unless a flag overrides it. */
+export function readSources(file: Unchecked, env: Environment, flags: Unchecked): Sources {
   const problems = new Problems("environment");
-  let merged = withSections(file);
-  for (const key of configKeys) {
-    const value = flags[flagOf(key).attributeName()] ?? readVariable(key, env, problems);
-    if (value === undefined) continue;
-    // The keys of the file's transport do not apply to another transport. This drops no flag or
-    // variable, because `type` is the first key of its section.
-    const valueInFile = valueAt(file, key.path);
-    if (key.name === "transport.type" && valueInFile !== undefined && valueInFile !== value) {
-      merged = { ...merged, transport: {} };
-    }
-    merged = withValue(merged, key.path, value);
-  }
+  const ofOverridden = new Problems("environment");
+  const flagFor = (key: ConfigKey): unknown => flags[flagOf(key).attributeName()];
+  const variables = withKeys({}, (key) =>
+    readVariable(key, env, flagFor(key) === undefined ? problems : ofOverridden),
+  );
   problems.throwIfAny();
-  return merged;
+  return { file: withSections(file), variables, flags: withKeys({}, flagFor) };
+}
+
+/** Key by key, a flag overrides a variable, and a variable overrides the file. */
+export function mergeSources({ file, variables, flags }: Sources): Unchecked {
+  return withKeys(file, ({ path }) => {
+    const ofFlag = valueAt(flags, path);
+    return ofFlag === undefined ? valueAt(variables, path) : ofFlag;
+  });
+}
+
+/** Returns a copy of `base` with each key for which `valueOf` has a value. */
+function withKeys(base: Unchecked, valueOf: (key: ConfigKey) => unknown): Unchecked {
+  let result = base;
+  for (const key of configKeys) {
+    const value = valueOf(key);
+    if (value !== undefined) result = withValue(result, key.path, value);
+  }
+  return result;
 }
 
 /** Moves a key such as `"admin": 8101` into its section. A duplicate stays, and is rejected. */

@@ -1,6 +1,7 @@
 // The entry to the configuration. Loading has four steps:
 //
-// 1. flags.ts merges the file, the environment variables and the flags.
+// 1. flags.ts merges the file, the environment variables and the flags, except for the keys that
+//    leftovers.ts removes.
 // 2. parse.ts checks each key against schema.ts, or against its row in a library.
 // 3. check.ts applies the rules that involve several keys, and parses the addresses.
 // 4. ../service/compose.ts lets each adapter check its section. The caller takes this step.
@@ -10,23 +11,36 @@ import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { type Adapters, defaultAdapters } from "../adapters.ts";
 import { checkConfig } from "./check.ts";
 import { hasRandomId } from "./combinations.ts";
-import { type Environment, misspelledVariables, override } from "./flags.ts";
+import { type Environment, mergeSources, misspelledVariables, readSources } from "./flags.ts";
 import { isObject, type Unchecked, valueAt, withValue } from "./json.ts";
 import { configKeys } from "./keys.ts";
+import { withoutLeftovers } from "./leftovers.ts";
 import { Problems, seeExample } from "./problems.ts";
 import type { CheckedConfig } from "./types.ts";
 
 /** The variables and the adapters of the program. */
-type Program = { readonly env?: Environment; readonly adapters?: Adapters | undefined };
+type Program = { readonly env: Environment; readonly adapters: Adapters };
+
+/** The keys of all sources, the name of those sources for errors, and the warnings so far. */
+type Merged = {
+  readonly keys: Unchecked;
+  readonly source: string;
+  readonly warnings: readonly string[];
+};
 
 /** Reads and checks the configuration of one node. Throws the errors of `checkConfig`. */
 export function loadConfig(
   file: string | undefined,
   flags: Unchecked,
-  { env = process.env, adapters }: Program = {},
+  {
+    env = process.env,
+    adapters = defaultAdapters,
+  }: { env?: Environment; adapters?: Adapters | undefined } = {},
 ): CheckedConfig {
-  const load = (): CheckedConfig =>
-    checkMerged(override(loadRaw(file), env, flags), file, { env, adapters });
+  const load = (): CheckedConfig => {
+    const merged = merge(file, flags, { env, adapters });
+    return checkMerged(merged, adapters);
+  };
   return file === undefined ? load() : { ...load(), source: { file, load } };
 }
 
@@ -34,16 +48,16 @@ export function loadConfig(
  * Reads a configuration that all nodes may share. If it has members but no id, `isShared` is true
  * and `checked` has the configuration of each member. Throws the errors of `checkConfig`.
  */
-export function loadConfigs(
-  file: string | undefined,
-  flags: Unchecked,
-  program: Required<Program>,
-) {
-  const merged = override(loadRaw(file), program.env, flags);
-  const memberIds = isObject(merged["members"]) ? Object.keys(merged["members"]) : [];
-  const isShared = merged["id"] === undefined && memberIds.length > 0;
-  const ids = isShared ? memberIds : [merged["id"]];
-  return { checked: ids.map((id) => checkMerged({ ...merged, id }, file, program)), isShared };
+export function loadConfigs(file: string | undefined, flags: Unchecked, program: Program) {
+  const merged = merge(file, flags, program);
+  const { keys } = merged;
+  const memberIds = isObject(keys["members"]) ? Object.keys(keys["members"]) : [];
+  const isShared = keys["id"] === undefined && memberIds.length > 0;
+  const ids = isShared ? memberIds : [keys["id"]];
+  const checked = ids.map((id) =>
+    checkMerged({ ...merged, keys: { ...keys, id } }, program.adapters),
+  );
+  return { checked, isShared };
 }
 
 /** Reads a file and checks only that it is a JSON object. Throws `QUORATE_CONFIG_INVALID`. */
@@ -65,15 +79,20 @@ export function loadRaw(file: string | undefined): Unchecked {
   throw new QuorateError<string>({ code: "QUORATE_CONFIG_INVALID", message, hint: seeExample });
 }
 
-function checkMerged(
-  merged: Unchecked,
-  file: string | undefined,
-  { env, adapters = defaultAdapters }: Required<Program>,
-): CheckedConfig {
-  const hasVariables = Object.keys(override({}, env, {})).length > 0;
-  const source = `${file ?? "command line"}${hasVariables ? " and QUORATE_… variables" : ""}`;
-  const checked = checkConfig(fillInId(merged, source, adapters), source, { adapters });
-  return { ...checked, warnings: [...checked.warnings, ...misspelledVariables(env)] };
+function merge(file: string | undefined, flags: Unchecked, { env, adapters }: Program): Merged {
+  const given = readSources(loadRaw(file), env, flags);
+  const { sources, warnings } = withoutLeftovers(given, adapters);
+  const hasVariables = Object.keys(given.variables).length > 0;
+  return {
+    keys: mergeSources(sources),
+    source: `${file ?? "command line"}${hasVariables ? " and QUORATE_… variables" : ""}`,
+    warnings: [...warnings, ...misspelledVariables(env)],
+  };
+}
+
+function checkMerged({ keys, source, warnings }: Merged, adapters: Adapters): CheckedConfig {
+  const checked = checkConfig(fillInId(keys, source, adapters), source, { adapters });
+  return { ...checked, warnings: [...checked.warnings, ...warnings] };
 }
 
 /**

@@ -4,14 +4,24 @@
 import { readFileSync } from "node:fs";
 import { readSecrets } from "@quorate/connection";
 import { codeOf } from "@quorate/contracts";
+import { type Adapters, usesSecret } from "../adapters.ts";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 
 /** Returns the secrets in their order, or undefined if neither key has a valid value. */
 export function checkSecret(
-  { secret, secretFile }: Settings,
+  { secret, secretFile, transport }: Settings,
+  adapters: Adapters,
   problems: Problems,
 ): readonly string[] | undefined {
+  if ((secret ?? secretFile) !== undefined && !usesSecret(transport.type, adapters)) {
+    problems.add({
+      path: secret === undefined ? "secretFile" : "secret",
+      message: `would have no effect: the transport "${transport.type}" takes no secret`,
+      hint: "Remove it. If the transport protects its traffic with it, set usesSecret in its row.",
+    });
+    return undefined;
+  }
   if (secretFile === undefined) {
     if (secret === undefined || problems.has("secret")) return undefined;
     return problems.collect(() => readSecrets(secret));

@@ -44,15 +44,6 @@ test("flags override variables, variables override the file, and the id complete
   });
 });
 
-test("another transport than that of the file replaces its keys, and the same one keeps them", () => {
-  const transport = { type: "tcp", insecure: true };
-  const env = { QUORATE_TRANSPORT: "nats", QUORATE_TRANSPORT_SERVERS: "nats://localhost" };
-  expect(override({ transport }, env, {})).toEqual({
-    transport: { type: "nats", servers: ["nats://localhost"] },
-  });
-  expect(override({ transport }, { QUORATE_TRANSPORT: "tcp" }, {})).toEqual({ transport });
-});
-
 test("the error for a missing id names the flag and the variable", () => {
   const hint = expect.stringContaining("--id ID or QUORATE_ID");
   expect(() => loadConfig(file, {}, { env: {}, adapters })).toThrow(

@@ -1,0 +1,121 @@
+// A flag or a variable swaps the transport, while the keys of the old transport stay in place.
+
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { memoryNetwork } from "@quorate/memory";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
+import type { Adapters } from "../../src/adapters.ts";
+import type { Unchecked } from "../../src/config/json.ts";
+import { loadConfig } from "../../src/config/load.ts";
+import { adapters as ours } from "../support/adapters.ts";
+
+const create = () => memoryNetwork().transport("n1");
+const adapters: Adapters = {
+  ...ours,
+  transports: { ...ours.transports, open: { create }, closed: { create, usesSecret: true } },
+};
+const directory = temporaryDirectory();
+const secret = Buffer.alloc(32, "0123456789abcdefghijklmnopqrstuv").toString("base64");
+const secretFile = join(directory, "secret");
+writeFileSync(secretFile, secret);
+
+const tls = { ca: "ca.pem", cert: "n1.pem", key: "n1.key" };
+const tlsFlags = { transportTlsCa: tls.ca, transportTlsCert: tls.cert, transportTlsKey: tls.key };
+const tlsVariables = {
+  QUORATE_TRANSPORT_TLS_CA: tls.ca,
+  QUORATE_TRANSPORT_TLS_CERT: tls.cert,
+  QUORATE_TRANSPORT_TLS_KEY: tls.key,
+};
+const nats = { type: "nats", servers: ["nats://127.0.0.1:4222"] };
+const natsFlags = { transportType: "nats", transportServers: nats.servers };
+
+type Given = { file?: Unchecked; env?: Record<string, string>; flags?: Unchecked };
+
+function load({ file = {}, env = {}, flags = {} }: Given) {
+  const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
+  const path = join(directory, "cluster.json");
+  writeFileSync(path, JSON.stringify({ id: "n1", data: "data", members, ...file }));
+  const { config, warnings } = loadConfig(path, flags, { env, adapters });
+  return { transport: config.transport, warnings };
+}
+
+const secrets: readonly [string, Given][] = [
+  ["QUORATE_SECRET has no effect", { env: { QUORATE_SECRET: secret } }],
+  ["QUORATE_SECRET_FILE has no effect", { env: { QUORATE_SECRET_FILE: secretFile } }],
+  ["secret in the file has no effect", { file: { secret } }],
+  ["secretFile in the file has no effect", { file: { secretFile } }],
+];
+const protections: readonly [string, Given][] = [
+  ...secrets,
+  ["in the file: transport.tls", { file: { transport: { type: "tcp", tls } } }],
+  ["in the file: transport.tls", { file: { transport: { tls } } }],
+  ["in the file: transport.insecure", { file: { transport: { insecure: true } } }],
+  ["in the variables: transport.tls", { env: tlsVariables }],
+];
+
+test.each(protections)("a swap to a broker warns: %s", (warning, given) => {
+  const warnings = [expect.stringContaining(warning)];
+  expect(load({ ...given, flags: natsFlags })).toEqual({ transport: nats, warnings });
+});
+
+test.each(protections)("a swap to a further row warns: %s", (warning, given) => {
+  expect(load({ ...given, flags: { transportType: "open" } })).toEqual({
+    transport: { type: "open" },
+    warnings: [expect.stringContaining(warning)],
+  });
+});
+
+test.each<[string, Given]>([
+  ...secrets,
+  ["insecure in the file has no effect", { file: { transport: { insecure: true } } }],
+])("a swap to TLS warns: %s", (warning, given) => {
+  expect(load({ ...given, flags: tlsFlags })).toEqual({
+    transport: { type: "tcp", tls },
+    warnings: [expect.stringContaining(warning)],
+  });
+});
+
+test.each(secrets)("a row with usesSecret receives the secret, where otherwise %s", (_, given) => {
+  expect(load({ ...given, flags: { transportType: "closed" } })).toEqual({
+    transport: { type: "closed", secret: [secret] },
+    warnings: [],
+  });
+});
+
+test("the variable only causes a warning beside a broker in the file", () => {
+  expect(load({ file: { transport: nats }, env: { QUORATE_SECRET: secret } })).toEqual({
+    transport: nats,
+    warnings: [expect.stringContaining("only the broker's accounts and TLS protect")],
+  });
+});
+
+test("the way back ignores the broker of the file, and uses the secret", () => {
+  const given = { file: { transport: nats }, env: { QUORATE_SECRET: secret } };
+  expect(load({ ...given, flags: { transportType: "tcp" } })).toEqual({
+    transport: { type: "tcp", secret: [secret] },
+    warnings: [expect.stringContaining("transport.servers")],
+  });
+});
+
+test.each<Given>([
+  { file: { transport: { ...nats, tls } }, flags: { transportType: "nats" } },
+  { file: { transport: nats }, env: tlsVariables, flags: { transportType: "nats" } },
+  {
+    file: { transport: { type: "tcp" } },
+    env: { QUORATE_TRANSPORT: "nats", ...tlsVariables },
+    flags: natsFlags,
+  },
+  { flags: { ...natsFlags, ...tlsFlags } },
+])("the certificates for a broker are kept: %#", (given) => {
+  expect(load(given)).toEqual({ transport: { ...nats, tls }, warnings: [] });
+});
+
+test.each<[Given, RegExp]>([
+  [{ file: { secret, transport: nats } }, /secret and transport exclude each other/],
+  [{ file: { secretFile, transport: nats } }, /secret and transport exclude each other/],
+  [{ flags: { ...natsFlags, secret } }, /secret and transport exclude each other/],
+  [{ file: { secret, transport: { type: "open" } } }, /"open" takes no secret/],
+])("a secret that is given together with its transport is rejected: %#", (given, message) => {
+  expect(() => load(given)).toThrow(message);
+});

@@ -1,0 +1,45 @@
+// The swap of the transport with the flags of docs/operate/settings.md, with a secret.
+
+import { randomBytes } from "node:crypto";
+import { NatsServer } from "@quorate/transport-nats/test-server";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { Site, until } from "../../src/service/site.ts";
+
+const ids = ["n1", "n2", "n3"];
+
+test("a cluster with a secret moves to NATS and back", { timeout: 240_000 }, async () => {
+  vi.stubEnv("QUORATE_SECRET", randomBytes(32).toString("base64"));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await using broker = await NatsServer.start();
+  const site = await Site.create();
+  const httpOf = (id: string): string => site.addressOf(id).http.replace("https", "http");
+  const members = ids.map((id) => [id, { peer: site.addressOf(id).peer, http: httpOf(id) }]);
+  site.env["QUORATE_ENDPOINTS"] = ids.map(httpOf).join(",");
+  site.configure("~/cluster.json", {
+    data: site.path("~/{id}"),
+    members: Object.fromEntries(members),
+  });
+  const restart = async (id: string, ...flags: readonly string[]): Promise<void> => {
+    // A leader without a successor would take 10 s to stop.
+    await site.stop([id], "SIGKILL");
+    await site.start([id], "~/cluster.json", ...flags);
+  };
+  const nats = `--transport nats --transport-servers ${broker.url} --transport-subject-prefix prod`;
+  await site.start(ids, "~/cluster.json");
+  await site.quorate("members wait");
+  await site.quorate("counter add hits");
+
+  await restart("n1", nats);
+  expect(site.logs["n1"]).toContain("QUORATE_SECRET has no effect");
+  await until(() => site.logs["n1"]?.includes("reaches 1 of 3 voters") === true);
+  const status = await site.quorate("status");
+  const doctor = await site.quorate("doctor", /Cause/);
+  expect(status).toMatch(/^n1 .* nats .*\nn2 .* tcp\b.*\nn3 .* tcp\b/m);
+  expect(doctor).toMatch(/^Cause: .*different transports: nats on n1; tcp on n2, n3/);
+  expect(status + doctor + site.logs["n1"]).not.toMatch(/\brecover\b/);
+
+  for (const id of ["n2", "n3"]) await restart(id, nats);
+  expect(await site.quorate("counter add hits")).toBe("2\n");
+  for (const id of ids) await restart(id);
+  expect(await site.quorate("counter add hits")).toBe("3\n");
+});
