@@ -5,31 +5,14 @@ import { randomBytes } from "node:crypto";
 import { parseHostPort } from "@quorate/contracts/adapter-kit";
 import type { InitialVoter } from "@quorate/raft";
 import { parseHttpAddress, urlOf } from "@quorate/server/internal";
-import { type Command, Option } from "commander";
+import type { Command } from "commander";
 import type { NewCluster } from "../offline/new-cluster.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { addAddresses, addOutputOption, type Addresses, requireName } from "../program/options.ts";
 import { pointText } from "../program/time.ts";
+import type { SettingsFlags } from "./node-settings.ts";
 
-export type NodeFlags = Addresses & {
-  readonly id?: string;
-  readonly data: string;
-  readonly cluster?: string;
-};
-
-/** Returns the option `--data`, with the default that `start` and `openDatabase` have. */
-export function dataOption({ io }: Cli, description: string): Option {
-  const directory = io.env["QUORATE_DATA"] || "./data";
-  const option = new Option("--data <directory>", description);
-  return option.default(directory, "QUORATE_DATA, or ./data");
-}
-
-/** Returns the directory in `--data`. The variable of a service may contain `{id}`. */
-export function directoryOf({ data, id }: NodeFlags): string {
-  const directory = id === undefined ? data : data.replaceAll("{id}", id);
-  if (directory !== ":memory:" && !directory.includes("{id}")) return directory;
-  throw new UsageError(`${data} is not a directory`, "Name the data directory with --data.");
-}
+export type NodeFlags = Addresses & SettingsFlags & { readonly cluster?: string };
 
 export function addInitialVoterOptions(command: Command): Command {
   command
@@ -93,14 +76,17 @@ export function report(
     "  4. For each of the others: quorate members add ID --peer … --http … --wait",
     "     quorate status shows the complete command for each of them.",
   ];
+  const moving =
+    "     To keep its configuration, move the directory into the place of its old one.";
   const withPeers = [
     '  3. Start one node with this directory, and with "peers" or your broker.',
-    "     To keep its configuration, move the directory into the place of its old one.",
+    ...(created.isMovable ? [moving] : []),
     "  4. Start the others with empty directories. They join by themselves.",
   ];
   const lines = [
     `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,
     ...describeContent(created),
+    ...describeStorage(created),
     "Next steps:",
     "  1. Stop all nodes of the old cluster, and move their data directories away.",
     "  2. If you use locks, wait for their longest time to live, or stop all their holders.",
@@ -109,6 +95,16 @@ export function report(
     ...(from === undefined || cluster === from.cluster ? [] : renaming),
   ];
   cli.report({ cluster, id, ...created }, `${lines.join("\n")}\n`);
+}
+
+function describeStorage({ storage, isMovable }: NewCluster): readonly string[] {
+  const selection = storage === "file" ? [] : [`Start its node with the storage "${storage}".`];
+  if (isMovable) return selection;
+  return [
+    ...selection,
+    "The storage keeps the data outside the directory. Do not move the directory,",
+    "and give the node the same path and the same section storage as this command had.",
+  ];
 }
 
 function describeContent({ from, clusterId }: NewCluster): readonly string[] {

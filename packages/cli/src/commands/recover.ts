@@ -1,37 +1,47 @@
 // The command `recover`. After the loss of a majority, it creates a new cluster from the data of
 // one stopped node.
 
+import { resolve } from "node:path";
 import type { InitialVoter } from "@quorate/raft";
+import type { Adapters } from "../adapters.ts";
+import { loadRaw } from "../config/load.ts";
 import type { Origin } from "../offline/new-cluster.ts";
 import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import {
   addInitialVoterOptions,
-  dataOption,
-  directoryOf,
   firstNodeOf,
   type NodeFlags,
   noteRandomId,
   report,
 } from "./first-node.ts";
+import { addSettingsOptions, readSettings, storageSectionOf } from "./node-settings.ts";
 
-type RecoverFlags = NodeFlags & { readonly into: string; readonly yes?: true };
+type RecoverFlags = NodeFlags & {
+  readonly into: string;
+  readonly intoConfig?: string;
+  readonly yes?: true;
+};
 
-export function addRecoverCommand(cli: Cli): void {
-  addInitialVoterOptions(cli.program.command("recover"))
-    .description(
-      "create a new cluster from the data of one stopped node, if a majority is lost for good",
-    )
-    .addOption(dataOption(cli, "data directory of the stopped node; it is not changed"))
+export function addRecoverCommand(cli: Cli, adapters: Adapters): void {
+  const command = addInitialVoterOptions(cli.program.command("recover")).description(
+    "create a new cluster from the data of one stopped node, if a majority is lost for good",
+  );
+  addSettingsOptions(command, {
+    data: "data directory of the stopped node; its data is not changed",
+    storage: "storage of that node (default: QUORATE_STORAGE, --config, or as in the directory)",
+  })
     .requiredOption("--into <directory>", "directory to create; it must not exist yet")
+    .option("--into-config <file>", "file with the new node's section storage (default: the old)")
     .option("--yes", "create the new cluster; otherwise, only print the consequences")
-    .action((flags: RecoverFlags) => recover(cli, flags));
+    .action((flags: RecoverFlags) => recover(cli, adapters, flags));
 }
 
-async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
+async function recover(cli: Cli, adapters: Adapters, flags: RecoverFlags): Promise<void> {
   const node = await firstNodeOf(flags);
-  const { readOrigin, recoverInto } = await import("../offline/new-cluster.ts");
-  const origin = await readOrigin(directoryOf(flags), flags.into);
+  const places = await placesOf(cli, adapters, flags);
+  const { readOrigin, recoverCluster } = await import("../offline/new-cluster.ts");
+  const origin = await readOrigin(places.old, flags.into);
   const initialVoter = { ...node, cluster: flags.cluster ?? origin.cluster };
   cli.learnNames(origin.names);
   cli.io.stderr(cli.forPeople(describeRisks(origin, initialVoter)));
@@ -41,8 +51,23 @@ async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
     cli.exitCode = exitCodes.usage;
     return;
   }
-  const created = await recoverInto(flags.into, directoryOf(flags), initialVoter);
+  const { rejectUsed } = await import("../offline/new-directory.ts");
+  // The copy of the old data can take minutes, so a wrong target is reported first.
+  await rejectUsed(resolve(flags.into));
+  const created = await recoverCluster(places, initialVoter);
   report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });
+}
+
+async function placesOf(cli: Cli, adapters: Adapters, flags: RecoverFlags) {
+  const { selectStorage, selectStorageOf } = await import("../offline/selected-storage.ts");
+  const { directory, section } = readSettings(cli, flags);
+  const storage = await selectStorageOf(directory, adapters, section);
+  const { type = storage.type, options } =
+    flags.intoConfig === undefined ? section : storageSectionOf(loadRaw(flags.intoConfig));
+  return {
+    old: { directory, storage },
+    into: { directory: flags.into, storage: selectStorage(adapters, { type, options }) },
+  };
 }
 
 function describeRisks(from: Origin, { cluster, id }: InitialVoter): string {

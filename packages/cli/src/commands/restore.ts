@@ -6,45 +6,41 @@ import { resolve } from "node:path";
 import { DEFAULT_CLUSTER } from "@quorate/raft/internal";
 import { type Command, Option } from "commander";
 import { isUrl } from "quorate/internal";
-import { storageTypes } from "../config/schema.ts";
+import type { Adapters } from "../adapters.ts";
 import type { Source } from "../offline/source.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { wholeNumber } from "../program/options.ts";
 import { progressPrinter } from "../program/progress.ts";
 import { bytesText } from "../program/table.ts";
 import { parseTime, pointText } from "../program/time.ts";
-import type { StorageType } from "../offline/storages.ts";
 import { defaultArchive } from "./archive.ts";
 import {
   addInitialVoterOptions,
-  dataOption,
-  directoryOf,
   firstNodeOf,
   type NodeFlags,
   noteRandomId,
   report,
 } from "./first-node.ts";
+import { addSettingsOptions, readSettings } from "./node-settings.ts";
 
 type Flags = NodeFlags & {
-  readonly storageType: StorageType;
   readonly at?: Date;
   readonly index?: number;
   readonly clusterId?: string;
   readonly to?: string;
 };
 
-const flagsOfNode = ["data", "storageType", "id", "cluster", "peer", "http", "client"];
+const flagsOfNode = ["config", "data", "storageType", "id", "cluster", "peer", "http", "client"];
 
-export function addRestoreCommand(cli: Cli, snapshot: Command): void {
-  defineRestore(cli, cli.program.command("restore"));
+export function addRestoreCommand(cli: Cli, snapshot: Command, adapters: Adapters): void {
+  defineRestore(cli, cli.program.command("restore"), adapters);
   // Users of etcd look for it beside `snapshot save`.
-  defineRestore(cli, snapshot.command("restore", { hidden: true }));
+  defineRestore(cli, snapshot.command("restore", { hidden: true }), adapters);
 }
 
-function defineRestore(cli: Cli, command: Command): void {
+function defineRestore(cli: Cli, command: Command, adapters: Adapters): void {
   const at = new Option("--at <time>", "time in the archive, such as 2027-01-15T09:41Z");
   const to = new Option("--to <file>", "write an ordinary SQLite file instead of a new cluster");
-  const storageType = new Option("--storage-type <type>", "storage of the new node");
   command
     .argument(
       "[source]",
@@ -54,31 +50,36 @@ function defineRestore(cli: Cli, command: Command): void {
     .addOption(at.argParser(parseTime).conflicts("index"))
     .option("--index <index>", "last entry to restore (default: the archive's end)", wholeNumber(1))
     .option("--cluster-id <id>", "the old cluster, if the archive has a fork")
-    .addOption(dataOption(cli, "directory to create; it must be missing or empty"))
-    .addOption(to.conflicts(flagsOfNode))
-    .addOption(storageType.choices(storageTypes).default("file"));
+    .addOption(to.conflicts(flagsOfNode));
+  addSettingsOptions(command, {
+    data: "directory to create; it must be missing or empty",
+    storage: "storage of the new node (default: QUORATE_STORAGE, --config, or file)",
+  });
   addInitialVoterOptions(command).action((source: string | undefined, flags: Flags) => {
     const location = source ?? defaultArchive(cli);
     return flags.to === undefined
-      ? restoreCluster(cli, location, flags)
+      ? restoreCluster(cli, location, { ...flags, adapters })
       : restoreFile(cli, location, { ...flags, to: flags.to });
   });
 }
 
-async function restoreCluster(cli: Cli, location: string, flags: Flags): Promise<void> {
+async function restoreCluster(cli: Cli, location: string, flags: Flags & { adapters: Adapters }) {
   const node = await firstNodeOf(flags);
-  const directory = directoryOf(flags);
-  const { rejectUsed, restoreInto, restoreSqliteFile } = await import("../offline/new-cluster.ts");
+  const { directory, section } = readSettings(cli, flags);
+  const { selectStorage } = await import("../offline/selected-storage.ts");
+  const into = { directory, storage: selectStorage(flags.adapters, section) };
+  const { rejectUsed } = await import("../offline/new-directory.ts");
+  const { restoreInto, restoreSqliteFile } = await import("../offline/new-cluster.ts");
   // The listing of an archive can take minutes, so a wrong target is reported first.
   await rejectUsed(resolve(directory));
   const source = await openSource(cli, location, flags);
   noteRandomId(cli, flags);
   const cluster = flags.cluster ?? source?.cluster ?? DEFAULT_CLUSTER;
-  const initialVoter = { ...node, cluster, type: flags.storageType };
+  const initialVoter = { ...node, cluster };
   const created =
     source === undefined
-      ? await restoreSqliteFile(directory, location, initialVoter)
-      : await restoreInto(directory, source, initialVoter);
+      ? await restoreSqliteFile(into, location, initialVoter)
+      : await restoreInto(into, source, initialVoter);
   report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });
 }
 

@@ -157,9 +157,6 @@ const http = section({
   ...entriesOf(httpLimitOptions),
 });
 
-/** The storages whose files the command line can handle itself: see ../offline/storages.ts. */
-export const storageTypes = ["file", "sqlite"] as const;
-
 const storage = adapterSection({
   type: v.optional(described(text("type"), "storage of the log and the snapshots"), "file"),
 });

@@ -24,11 +24,11 @@ function checkDirectory(path: string): void {
     throw new UsageError(`${path} is a file, not an archive`, hint);
   }
   const names = readdirSync(path).toSorted();
-  if (names.some((name) => isFolderOfCluster(join(path, name)))) return;
   if (markedKind(names) !== undefined) {
     const hint = `To use its data, run quorate recover --data ${path} --into NEW_DIRECTORY`;
     throw new UsageError(`${path} is the data directory of a node, not an archive`, hint);
   }
+  if (names.some((name) => isFolderOfCluster(join(path, name)))) return;
   const backup = names.findLast((name) => /\.(snapshot|db|sqlite3?)$/.test(name));
   if (backup !== undefined) {
     const hint = `Name one of its files, as in quorate restore ${join(path, backup)}`;

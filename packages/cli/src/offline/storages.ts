@@ -1,11 +1,12 @@
-// The two storages whose files the command line can read and write without a node. A running node
-// takes its storage from the table of its program instead: see ../adapters.ts.
+// The two storages whose files the command line knows. It uses any other storage only through its
+// ports: see selected-storage.ts.
 
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
 import { markerFileName } from "@quorate/contracts/adapter-kit";
+import { originOf } from "@quorate/contracts/internal";
+import type { NodeStores } from "@quorate/raft";
 import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
-import { storageTypes } from "../config/schema.ts";
 import { UsageError } from "../program/cli.ts";
 
 // For commands that inspect a data directory.
@@ -20,6 +21,7 @@ export {
 } from "@quorate/storage-file";
 export { checkNoWalIsMissing, DatabaseFolder } from "@quorate/storage-file/internal";
 
+const storageTypes = ["file", "sqlite"] as const;
 export type StorageType = (typeof storageTypes)[number];
 
 /**
@@ -66,11 +68,34 @@ export function storageTypeOf(directory: string, names: readonly string[]): Stor
   throw new UsageError(
     `${directory} contains ${found}; this command cannot read that data`,
     "Check that this is the data directory of a node, and keep it. " +
-      "With a storage other than file and sqlite, run quorate backup while the node runs.",
+      "For another storage, run recover with the command of its service, and with --storage or " +
+      "--config. The commands log show and log verify read only the storage file.",
   );
 }
 
-type Stores = AsyncDisposable & { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
+/**
+ * Returns the type of stores that are our own, unwrapped, and in this directory. The key of their
+ * row does not tell, because a program may give any key to any storage.
+ */
+export function ownTypeOf(
+  { storage, snapshots }: NodeStores,
+  directory: string,
+): StorageType | undefined {
+  const isCreatedBy = (name: string, store: object): boolean => {
+    const origin = originOf(store);
+    return origin?.export === name && Object(origin.options).directory === directory;
+  };
+  return storageTypes.find(
+    (type) =>
+      isCreatedBy(`${type}LogStorage`, storage) &&
+      isCreatedBy(`${type}SnapshotStore`, snapshots.store),
+  );
+}
+
+export type Stores = AsyncDisposable & {
+  readonly storage: LogStorage;
+  readonly snapshots: SnapshotStore;
+};
 
 /** Creates the stores for a directory without opening them. */
 export function storesIn(type: StorageType, directory: string): Stores {
@@ -82,7 +107,7 @@ export function storesIn(type: StorageType, directory: string): Stores {
   }
 }
 
-function storesOf(storage: LogStorage, snapshots: SnapshotStore): Stores {
+export function storesOf(storage: LogStorage, snapshots: SnapshotStore): Stores {
   const close = async (): Promise<void> => {
     await Promise.allSettled([storage.close(), snapshots.close()]);
   };

@@ -91,8 +91,8 @@ async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): P
   addSnapshotCommands(cli, snapshot);
   addDiskCommands(cli, snapshot);
   addArchiveCommands(cli);
-  addRestoreCommand(cli, snapshot);
-  addRecoverCommand(cli);
+  addRestoreCommand(cli, snapshot, adapters);
+  addRecoverCommand(cli, adapters);
   addTlsCommands(cli);
   addTokenCommands(cli);
   if (startsNodes) addConfigCommands(cli, adapters);

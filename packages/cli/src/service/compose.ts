@@ -51,10 +51,17 @@ export async function composeTransport(checked: CheckedConfig): Promise<Transpor
   return create(checked, "transport", () => rows.transport.create(context));
 }
 
-/** Calls a row. The error of an adapter names only its option, so this adds the section. */
-async function create<Adapter>(
+function create<Adapter>(
   { config, source }: CheckedConfig,
   section: keyof Rows,
+  callRow: () => Adapter | Promise<Adapter>,
+): Promise<Adapter> {
+  return createAdapter({ section, type: config[section].type, file: source?.file }, callRow);
+}
+
+/** Calls a row. The error of an adapter names only its option, so this adds the section. */
+export async function createAdapter<Adapter>(
+  { section, type, file }: { section: keyof Rows; type: string; file?: string | undefined },
   callRow: () => Adapter | Promise<Adapter>,
 ): Promise<Adapter> {
   try {
@@ -63,10 +70,10 @@ async function create<Adapter>(
     check(results[section], { name: "result", value: adapter, hint });
     return adapter;
   } catch (cause) {
-    const file = source === undefined ? "" : `${source.file}: `;
+    const prefix = file === undefined ? "" : `${file}: `;
     throw new QuorateError<string>({
       code: "QUORATE_CONFIG_INVALID",
-      message: `${file}${section} "${config[section].type}": ${messageOf(cause)}`,
+      message: `${prefix}${section} "${type}": ${messageOf(cause)}`,
       hint: isQuorateError(cause) ? cause.hint : `Correct the section "${section}".`,
       cause,
     });

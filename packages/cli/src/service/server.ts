@@ -12,13 +12,13 @@ import type { State } from "@quorate/state";
 import type { DestinationStream, Logger } from "pino";
 import { startOptions } from "quorate/internal";
 import { AccessFiles } from "./access-files.ts";
-import { composeStores, composeTransport } from "./compose.ts";
-import { DatabaseFolder } from "../offline/storages.ts";
+import { composeTransport } from "./compose.ts";
 import { offeredRows } from "../config/library-options.ts";
 import type { CheckedConfig, Config, Member } from "../config/types.ts";
 import { createLogger, nodeLoggerOf } from "./log.ts";
 import { makeStoreFilesPrivate } from "./private-files.ts";
 import { type RunningService, type ServiceDefinition, startService } from "./start-service.ts";
+import { type ClaimedStores, claimStores } from "./stores.ts";
 
 export type ServerDefinition<S extends State> = ServiceDefinition<S> & {
   /** Returns the transport that the node uses in place of the configured transport. */
@@ -67,16 +67,20 @@ export async function startServer<S extends State>(
   // Audit lines and `ready` are written at every `log.level`.
   const audit = logger.child({}, { level: "info" });
   const access = new AccessFiles(checked, audit, monitor);
+  let stores: ClaimedStores | undefined;
   let service: RunningService<S>;
   try {
     await access.load();
     const transport = await composeTransport(checked);
+    monitor.transportName = transport.name ?? config.transport.type;
+    stores = await claimStores(checked, storeListenersOf(logger, destination));
     service = await startService(definition, {
       ...sharedOptionsOf(config),
       ...placeOptionsOf(config),
       name: nameForHost(hostname()),
       version: definition.version,
-      ...(await storeOptionsOf(checked, logger)),
+      storage: stores.storage,
+      snapshots: { ...stores.snapshots, ...config.snapshots },
       transport: wrapTransport(transport),
       ...portOptionsOf(config, access, logger),
       access: config.access,
@@ -91,32 +95,46 @@ export async function startServer<S extends State>(
     });
   } catch (error) {
     access.close();
+    await stores?.release();
     throw error;
   }
+  // The node works without the marker, for example on a full disk.
+  await stores.mark().catch((err: unknown) => logger.warn({ err }, "directoryNotMarked"));
   access.follow(service);
   const identity = { nodeId: service.node.id, version: definition.version };
   audit.info({ ...readyFieldsOf(checked, service), ...identity }, "ready");
 
-  let closing: Promise<void> | undefined;
-  const stop = async (): Promise<void> => {
-    logger.info("stopping");
-    access.close();
-    await service.close();
-    logger.info("stopped");
-  };
-  const close = (): Promise<void> => (closing ??= stop());
   const { url = "", clientUrl } = service;
+  const close = closeOnce(logger, async () => {
+    access.close();
+    try {
+      await service.close();
+    } finally {
+      await stores.release();
+    }
+  });
   return { url, clientUrl, failed: failed.promise, close, [Symbol.asyncDispose]: close };
 }
 
-async function storeOptionsOf(checked: CheckedConfig, logger: Logger) {
-  const { data, snapshots } = checked.config;
-  new DatabaseFolder(data).checkUnmarked();
-  const stores = await composeStores(checked, {
-    directory: data,
-    onEvent: ({ type, ...details }) => logger.warn(details, type),
-  });
-  return { storage: stores.storage, snapshots: { ...stores.snapshots, ...snapshots } };
+/** Returns an idempotent `close`, which logs the beginning and the end of `release`. */
+function closeOnce(logger: Logger, release: () => Promise<void>): () => Promise<void> {
+  let closing: Promise<void> | undefined;
+  const stop = async (): Promise<void> => {
+    logger.info("stopping");
+    await release();
+    logger.info("stopped");
+  };
+  return () => (closing ??= stop());
+}
+
+function storeListenersOf(logger: Logger, destination: LogDestination) {
+  return {
+    onEvent: ({ type, ...details }: { readonly type: string }) => logger.warn(details, type),
+    onWaiting(incident: object): void {
+      logger.warn(incident, "incident");
+      destination.onWaiting?.();
+    },
+  };
 }
 
 function placeOptionsOf({ id, members, peers, listen }: Config) {

@@ -6,10 +6,10 @@ import { eventually } from "@quorate/testkit/eventually";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
-import { recoverInto } from "../../src/offline/new-cluster.ts";
 import { type StorageType, storesIn } from "../../src/offline/storages.ts";
 import { startServer } from "../../src/service/server.ts";
 import { adapters } from "../support/adapters.ts";
+import { run } from "../support/run.ts";
 
 /** Starts a cluster of one and closes it again. */
 async function startOn(data: string, storage: object, cluster = "demo"): Promise<void> {
@@ -53,7 +53,8 @@ test.each(["file", "sqlite"] as const)(
   "a new cluster can be recovered from a rejected copy (%s)",
   async (type) => {
     const data = await rejectedDirectory(type);
-    await recoverInto(`${data}-new`, data, { cluster: "second", id: "n1" });
+    const flags = `--data ${data} --into ${data}-new --cluster second --id n1 --yes`;
+    expect(await run(["recover", ...flags.split(" ")], {})).toMatchObject({ exitCode: 0 });
     await expect(startOn(`${data}-new`, { type }, "second")).resolves.toBeUndefined();
   },
 );

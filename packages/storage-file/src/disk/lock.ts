@@ -22,8 +22,11 @@ export type DirectoryLock = {
   release(): Promise<void>;
 };
 
-/** The locked part of the directory: the log, the snapshots, or the socket of a SQLite driver. */
-export type LockName = "lock" | "snapshot-lock" | "driver-lock";
+/**
+ * The locked part of the directory: the log, the snapshots, the socket of a SQLite driver, or all
+ * of it for a service with another storage.
+ */
+export type LockName = "lock" | "snapshot-lock" | "driver-lock" | "service-lock";
 
 type Claim = DirectoryLock & { readonly name: string; state: ClaimState };
 /** Selects the files of one lock. */

@@ -2,7 +2,7 @@
 
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test, vi } from "vitest";
@@ -19,13 +19,20 @@ const start = [
 ].flatMap((words) => words.split(" "));
 const patience = { timeout: 60_000 };
 
-test("a generated storage keeps the counters of a killed service", async () => {
+test("a generated storage keeps the counters of a killed service, and is recovered", async () => {
   const cwd = temporaryDirectory();
   writeFileSync(join(cwd, "service.mjs"), programOfGuide());
   expect(await countAndKill(cwd)).toMatchObject({ value: 1 });
   expect(await countAndKill(cwd)).toMatchObject({ value: 2 });
   const withFiles = spawnSync(process.execPath, start, { cwd, encoding: "utf8", ...patience });
   expect(withFiles.stderr).toContain('holds a log of the storage "journal"');
+
+  const recover = "--conditions=quorate-source service.mjs recover --into new --id n1 --yes";
+  const recovered = spawnSync(process.execPath, recover.split(" "), { cwd, ...patience });
+  expect(String(recovered.stdout)).toContain('Start its node with the storage "journal"');
+  renameSync(join(cwd, "data"), join(cwd, "old"));
+  renameSync(join(cwd, "new"), join(cwd, "data"));
+  expect(await countAndKill(cwd)).toMatchObject({ value: 3 });
 }, 180_000);
 
 function programOfGuide(): string {

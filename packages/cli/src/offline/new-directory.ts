@@ -1,0 +1,115 @@
+// Creates a data directory so that no node ever starts from an incomplete one.
+//
+// Our own storages write a scratch directory beside the target, which one rename makes the target.
+// Another storage may derive a place elsewhere from the path, so it writes the target itself. After
+// a crash, its data has no identity, and a node rejects such data.
+
+import { existsSync } from "node:fs";
+import { mkdir, readdir, rm, stat } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { codeOf, fullCodeOf, QuorateError } from "@quorate/contracts";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
+import { createScratch, renameDurably } from "../files/output-file.ts";
+import { lockDirectory, markDirectory, namesBesideLock } from "./claim.ts";
+import type { Place } from "./old-stores.ts";
+
+export type NewDirectory = {
+  readonly directory: string;
+  /** The key of the storage's row. */
+  readonly storage: string;
+  /** False if the storage has written no file into the directory. A move would lose the data. */
+  readonly isMovable: boolean;
+};
+
+type Fill<Result> = (target: Place) => Promise<Result>;
+
+const OCCUPIED = new Set(["QUORATE_DATA_LOCKED", "QUORATE_STORAGE_REJECTED/alreadyInitialised"]);
+
+/** Creates the directory of `into`. `fill` writes the place that it receives, which is empty. */
+export async function createDirectory<Result>(
+  into: Place,
+  fill: Fill<Result>,
+): Promise<Result & NewDirectory> {
+  const { storage } = into;
+  const directory = resolve(into.directory);
+  await rejectUsed(directory);
+  const { ownType } = await storage.create(into.directory);
+  if (ownType === undefined) {
+    return { directory, storage: storage.type, ...(await fillInPlace(into, fill)) };
+  }
+  await rejectMountPoint(directory);
+  await nodeFileSystem.makeDirectory(dirname(directory));
+  await using scratch = await createScratch(`${directory}.partial-`);
+  const partial = join(scratch.path, "new");
+  await mkdir(partial, { mode: 0o700 });
+  const result = await fill({ directory: partial, storage });
+  await renameDurably(partial, directory);
+  return { directory, storage: storage.type, isMovable: true, ...result };
+}
+
+/** The storage receives the path as it was written, as it does from `start`. */
+async function fillInPlace<Result>(into: Place, fill: Fill<Result>) {
+  const { directory, storage } = into;
+  const wasMissing = !existsSync(directory);
+  await using _ = await lockDirectory(directory);
+  // Another command may have filled the directory before this one got the lock.
+  if ((await namesBesideLock(directory)).length > 0) throw notEmpty(directory);
+  try {
+    const result = await fill(into);
+    const isMovable = (await namesBesideLock(directory)).length > 0;
+    await markDirectory(directory, storage.type);
+    return { ...result, isMovable };
+  } catch (error) {
+    const names = await namesBesideLock(directory);
+    const created = wasMissing ? [directory] : names.map((name) => join(directory, name));
+    for (const path of created) await rm(path, { recursive: true, force: true });
+    throw OCCUPIED.has(fullCodeOf(error)) ? occupied(into, error) : error;
+  }
+}
+
+/** Rejects unless the directory is missing or empty. */
+export async function rejectUsed(directory: string): Promise<void> {
+  const names = await readdir(directory).catch((error: unknown) => {
+    if (codeOf(error) === "ENOENT") return [];
+    // The path is a file, which counts as a used directory.
+    if (codeOf(error) === "ENOTDIR") return [directory];
+    throw error;
+  });
+  if (names.length > 0) throw notEmpty(directory);
+}
+
+/** The final rename cannot replace the root of a volume. */
+async function rejectMountPoint(directory: string): Promise<void> {
+  const target = await stat(directory).catch(() => undefined);
+  if (target === undefined) return;
+  const parent = await stat(dirname(directory));
+  if (target.dev === parent.dev) return;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `${directory} is the root of a volume, which cannot be replaced in one step`,
+    hint: `Use ${join(directory, "node")} instead, here and as the data directory of the node.`,
+  });
+}
+
+function notEmpty(directory: string): QuorateError {
+  return new QuorateError<string>({
+    code: "QUORATE_CONFIG_INVALID",
+    message: `${directory} is not empty, or not a directory`,
+    hint:
+      "Move it aside, or use a directory that does not exist yet: " +
+      "existing files are never overwritten.",
+  });
+}
+
+function occupied({ directory, storage }: Place, cause: unknown): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_CONFIG_INVALID",
+    message:
+      `the storage "${storage.type}" keeps the data for ${directory} in another place, ` +
+      "which is in use or not empty",
+    hint:
+      "That data is never overwritten. Use another directory, or a configuration whose section " +
+      "storage names an empty place: with --into-config for recover, and --config for restore.",
+    cause,
+  });
+}

@@ -1,0 +1,109 @@
+// Opens the stores of a stopped node for `recover`.
+//
+// Loading a store may change its files, for example to repair a torn write. So our own storages
+// load a copy. No port tells where another storage keeps its data, so that storage loads the
+// original, as a start of the node would.
+
+import { existsSync } from "node:fs";
+import { cp, mkdir, readdir, rm } from "node:fs/promises";
+import { basename, dirname, join, resolve } from "node:path";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { markerFileName } from "@quorate/contracts/adapter-kit";
+import { type ClusterData, readClusterData } from "@quorate/raft";
+import { createScratch } from "../files/output-file.ts";
+import { UsageError } from "../program/cli.ts";
+import { lockDirectory } from "./claim.ts";
+import { rejectRunning } from "./running-node.ts";
+import type { SelectedStorage } from "./selected-storage.ts";
+import {
+  markedKind,
+  type StorageType,
+  type Stores,
+  storageTypeOf,
+  storeFiles,
+  storesIn,
+} from "./storages.ts";
+
+/** A data directory, and the storage that reads or writes it. */
+export type Place = { readonly directory: string; readonly storage: SelectedStorage };
+
+type Work<Result> = (data: ClusterData) => Promise<Result>;
+
+/**
+ * Runs `work` with the data of a stopped node. Rejects with `QUORATE_DATA_LOCKED` if the node runs.
+ *
+ * A copy is made on the volume of `into`, because the old volume may be read-only or full.
+ */
+export async function withOldData<Result>(
+  old: Place,
+  into: string,
+  work: Work<Result>,
+): Promise<Result> {
+  const stores = await old.storage.create(old.directory);
+  if (stores.ownType === undefined) return withOriginal(old, stores, work);
+  let parent = dirname(resolve(into));
+  while (!existsSync(parent) && parent !== dirname(parent)) parent = dirname(parent);
+  await using scratch = await createScratch(join(parent, `${basename(into)}.reading-`));
+  const copyPath = join(scratch.path, "old");
+  await copyStoreFiles(stores.ownType, { from: old.directory, to: copyPath });
+  await using copy = storesIn(stores.ownType, copyPath);
+  return await work(await readClusterData(copy));
+}
+
+async function copyStoreFiles(
+  type: StorageType,
+  { from, to }: { readonly from: string; readonly to: string },
+): Promise<void> {
+  await storeFilesIn(from, type);
+  await rejectRunning(from, type);
+  // List the files again: the node may have changed them before it stopped.
+  const names = await storeFilesIn(from, type);
+  await mkdir(to);
+  for (const name of names) await cp(join(from, name), join(to, name));
+}
+
+async function storeFilesIn(data: string, type: StorageType): Promise<readonly string[]> {
+  const names = await readdir(data).catch((cause: unknown) => {
+    throw noStore(data, type, cause);
+  });
+  const found = storageTypeOf(data, names);
+  if (!names.some((name) => storeFiles.identities.includes(name))) throw noStore(data, type);
+  if (found === type) return names.filter(storeFiles.isOne);
+  const message = `${data} contains the storage "${found}", not "${type}"`;
+  throw new UsageError(message, `Add --storage ${found}.`);
+}
+
+async function withOriginal<Result>(
+  { directory, storage }: Place,
+  unloaded: Stores,
+  work: Work<Result>,
+): Promise<Result> {
+  // The directory may be lost, while the storage has its data elsewhere.
+  const wasMissing = !existsSync(directory);
+  await using _ = await lockDirectory(directory);
+  const wasMarked = markedKind(await readdir(directory)) !== undefined;
+  await using stores = unloaded;
+  const data = await readClusterData(stores).catch(async (error: unknown) => {
+    await stores[Symbol.asyncDispose]();
+    // This code means that the stores are empty. Only then is it safe to undo the load.
+    if (codeOf(error) !== "QUORATE_ARGUMENT_INVALID") throw error;
+    if (!wasMarked) await removeMarker(directory);
+    if (wasMissing) await rm(directory, { recursive: true });
+    throw noStore(directory, storage.type, error);
+  });
+  return await work(data);
+}
+
+/** The marker of a storage that was selected by mistake would lock the right storage out. */
+async function removeMarker(directory: string): Promise<void> {
+  const kind = markedKind(await readdir(directory));
+  if (kind !== undefined) await rm(join(directory, markerFileName(kind)));
+}
+
+function noStore(data: string, type: string, cause?: unknown): QuorateError {
+  const message = `${data} contains no data of a node that the storage "${type}" can read`;
+  const hint =
+    "Keep the directory. Use the data directory and the storage of a node: " +
+    "name its configuration with --config, or set --data and --storage.";
+  return new QuorateError({ code: "QUORATE_CONFIG_INVALID", message, hint, cause });
+}

@@ -1,0 +1,77 @@
+// Finds the row of the program's table with which `recover` and `restore` open a data directory.
+
+import { readdir } from "node:fs/promises";
+import { files } from "@quorate/storage-file";
+import { sqlite } from "@quorate/storage-sqlite";
+import type { Adapters } from "../adapters.ts";
+import { quote } from "../config/parse.ts";
+import { UsageError } from "../program/cli.ts";
+import { createAdapter } from "../service/compose.ts";
+import { kindOfRow } from "./claim.ts";
+import {
+  markedKind,
+  ownTypeOf,
+  type StorageType,
+  type Stores,
+  storageTypeOf,
+  storesOf,
+} from "./storages.ts";
+
+/** The section `storage` of a configuration. */
+export type StorageSection = { readonly type: string | undefined; readonly options: object };
+
+export type SelectedStorage = {
+  /** The key of the row. */
+  readonly type: string;
+  /** Creates the stores for a directory without opening them. */
+  create(directory: string): Promise<Stores & { readonly ownType: StorageType | undefined }>;
+};
+
+/** The command `quorate` has no table of its own, and serves applications with either storage. */
+const ownRows: Adapters["storages"] = {
+  file: ({ directory, options, onEvent }) => files(directory, { ...options, onEvent }),
+  sqlite: ({ directory, options }) => sqlite(directory, options),
+};
+
+/** Returns the storage of a section. The default type is `file`, as for `start`. */
+export function selectStorage(
+  { storages }: Adapters,
+  { type = "file", options }: StorageSection,
+): SelectedStorage {
+  const rows = new Map(Object.entries({ ...ownRows, ...storages }));
+  const row = rows.get(type);
+  if (row === undefined) {
+    const hint =
+      `Available: ${[...rows.keys()].map(quote).join(", ")}. ` +
+      "For another storage, use the command of the service that has it.";
+    throw new UsageError(`the storage ${quote(type)} is unknown`, hint);
+  }
+  return {
+    type,
+    async create(directory) {
+      const context = { directory, options, onEvent: () => {} };
+      const stores = await createAdapter({ section: "storage", type }, () => row(context));
+      if (!stores.storage.supports.durable) {
+        const hint = "Select a durable storage with --storage.";
+        throw new UsageError(`the storage ${quote(type)} keeps no data after its process`, hint);
+      }
+      const ownType = ownTypeOf(stores, directory);
+      return { ...storesOf(stores.storage, stores.snapshots.store), ownType };
+    },
+  };
+}
+
+/** Returns the storage of a used directory. Its marker decides, unless the section has a type. */
+export async function selectStorageOf(
+  directory: string,
+  adapters: Adapters,
+  section: StorageSection,
+): Promise<SelectedStorage> {
+  if (section.type !== undefined) return selectStorage(adapters, section);
+  // Opening the directory reports why it cannot be read.
+  const names = await readdir(directory).catch(() => []);
+  const kind = markedKind(names);
+  const marked = Object.keys(adapters.storages).find((type) => kindOfRow(type) === kind);
+  const type = marked ?? storageTypeOf(directory, names);
+  return selectStorage(adapters, { ...section, type });
+}
