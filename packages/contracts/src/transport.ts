@@ -240,6 +240,8 @@ export type Discovery = {
  *   tell which process is the member, so preferring either could lock the member out.
  */
 export type Transport = {
+  /** A short name, such as `tcp`, that the status of the node shows. Default: none. */
+  readonly name?: string | undefined;
   /**
    * The size of the largest encoded message that `send` can carry. The lane `control` may have a
    * lower limit of at least 16 KiB. The value never changes: if `start` finds that the network

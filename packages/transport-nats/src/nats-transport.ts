@@ -83,6 +83,7 @@ type Parts = {
 };
 
 class RunningTransport implements NatsTransport {
+  readonly name = "nats";
   readonly maxMessageBytes: number;
   readonly codec: Transport["codec"];
   readonly discovery: Discovery;

@@ -60,6 +60,7 @@ export type Started = {
   readonly limits: Required<NodeLimits>;
   readonly commandLimitCause: string | undefined;
   readonly timing: NodeMonitor["timing"];
+  readonly transportName: string | undefined;
 };
 
 /**

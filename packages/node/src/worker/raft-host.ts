@@ -151,7 +151,8 @@ export class RaftHost {
     this.#running = { raft, reporter, watchdog };
     if (this.#failure !== undefined) raft.fail(this.#failure);
     const timing = { electionTimeoutMs, heartbeatMs };
-    return { limits: raft.limits, commandLimitCause: raft.commandLimitCause, timing };
+    const { limits, commandLimitCause } = raft;
+    return { limits, commandLimitCause, timing, transportName: transport.name };
   }
 
   async #query(options: QueryOptions): Promise<protocol.Confirmed> {

@@ -35,6 +35,8 @@ export type SocketTransportOptions = {
 };
 
 export class SocketTransport implements Transport {
+  /** The command `status` shows it. */
+  readonly name = "sockets";
   readonly maxMessageBytes = MAX_MESSAGE_BYTES;
   /** The node measures it, and accepts only commands that fit into a message after encoding. */
   readonly codec: Codec;
