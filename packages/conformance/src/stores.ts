@@ -85,6 +85,7 @@ export type StoreSession<Store extends AnyStore> = {
 };
 
 export const noCrashes = "the test setup cannot simulate a loss of power (crashes)";
+export const noFiles = "the test setup has no access to the files (files)";
 export const noSmallDisk = "the test setup has no small disk (openOnSmallDisk)";
 
 /** Opens and loads the location, runs the check, and closes the store in any case. */
@@ -147,12 +148,17 @@ type StoredContent = {
 /** Yields corrupted versions of a file, each with its description. */
 type Corruptions = (name: string, bytes: Uint8Array) => Iterable<readonly [string, Uint8Array]>;
 
+/** A corrupted number of a format looks like a file of another version. */
+export function corruptionCodes(corrupt: string): readonly string[] {
+  return [corrupt, "QUORATE_VERSION_MISMATCH/files"];
+}
+
 export function declareFileLaws(
   { lawWith, options }: StoreSuite<unknown>,
   content: StoredContent,
 ): void {
-  const law = lawWith(options.files, "the test setup has no access to the files (files)");
-  const codes = [content.corrupt, "QUORATE_VERSION_MISMATCH/files"];
+  const law = lawWith(options.files, noFiles);
+  const codes = corruptionCodes(content.corrupt);
 
   /**
    * Corrupts one file at a time, in a copy of the store. Fails unless each corruption is rejected

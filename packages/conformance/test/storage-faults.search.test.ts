@@ -137,6 +137,8 @@ describe("the fault tests of log storages", () => {
     expect(inapplicable).toEqual([
       "the lock excludes other processes, and ends when its process is killed " +
         "(reason: its disk has no locks)",
+      "after a kill, a flipped bit is rejected, or costs at most the last write " +
+        "(reason: the test setup has no access to the files (files))",
       `${crash} (reason: the test setup cannot simulate a loss of power (crashes))`,
       `${bits} (reason: the test setup has no access to the files (files))`,
       "a truncated or replaced file is rejected or harmless " +
@@ -207,7 +209,7 @@ test("a random history that fails is shrunk before it is reported", async () => 
 
 test("the suite also declares all other tests for such a store", async () => {
   const { bodies, inapplicable } = lawsOf("none");
-  expect(inapplicable).toEqual(Array(5).fill(expect.stringContaining("its disk is an object")));
+  expect(inapplicable).toEqual(Array(6).fill(expect.stringContaining("its disk is an object")));
   expect(bodies.size).toBeGreaterThan(80);
   expect(
     await brokenLaws(

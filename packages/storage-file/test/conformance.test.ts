@@ -1,10 +1,10 @@
 // Runs the conformance suites of both stores. The segments are small, so that a log spans many.
 
 import { snapshotStoreConformance, logStorageConformance } from "@quorate/conformance";
+import { directoryFiles } from "@quorate/testkit/directory-files";
 import { readOnlyDirectory, temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, test } from "vitest";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
-import { directoryFiles } from "./directory-files.ts";
 
 logStorageConformance(
   { describe, test },

@@ -2,6 +2,7 @@
 
 import { logStorageConformance, snapshotStoreConformance } from "@quorate/conformance";
 import { onlyChildProcesses } from "@quorate/testkit/conformance";
+import { directoryFiles } from "@quorate/testkit/directory-files";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { module, openLog, openSnapshots } from "./open.ts";
 
@@ -10,6 +11,8 @@ logStorageConformance(onlyChildProcesses, {
   newLocation: temporaryDirectory,
   open: openLog,
   module,
+  files: directoryFiles,
+  flipsPerFile: 20,
   supports: { durable: true, reservesSpace: false },
 });
 

@@ -2,11 +2,11 @@
 // random-conformance.search.test.ts tries more samples.
 
 import { logStorageConformance } from "@quorate/conformance";
+import { directoryFiles } from "@quorate/testkit/directory-files";
 import { readOnlyDirectory, temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, test } from "vitest";
 import { openSqliteLogStorage } from "../src/log/log-storage.ts";
 import { bundledPackage } from "./bundled-package.ts";
-import { directoryFiles } from "./medium.ts";
 
 const { sqliteLogStorage } = await bundledPackage();
 

@@ -6,10 +6,10 @@ import {
   snapshotStoreConformance,
   type TestFramework,
 } from "@quorate/conformance";
+import { directoryFiles } from "@quorate/testkit/directory-files";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, test } from "vitest";
 import { bundledPackage } from "./bundled-package.ts";
-import { directoryFiles } from "./medium.ts";
 
 const { sqliteLogStorage, sqliteSnapshotStore } = await bundledPackage();
 const common = { newLocation: temporaryDirectory, files: directoryFiles, flipsPerFile: 30 };

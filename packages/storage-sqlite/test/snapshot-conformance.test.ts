@@ -2,11 +2,11 @@
 // random-conformance.search.test.ts tries more samples.
 
 import { snapshotStoreConformance } from "@quorate/conformance";
+import { directoryFiles } from "@quorate/testkit/directory-files";
 import { readOnlyDirectory, temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, test } from "vitest";
 import { openSqliteSnapshotStore } from "../src/snapshots/snapshot-store.ts";
 import { bundledPackage } from "./bundled-package.ts";
-import { directoryFiles } from "./medium.ts";
 
 const { sqliteSnapshotStore } = await bundledPackage();
 

@@ -1,22 +1,20 @@
 // A test framework for the conformance suites that declares only their cases with child processes.
 // The fast tests of an adapter run all other cases.
-import { test } from "vitest";
+import { test as declareTest } from "vitest";
 
 const GROUP = "in a child process";
 
-type Body = () => Promise<void> | void;
-
-let isInGroup = false;
-let suiteTitle = "";
+/** The titles of the groups around the case that a suite is declaring. */
+const groups: string[] = [];
 
 export const onlyChildProcesses = {
   describe(title: string, body: () => void): void {
-    if (title.endsWith(" contract")) suiteTitle = title;
-    isInGroup = title === GROUP;
+    groups.push(title);
     body();
-    isInGroup = false;
+    groups.pop();
   },
-  test(title: string, body: Body): void {
-    if (isInGroup) test(`${suiteTitle}: ${title}`, body);
+  test(title: string, body: () => Promise<void> | void): void {
+    // oxlint-disable-next-line vitest/expect-expect, vitest/no-conditional-tests -- a suite's case
+    if (groups.includes(GROUP)) declareTest(`${groups[0]}: ${title}`, body);
   },
 };

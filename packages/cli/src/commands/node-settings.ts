@@ -3,8 +3,9 @@
 
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
-import { override } from "../config/flags.ts";
+import { override, variablesOf } from "../config/flags.ts";
 import { isObject, type Unchecked } from "../config/json.ts";
+import { configKeys } from "../config/keys.ts";
 import { loadRaw } from "../config/load.ts";
 import type { StorageSection } from "../offline/selected-storage.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
@@ -16,7 +17,9 @@ export type SettingsFlags = {
   readonly id?: string;
 };
 
-const VARIABLES = ["QUORATE_DATA", "QUORATE_STORAGE", "QUORATE_STORAGE_TYPE"];
+const VARIABLES = configKeys
+  .filter(({ name }) => name === "data" || name === "storage.type")
+  .flatMap(variablesOf);
 
 /** Adds the flags. `help` has the descriptions that differ between the commands. */
 export function addSettingsOptions(

@@ -5,15 +5,16 @@
 // Keys that contradict each other within one source stay, and the later checks reject them.
 
 import { type Adapters, usesSecret } from "../adapters.ts";
-import type { Sources } from "./flags.ts";
+import { type Sources, variablesOf } from "./flags.ts";
 import { isObject, type Unchecked, valueAt } from "./json.ts";
+import { configKeys } from "./keys.ts";
 
 type SourceName = keyof Sources;
 type Selection = { readonly type: string; readonly by: SourceName };
 
 /** Each source overrides those before it. */
 const order: readonly SourceName[] = ["file", "variables", "flags"];
-const secretVariables = { secret: "QUORATE_SECRET", secretFile: "QUORATE_SECRET_FILE" };
+const secretKeys = configKeys.filter(({ name }) => name === "secret" || name === "secretFile");
 
 export function withoutLeftovers(
   given: Sources,
@@ -74,10 +75,10 @@ function* removeSecrets(
   if (exclusion === undefined) return;
   // As for `start`, a variable is only a default, and never contradicts a key.
   for (const name of new Set([...sourcesBefore(exclusion.by), "variables"] as const)) {
-    for (const [key, variable] of Object.entries(secretVariables)) {
-      if (sources[name][key] === undefined) continue;
-      delete sources[name][key];
-      const subject = name === "variables" ? variable : `${key} in the ${name}`;
+    for (const key of secretKeys) {
+      if (sources[name][key.name] === undefined) continue;
+      delete sources[name][key.name];
+      const subject = name === "variables" ? variablesOf(key)[0] : `${key.name} in the ${name}`;
       yield `${subject} has no effect: ${exclusion.cause}`;
     }
   }

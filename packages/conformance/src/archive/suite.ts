@@ -12,6 +12,7 @@ import {
   range,
   type TestFramework,
 } from "../harness.ts";
+import { assertNoLeak, cannotCountFiles } from "../open-files.ts";
 import { archiveScripts, describeArchiveCall, openArchive } from "./kills.ts";
 import {
   type ArchiveConformance,
@@ -98,6 +99,17 @@ function declarePutLaws({ law }: ArchiveSuite, object: string, sizeBytes: number
     await put(archive, "a/b");
   });
 
+  law(`${object} is not stored if its chunks throw after the last byte`, async ({ archive }) => {
+    // A source can verify its checksum only when it has yielded everything.
+    async function* chunks(): AsyncIterable<Uint8Array> {
+      yield* chunksOf(contentOf(sizeBytes));
+      throw new Error("the source has found a wrong checksum");
+    }
+    const failure = await failureOf(archive.put("a/b", chunks(), { sizeBytes }));
+    assertThat(failure !== undefined, "put reads the chunks to their end, and rejects");
+    await assertAbsent(archive, "a/b");
+  });
+
   law(`an abort ends the put of ${object}`, async ({ archive }) => {
     const ending = new AbortController();
     const chunks = chunksOf(contentOf(sizeBytes), () => ending.abort());
@@ -106,7 +118,7 @@ function declarePutLaws({ law }: ArchiveSuite, object: string, sizeBytes: number
   });
 }
 
-function declareObjectLaws({ law }: ArchiveSuite): void {
+function declareObjectLaws({ law, lawUnless }: ArchiveSuite): void {
   law("an object may be empty", async ({ archive }) => {
     await put(archive, "a", contentOf(0));
     assertEqual(await read(archive, "a"), contentOf(0), "the content");
@@ -140,6 +152,16 @@ function declareObjectLaws({ law }: ArchiveSuite): void {
     for await (const _ of archive.get("a")) break;
     for await (const _ of archive.list("")) break;
     assertEqual(await read(archive, "a"), content, "the content");
+  });
+
+  lawUnless(cannotCountFiles)("calls that end early release their files", async ({ archive }) => {
+    await put(archive, "a", contentOf(600_000));
+    await assertNoLeak("a get or a list that ends early, or a put that fails,", async () => {
+      for await (const _ of archive.get("a")) break;
+      for await (const _ of archive.list("")) break;
+      const chunks = chunksOf(contentOf(9), () => Promise.reject(new Error("no more chunks")));
+      await failureOf(archive.put("b", chunks, { sizeBytes: 9 }));
+    });
   });
 
   law("delete removes only its object, and may be repeated", async ({ archive, other }) => {

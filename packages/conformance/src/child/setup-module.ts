@@ -3,9 +3,9 @@
 import type { SetupExport } from "./protocol.ts";
 
 /** Imports the module, and returns its function. Throws if the module has no such function. */
-export async function importFunction<Result>(
+export async function importFunction(
   origin: SetupExport,
-): Promise<(...args: unknown[]) => Result> {
+): Promise<(...args: unknown[]) => unknown> {
   const { module, exportName } = origin;
   const found = (await import(module))[exportName];
   if (typeof found === "function") return found;

@@ -9,6 +9,8 @@ import { assertRoundTrip } from "./fuzz.ts";
 import { envelopeOf, mapBytes, withData } from "./sample-envelopes.ts";
 import type { CodecSuite } from "./session.ts";
 
+const DECODE_FAILED = "QUORATE_DECODE_FAILED";
+
 export function declareSizes({ lawOf, options, seeds }: CodecSuite): void {
   const law = lawOf("limit");
 
@@ -19,7 +21,23 @@ export function declareSizes({ lawOf, options, seeds }: CodecSuite): void {
     assertRoundTrip(limited, withData(128));
     assertThrows(() => limited.encode(large), "QUORATE_TOO_LARGE", "encoding over the limit");
     const bytes = codec.encode(large);
-    assertThrows(() => limited.decode(bytes), "QUORATE_DECODE_FAILED", "decoding over the limit");
+    assertThrows(() => limited.decode(bytes), DECODE_FAILED, "decoding over the limit");
+  });
+
+  law("rejects a message that expands far beyond its limit", (codec) => {
+    const zeros = (length: number) => mapBytes(withData(0), () => new Uint8Array(length));
+    const limitBytes = 2 ** 19;
+    const isCompressed = codec.encode(zeros(limitBytes)).length < limitBytes / 64;
+    if (!isCompressed) return;
+    let bytes: Uint8Array;
+    try {
+      bytes = codec.encode(zeros(64 * limitBytes));
+    } catch {
+      // The codec has a limit for the content, so no such message can be made to try `decode`.
+      return;
+    }
+    const what = "decoding compressed data of 64 times the limit";
+    assertThrows(() => options.makeLimited(limitBytes).decode(bytes), DECODE_FAILED, what);
   });
 
   law("carries the largest messages of a node with the default limits", (codec) => {

@@ -36,6 +36,7 @@ import {
   type StorageCall,
   vote,
 } from "./calls.ts";
+import { declareCorruptionAfterKill } from "./corruption-after-kill.ts";
 import { logScripts, openLog } from "./kills.ts";
 import {
   compareLoaded,
@@ -80,6 +81,7 @@ export function declareFaultLaws(suite: LogSuite): void {
   suite.group(CHILD_GROUP, () => {
     declareKillLaws(suite, subject);
     declareLockLaw(suite, subject);
+    declareCorruptionAfterKill(suite, subject);
   });
   declareCrashLaw(suite);
   declareFileLaws(suite, {

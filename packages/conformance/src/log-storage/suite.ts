@@ -13,10 +13,12 @@ import {
   range,
   type TestFramework,
 } from "../harness.ts";
+import { assertNoLeak, cannotCountFiles } from "../open-files.ts";
 import { trackStores } from "../open-stores.ts";
 import { declareCloseLaws, inTime } from "../stores.ts";
 import {
   append,
+  compact,
   entries,
   entry,
   initialise,
@@ -161,6 +163,13 @@ function declareLifetimeLaws(suite: LogSuite): void {
   });
 
   declareCloseLaws(suite);
+
+  suite.lawUnless(cannotCountFiles)("close releases every file", (session) =>
+    assertNoLeak("opening, writing and closing a store", async () => {
+      const index = session.model.lastIndex + 1;
+      await run(session, append([entry(index, 1)]), metadata("a note"), compact(index, 1), restart);
+    }),
+  );
 
   law("every call after close is rejected", async ({ store }) => {
     await store.write({ entries: entries([1, 2], 1) });

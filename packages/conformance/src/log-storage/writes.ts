@@ -187,6 +187,21 @@ const compactScripts: Record<string, readonly Step[]> = {
     compact(8, 3),
     compact(30, 6),
   ],
+  // A store may change its ways beyond some size, such as to rewrite a file or to read in pages.
+  "a log of megabytes is compacted, and keeps the later writes": [
+    ...range(1, 10).map((index) => append([{ index, term: 1, kind: "command", data: large }])),
+    compact(2, 1),
+    append(entries([11, 12], 1)),
+    restart,
+    compact(11, 1),
+    vote(2, "n2", entries([13, 14], 2)),
+  ],
+  "a log of thousands of entries is truncated and compacted": [
+    append(entries([1, 5000], 1)),
+    restart,
+    truncate(3500),
+    compact(1500, 1),
+  ],
   "compactions and writes in flight take effect in call order": [
     together(
       append(entries([1, 8], 1)),

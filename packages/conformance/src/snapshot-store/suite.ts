@@ -11,6 +11,7 @@ import {
   range,
   type TestFramework,
 } from "../harness.ts";
+import { assertNoLeak, cannotCountFiles } from "../open-files.ts";
 import { trackStores } from "../open-stores.ts";
 import { declareCloseLaws, inTime, withStore } from "../stores.ts";
 import { declareFaultLaws } from "./faults.ts";
@@ -265,6 +266,14 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
     await assertLatest(store, second);
   });
 
+  law("keep their snapshot even if it is replaced before their first read", async ({ store }) => {
+    await writeSnapshot(store, first);
+    const reader = await openedLatest(store);
+    await writeSnapshot(store, second);
+    assertEqual(await reader.read(0, 200_000), first.content, "the content of the older reader");
+    await reader.close();
+  });
+
   law("can be opened while a snapshot is replaced, and read one of the two", async ({ store }) => {
     await writeSnapshot(store, first);
     const committed = inFlight((await uncommitted(store, second)).commit());
@@ -287,6 +296,17 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
 
 function declareLifetimeLaws(suite: SnapshotSuite): void {
   declareCloseLaws(suite);
+
+  suite.lawUnless(cannotCountFiles)("writers and readers release their files", ({ store }) => {
+    let index = 0;
+    return assertNoLeak("a snapshot that is aborted, committed and read", async () => {
+      index += 1;
+      const snapshot = snapshotAt(index, 100);
+      await (await uncommitted(store, snapshot)).abort();
+      await writeSnapshot(store, snapshot);
+      await assertLatest(store, snapshot);
+    });
+  });
 
   suite.law("two stores at different locations share nothing", async (session) => {
     const writer = await uncommitted(session.store, second);

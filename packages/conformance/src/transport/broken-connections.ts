@@ -9,6 +9,9 @@ import type { TransportSession, TransportSuite } from "./session.ts";
 import { whyNoTcp } from "./setup.ts";
 import { assertOnlyMarkers } from "./test-node.ts";
 
+/** Both ends are in this process, whose limit of open files is 256 on macOS. */
+const SILENT_CONNECTIONS = 101;
+
 export function declareBrokenConnections({ lawUnless, options }: TransportSuite): void {
   const law = lawUnless(whyNoTcp(options));
 
@@ -68,6 +71,17 @@ export function declareBrokenConnections({ lawUnless, options }: TransportSuite)
     n1.setPeers(["n2"]);
     await n1.reach(n2);
     assertOnlyMarkers(n1, "no message is delivered from invalid data");
+  });
+
+  law("accepts a peer while many connections send nothing", async ({ start, sockets }) => {
+    const n2 = await start("n2");
+    const silent = range(1, SILENT_CONNECTIONS).map(() => sockets.connect(n2.address));
+    await eventually(
+      () => silent.every((socket) => !socket.connecting),
+      "a transport listens at its address",
+    );
+    const n1 = await start("n1");
+    await n1.reach(n2, "beside silent connections: unknown senders never lock a peer out");
   });
 
   law("can be closed while the other ends of its connections hang", async (session) => {

@@ -1,13 +1,15 @@
 // The tests of the events about connections. Followers send each other nothing, so only
 // `peerConnected` tells a node that a peer has restarted, perhaps with another disk.
 
-import { assertThat } from "../harness.ts";
+import { assertThat, range } from "../harness.ts";
 import type { TransportSuite } from "./session.ts";
 import { whyNoAddresses } from "./setup.ts";
 
 export const connected = { type: "peerConnected", peer: "n2" } as const;
 export const REDIAL_RULE = "a transport reconnects without traffic, and reports peerConnected";
 const OUTAGE_MS = 1000;
+/** A pause of 50 ms that doubles this often exceeds the deadline of a test. */
+const RESTARTS = 8;
 
 export function declareLinks({ lawUnless, options }: TransportSuite): void {
   const law = lawUnless(options.hasNoPeerLinks);
@@ -25,6 +27,17 @@ export function declareLinks({ lawUnless, options }: TransportSuite): void {
       n1.events.every((event) => event.type !== "peerConnected" || event.peer === "n2"),
       "every event peerConnected names the peer",
     );
+  });
+
+  law("reconnects as soon after many restarts of a peer as after the first", async ({ start }) => {
+    const n1 = await start("n1");
+    let n2 = await start("n2");
+    await n1.reach(n2);
+    for (const count of range(1, RESTARTS)) {
+      await n2.close();
+      n2 = await start("n2");
+      await n1.reach(n2, `after restart ${count}: a success resets the pause between attempts`);
+    }
   });
 
   const moveLaw = lawUnless(options.hasNoPeerLinks ?? whyNoAddresses(options));

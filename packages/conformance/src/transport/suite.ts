@@ -5,6 +5,7 @@ import type { DropReason, Message } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { measureCapacity } from "@quorate/contracts/internal";
 import { fullMessages } from "../codec/full-messages.ts";
+import { plainCodec } from "../codec/plain-codec.ts";
 import { appendRequest } from "../codec/sample-envelopes.ts";
 import {
   assertEqual,
@@ -25,7 +26,7 @@ import { declareLinks } from "./links.ts";
 import { sessionsOf, type TransportSuite } from "./session.ts";
 import { type TransportConformance, whyNoTcp } from "./setup.ts";
 import { countTcpHandles } from "./sockets.ts";
-import { assertOnlyMarkers, heartbeat, type TestNode } from "./test-node.ts";
+import { assertOnlyMarkers, heartbeat, type TestNode, usualIdentity } from "./test-node.ts";
 
 /**
  * Declares the tests that every `Transport` must pass. They use ports of 127.0.0.1 from 10,000 to
@@ -186,6 +187,17 @@ function declareSize({ law, lawUnless, options }: TransportSuite): void {
     },
   );
 
+  const hasOwnSize = options.largestDataBytes === undefined ? undefined : "largestDataBytes is set";
+  const exactLaw = lawUnless(options.hasNoSizeLimit ?? hasOwnSize);
+  exactLaw("delivers a message of exactly maxMessageBytes", async ({ connect }) => {
+    const [n1, n2] = await connect();
+    const largest = largestMessage(n1);
+    await openAppendLane(n1, n2);
+    n1.send(largest);
+    const rule = "the sender and the receiver both permit a message of exactly maxMessageBytes";
+    await eventually(() => findLike(n2, largest) !== undefined, rule, 10_000);
+  });
+
   limitLaw(
     "exposes its codec, and delivers the largest messages that a node builds for it",
     async ({ connect }) => {
@@ -255,7 +267,7 @@ function declareLifetime({ law }: TransportSuite): void {
   });
 }
 
-function declarePeers({ law }: TransportSuite): void {
+function declarePeers({ law, lawUnless, options }: TransportSuite): void {
   law("reaches a peer that starts later, and one that was restarted", async ({ start }) => {
     const n1 = await start("n1");
     n1.setPeers(["n2"]);
@@ -293,15 +305,15 @@ function declarePeers({ law }: TransportSuite): void {
   law("bounds the queue of an unreachable peer", async ({ start }) => {
     const n1 = await start("n1");
     n1.setPeers(["n2"]);
-    const megabyte = appendRequest(Math.min(2 ** 20, n1.transport.maxMessageBytes / 2));
-    for (let count = 0; count < 200; count += 1) n1.send(megabyte);
-    const n2 = await start("n2");
-    await n1.reach(n2);
-    await openAppendLane(n1, n2);
-    assertThat(
-      countLarge(n2) <= 64,
-      `at most 64 of 200 large messages were kept, not ${countLarge(n2)}`,
-    );
+    await assertBoundedQueue(n1, () => start("n2"));
+  });
+
+  const outageLaw = lawUnless(options.hasNoPeerLinks ?? options.hasNoWire);
+  outageLaw("bounds the queue of a peer between two attempts", async ({ connect, start }) => {
+    const [n1, n2] = await connect();
+    const rule = "the end of a connection is reported with the event peerDisconnected";
+    await n1.expectEvent({ type: "peerDisconnected", peer: "n2" }, rule, () => n2.close());
+    await assertBoundedQueue(n1, () => start("n2"));
   });
 
   law("keeps two clusters apart", async ({ start }) => {
@@ -365,9 +377,33 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
   });
 }
 
+/** Sends large messages to a peer that is down, starts it, and counts those that arrive. */
+async function assertBoundedQueue(n1: TestNode, startPeer: () => Promise<TestNode>): Promise<void> {
+  const megabyte = appendRequest(Math.min(2 ** 20, n1.transport.maxMessageBytes / 2));
+  for (let count = 0; count < 200; count += 1) n1.send(megabyte);
+  const n2 = await startPeer();
+  await n1.reach(n2);
+  await openAppendLane(n1, n2);
+  assertThat(
+    countLarge(n2) <= 64,
+    `at most 64 of 200 large messages were kept, not ${countLarge(n2)}`,
+  );
+}
+
 async function reachEachOther(one: TestNode, other: TestNode, when?: string): Promise<void> {
   await one.reach(other, when);
   await other.reach(one, when);
+}
+
+/** Returns an append request that `plainCodec` encodes to exactly the transport's limit. */
+function largestMessage({ transport: { maxMessageBytes }, nodeId }: TestNode): Message {
+  const overheadOf = (dataBytes: number): number => {
+    const { clusterName, incarnation } = usualIdentity(nodeId);
+    const message = appendRequest(dataBytes);
+    return plainCodec().encode({ clusterName, incarnation, message }).length - dataBytes;
+  };
+  // The overhead includes the digits of the length, so it is measured near the final length.
+  return appendRequest(maxMessageBytes - overheadOf(maxMessageBytes - overheadOf(0)));
 }
 
 /** Sends one-byte entries from n1 to n2 until a new entry arrives. */

@@ -28,6 +28,10 @@ export type Surroundings = {
 
 type Parts = Pick<TestNode, "nodeId" | "address" | "transport">;
 
+export function usualIdentity(nodeId: string): TransportIdentity {
+  return { clusterName: "c-1", nodeId, incarnation: `${nodeId}-i` };
+}
+
 export class TestNode {
   readonly nodeId: string;
   /** Where the transport was told to listen. */
@@ -52,12 +56,7 @@ export class TestNode {
 
   async start(identity: Partial<TransportIdentity> = {}): Promise<this> {
     await this.transport.start({
-      identity: {
-        clusterName: "c-1",
-        nodeId: this.nodeId,
-        incarnation: `${this.nodeId}-i`,
-        ...identity,
-      },
+      identity: { ...usualIdentity(this.nodeId), ...identity },
       onMessage: (message, incarnation) => {
         this.messages.push(message);
         this.incarnations.push(incarnation);
