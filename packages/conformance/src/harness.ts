@@ -92,7 +92,7 @@ export function declareSuite<Options extends { readonly name: string }, Session>
   };
   plan.group(`${options.name} satisfies the ${contract.port} contract`, () => declare(suite));
   plan.register();
-  plan.listOmitted(`Cases of the ${contract.port} contract that do not apply to ${options.name}:`);
+  plan.listOmitted(`Not checked for ${options.name}, of the ${contract.port} contract:`);
 }
 
 /** The failure of an assertion, as opposed to an error of the adapter. */

@@ -148,6 +148,10 @@ type StoredContent = {
 /** Yields corrupted versions of a file, each with its description. */
 type Corruptions = (name: string, bytes: Uint8Array) => Iterable<readonly [string, Uint8Array]>;
 
+const SILENT_CORRUPTION =
+  "A node that takes corrupted data for right may vote twice, and lose writes. Add checksums, " +
+  "and keep a count of your records apart from them. Or remove `files`, and tell your users.";
+
 /** A corrupted number of a format looks like a file of another version. */
 export function corruptionCodes(corrupt: string): readonly string[] {
   return [corrupt, "QUORATE_VERSION_MISMATCH/files"];
@@ -180,7 +184,7 @@ export function declareFileLaws(
         const expectation = `${what} is rejected with ${codes.join(" or ")}, or harmless`;
         assertThat(
           codes.some((code) => hasCode(failure.reason, code)),
-          `${expectation}; but: ${messageOf(failure.reason)}`,
+          `${expectation}; but: ${messageOf(failure.reason)}\n${SILENT_CORRUPTION}`,
         );
         rejected += 1;
       }

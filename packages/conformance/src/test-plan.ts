@@ -1,10 +1,16 @@
 // Collects the cases of a suite, and passes those that apply to the test framework.
 //
-// A case that does not apply is listed with the reason, and does not become a test. As a passed
+// A case that cannot run is listed with the reason, and does not become a test. As a passed
 // test it would look verified. As a skipped test it would hide the tests that should have run.
 
 /** Declares a test, which fails if its body throws or rejects. */
-type TestFunction = (title: string, body: () => Promise<void> | void) => unknown;
+type TestFunction = (title: string, body: () => Promise<void> | void, timeoutMs: number) => unknown;
+
+/**
+ * Replaces the five seconds of vitest and jest, which a test with child processes exceeds. A test
+ * that hangs has a shorter deadline of its own. node:test ignores this argument, and has no limit.
+ */
+const TIMEOUT_MS = 3_600_000;
 
 /** The functions that declare a suite, from node:test, vitest or jest. */
 export type TestFramework = {
@@ -31,10 +37,11 @@ export class TestPlan {
 
   constructor(framework: TestFramework) {
     this.#framework = framework;
+    if (framework.after !== undefined) this.#closingTexts = [];
   }
 
   test(title: string, body: () => Promise<void>): void {
-    this.#registrations.push(() => this.#framework.test(title, body));
+    this.#registrations.push(() => this.#framework.test(title, body, TIMEOUT_MS));
   }
 
   omit({ title, reason }: { readonly title: string; readonly reason: string }): void {
@@ -53,10 +60,8 @@ export class TestPlan {
 
   register(): void {
     for (const register of this.#registrations) register();
-    if (this.#framework.after === undefined) return;
-    const texts: string[] = [];
-    this.#closingTexts = texts;
-    this.#framework.after(() => {
+    this.#framework.after?.(() => {
+      const texts = this.#closingTexts ?? [];
       this.#closingTexts = undefined;
       for (const text of texts) this.print(text);
     });

@@ -1,8 +1,11 @@
 // A generated adapter passes its own tests, and fails them with a mistake in its sources.
 
-import { beforeAll, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { buildDependencies, generate, npmTest } from "./generated.ts";
-import { mistakes } from "./mistakes.ts";
+import { archiveMistakes } from "./mistakes/archive.ts";
+import { codecMistakes } from "./mistakes/codec.ts";
+import { storageMistakes } from "./mistakes/storage.ts";
+import { transportMistakes } from "./mistakes/transport.ts";
 
 beforeAll(buildDependencies);
 
@@ -21,10 +24,17 @@ test.each([
   expect(/missing sync[^]*strace/.test(lastLines)).toBe(expected.isDurable);
 });
 
-test.each(mistakes)("fails: $template that $mistake", async ({ template, edits, law, rule }) => {
-  const { exitCode, output } = await npmTest(generate(template, edits), law);
+describe.each([
+  { template: "archive", mistakes: archiveMistakes },
+  { template: "codec", mistakes: codecMistakes },
+  { template: "storage", mistakes: storageMistakes },
+  { template: "transport", mistakes: transportMistakes },
+])("a generated $template", ({ template, mistakes }) => {
+  test.each(mistakes)("fails if it $mistake", async ({ edits, law, rule }) => {
+    const { exitCode, output } = await npmTest(generate(template, edits), law);
 
-  expect(output).toContain("failing tests:");
-  expect(output.split("failing tests:")[1]).toContain(rule);
-  expect(exitCode).toBe(1);
+    expect(output).toContain("failing tests:");
+    expect(output.split("failing tests:")[1]).toContain(rule);
+    expect(exitCode).toBe(1);
+  });
 });

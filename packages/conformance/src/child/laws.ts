@@ -37,9 +37,9 @@ const NO_FAILURE =
 
 const HOW_TO_CHECK_SYNCS =
   "A kill cannot show a missing sync, because the operating system keeps unsynced data.\n" +
-  "To check it, run `strace -f -y -e trace=write,pwrite64,rename,fsync,fdatasync` on the\n" +
-  "process that writes. Each written file, and the directory of each new or renamed file, must\n" +
-  "be synced before the call resolves.";
+  "To check it, run `strace -f -y -e trace=write,pwrite64,rename,fsync,fdatasync node FILE`\n" +
+  "with a program that makes one write, and then prints a line. Before that line, each written\n" +
+  "file must be synced, and so must the directory of each new or renamed file.";
 
 const SOME_SYNCS =
   "a loss of power. Each call synced a file, but it may have missed another, or a directory.\n" +

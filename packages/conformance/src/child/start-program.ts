@@ -6,6 +6,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { CHILD_VARIABLE, type SetupExport } from "./protocol.ts";
 
 const MAX_OUTPUT_LENGTH = 4000;
+const LAST_OUTPUT_MS = 250;
 /** The options of Node that decide how modules load. Others, such as `--test`, must not pass. */
 const LOADER_OPTION = /^(-C|-r|--conditions|--require|--import|--(experimental-)?loader)(=|$)/;
 const LOADER_FLAG = /^--experimental-(strip-types|transform-types|sqlite)$/;
@@ -38,6 +39,11 @@ export function startProgram(name: string, job: SetupExport, maxFileBytes?: numb
   child.on("error", record);
   child.stdout?.on("data", record);
   child.stderr?.on("data", record);
+  // A process that the store has started may keep these pipes open, and so prevent `close`.
+  child.on("exit", () => {
+    const closePipes = () => [child.stdout, child.stderr].forEach((pipe) => pipe?.destroy());
+    setTimeout(closePipes, LAST_OUTPUT_MS).unref();
+  });
   const ended = new Promise((resolve) => child.on("close", resolve));
 
   const module = isAbsolute(job.module) ? pathToFileURL(job.module).href : job.module;

@@ -3,6 +3,7 @@
 
 import { appendRequest } from "../codec/sample-envelopes.ts";
 import { assertEqual, eventually, range, withDeadline } from "../harness.ts";
+import { noises } from "./foreign-data.ts";
 import { connected, REDIAL_RULE } from "./links.ts";
 import { Relay } from "./relay.ts";
 import type { TransportSession, TransportSuite } from "./session.ts";
@@ -41,6 +42,18 @@ export function declareBrokenConnections({ lawUnless, options }: TransportSuite)
       for (const message of n2.payload()) assertEqual(message, sent, "a message after half of one");
     });
   }
+
+  // Noise on a new connection ends in the handshake, and never reaches the code behind it.
+  law("continues after noise inside an established connection", async (session) => {
+    const { n1, n2, relay } = await connectThroughRelay(session);
+    for (const noise of noises) {
+      await relay.inject(noise);
+      // The noise may look like the beginning of a long message, for which a reader would wait.
+      relay.endAll("close");
+      await n1.reach(n2, "after noise inside a connection: a transport reconnects");
+    }
+    assertOnlyMarkers(n2, "no message is delivered from invalid data");
+  });
 
   law("delivers messages whose bytes arrive one by one", async (session) => {
     const { n1, n2, relay } = await connectThroughRelay(session);

@@ -14,7 +14,9 @@ export function declareDiscovery(suite: TransportSuite): void {
       assertThat(discovery === undefined, "hasDiscovery is set for a transport with discovery");
     });
   }
-  const law = suite.lawUnless(hasDiscovery ? undefined : "it has no discovery");
+  const law = suite.lawUnless(
+    hasDiscovery ? undefined : "it has no discovery, so nodes need id and members",
+  );
   const identify = (from: TestNode, to: TestNode) => discoveryOf(from).identify(to.address);
 
   law("identifies a node that is not a peer, and delivers nothing to it", async ({ start }) => {

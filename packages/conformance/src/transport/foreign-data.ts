@@ -7,7 +7,7 @@ import type { TransportSuite } from "./session.ts";
 import { whyNoTcp } from "./setup.ts";
 import { assertOnlyMarkers } from "./test-node.ts";
 
-const noises = [
+export const noises: readonly Uint8Array[] = [
   new TextEncoder().encode("GET / HTTP/1.1\r\nHost: example\r\n\r\n"),
   new Uint8Array(64),
   new Uint8Array(64).fill(0xff),

@@ -37,6 +37,12 @@ export class Relay {
     this.#cut = { remainingBytes, ending };
   }
 
+  /** Writes bytes of its own into all open connections, in both directions. */
+  async inject(noise: Uint8Array): Promise<void> {
+    const writes = [...this.#ends].map((end) => new Promise((done) => end.write(noise, done)));
+    await Promise.all(writes);
+  }
+
   /** Ends all connections at both ends. New connections work. */
   endAll(ending: Ending): void {
     for (const socket of this.#ends) {

@@ -60,8 +60,13 @@ export function transportConformance(
     suite.group("foreign data", () => declareForeignData(suite));
     const declare = options.usesBroker === true ? declareBrokerDiscovery : declareDiscovery;
     suite.group("discovery", () => declare(suite));
+    if ((options.hasNoPeerLinks ?? options.hasNoWire) === undefined) suite.notChecked(DEAD_MACHINE);
   });
 }
+
+const DEAD_MACHINE =
+  "a peer whose machine loses power. Its connections never end by themselves, so use pings or\n" +
+  "TCP keep-alive. To check it, drop a peer's packets with a firewall: peerDisconnected must follow.";
 
 const optionalReason = schema.optional(schema.text);
 const setupSchema = schema.object({

@@ -16,7 +16,10 @@ const root = await mkdtemp(join(tmpdir(), "journal-"));
 after(() => rm(root, { recursive: true }));
 const newLocation = () => mkdtemp(join(root, "node-"));
 
-/** Lets the suites corrupt the files. Remove it if your database has no checksums. */
+/**
+ * Lets the suites corrupt the files. Some databases, such as LevelDB, drop a corrupted log in
+ * silence. If you cannot detect that, remove `files` below, and state the risk in your README.
+ */
 const files: StoreFiles<string> = {
   async list(directory) {
     const found = await readdir(directory, { recursive: true, withFileTypes: true });

@@ -1,0 +1,125 @@
+// Mistakes that authors of a storage make, as edits of the template.
+
+import { DISK, KILL, type Mistake, SYNC } from "./mistake.ts";
+
+const LOG = "src/log-storage.ts";
+const APPEND = "await file.appendFile(lineOf(changes));";
+const LOG_SYNC = "await sync(file.fd);";
+
+export const storageMistakes: readonly Mistake[] = [
+  {
+    mistake: "writes behind",
+    edits: [
+      [LOG, "let lineCount = 1;", "let lineCount = 1; let waiting = '';"],
+      [LOG, APPEND, "waiting += lineOf(changes);"],
+      [LOG, "await file?.close();", "await file?.appendFile(waiting); await file?.close();"],
+    ],
+    law: KILL,
+    rule: "a call resolves only when its data is durable",
+  },
+  {
+    mistake: "stores a batch that is not atomic",
+    edits: [
+      [
+        LOG,
+        APPEND,
+        `for (const change of changes) {
+          if ("write" in change) {
+            await file.appendFile(lineOf([{ write: { ...change.write, entries: [] } }]));
+            await file.appendFile(lineOf([{ write: { entries: change.write.entries } }]));
+          } else await file.appendFile(lineOf([change]));
+        }`,
+      ],
+    ],
+    law: KILL,
+    rule: "an interrupted call is whole or absent",
+  },
+  {
+    mistake: "swallows the error of a write",
+    edits: [[LOG, APPEND, "await file.appendFile(lineOf(changes)).catch(() => {});"]],
+    law: DISK,
+    rule: "a failure of the disk is reported by the call that meets it",
+  },
+  {
+    mistake: "takes an unreadable file for a missing one",
+    edits: [["src/disk.ts", 'error.code === "ENOENT"', "error.code !== undefined"]],
+    law: DISK,
+    rule: "never taken for missing or corrupted data",
+  },
+  {
+    mistake: "retries a failed sync",
+    edits: [[LOG, LOG_SYNC, "const { fd } = file; await sync(fd).catch(() => sync(fd));"]],
+    law: SYNC,
+    rule: "resolved although its sync had failed",
+  },
+  {
+    mistake: "appends behind an interrupted write",
+    edits: [
+      [LOG, "await rewrite(path, content);", ""],
+      [LOG, "String(lineCount)", "String(0)"],
+    ],
+    law: KILL,
+    rule: "the store keeps the calls that follow its recovery",
+  },
+  {
+    mistake: "overwrites its snapshot in place",
+    edits: [
+      ["src/snapshot-store.ts", "{ mkdir, rm }", "{ mkdir, rm, writeFile }"],
+      ["src/snapshot-store.ts", "await replaceFile(", "await writeFile("],
+    ],
+    law: "journalSnapshotStore .* a kill at any step",
+    rule: "the store opens after a kill halfway through writeFile",
+  },
+  {
+    mistake: "takes a lock that other processes do not see",
+    edits: [["src/lock.ts", "new DatabaseSync(path)", "new DatabaseSync(path + process.pid)"]],
+    law: "the lock excludes other processes",
+    rule: "load beside another process rejects with QUORATE_DATA_LOCKED",
+  },
+  {
+    mistake: "goes on writing to a large file that it has replaced",
+    edits: [
+      [LOG, "async store(changes) {", "async store(changes, content) {"],
+      [
+        LOG,
+        APPEND,
+        `if (changes.some((one) => "compact" in one) && (await file.stat()).size > 2 ** 20) {
+          lineCount = 1;
+          return rewrite(path, content);
+        }
+        ${APPEND}`,
+      ],
+    ],
+    law: "a log of megabytes",
+    rule: "keeps the later writes",
+  },
+  {
+    mistake: "takes older corruption for an interrupted write",
+    edits: [
+      [
+        LOG,
+        "if (lines.length >= minLines)",
+        `const torn = lines.findIndex((line) => !line.startsWith(checksumOf(line.slice(9))));
+        if (torn !== -1) lines.length = torn;
+        if (lines.length >= minLines)`,
+      ],
+    ],
+    law: "after a kill, a flipped bit",
+    rule: "only the last write counts as interrupted",
+  },
+  {
+    mistake: "reads a snapshot later than it opens it",
+    edits: [
+      [
+        "src/snapshot-store.ts",
+        "latest && readerOf(latest)",
+        `latest && {
+          ...readerOf(latest),
+          read: async (at, length) => readerOf((await readSnapshot(path)) ?? latest).read(at, length),
+        }`,
+      ],
+    ],
+    law: "before their first read",
+    rule: "keep their snapshot even if it is replaced",
+  },
+];
