@@ -10,9 +10,9 @@ const HOST = "127.0.0.1";
  * The ports lie below those that the system assigns. Otherwise any outgoing connection could take
  * the port of a node before its start, or during its restart.
  */
-const FIRST_PORT = 10_000;
+const FIRST_PORT = 9000;
 const BLOCK_PORTS = 10;
-const BLOCKS = 500;
+const BLOCKS = 100;
 
 /** The sockets of one test. `close` ends all of them. */
 export class Sockets {

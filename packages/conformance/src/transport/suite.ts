@@ -29,8 +29,8 @@ import { countTcpHandles } from "./sockets.ts";
 import { assertOnlyMarkers, heartbeat, type TestNode, usualIdentity } from "./test-node.ts";
 
 /**
- * Declares the tests that every `Transport` must pass. They use ports of 127.0.0.1 from 10,000 to
- * 14,999. While a test runs, every uncaught exception or unhandled rejection fails that test.
+ * Declares the tests that every `Transport` must pass. They use ports of 127.0.0.1 from 9000 to
+ * 9999. While a test runs, every uncaught exception or unhandled rejection fails that test.
  *
  * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if a `hasNo…` of the setup states no reason.
  * @example
