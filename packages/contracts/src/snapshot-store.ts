@@ -25,8 +25,8 @@ export type StoredSnapshot = SnapshotPosition & {
    * The CRC-32 of the whole content, as `crc32` of the adapter kit computes it.
    *
    * A store may omit the checksum if it would have to read the whole content to compute it, as with
-   * a database file. Only `read` can then detect corruption. The node computes the checksum while it
-   * sends such a snapshot, because the core requires it in the last chunk.
+   * a database file. Only `read` can then detect corruption. The node computes the checksum while
+   * it sends such a snapshot, because the core requires it in the last chunk.
    */
   readonly checksum?: number;
 };

@@ -42,7 +42,7 @@ const HOW_TO_CHECK_SYNCS =
   "file must be synced, and so must the directory of each new or renamed file.";
 
 const SOME_SYNCS =
-  "a loss of power. Each call synced a file, but it may have missed another, or a directory.\n" +
+  "a loss of power. The store syncs files, but it may miss one, or a directory.\n" +
   HOW_TO_CHECK_SYNCS;
 
 const NO_SYNCS =

@@ -1,5 +1,5 @@
-// The program of a child process that writes to the user's store. It receives one job, runs a script
-// for each trial of the job, and then waits to be killed.
+// The program of a child process that writes to the user's store. It receives one job, runs a
+// script for each trial of the job, and then waits to be killed.
 
 import { createHook } from "node:async_hooks";
 import { once } from "node:events";

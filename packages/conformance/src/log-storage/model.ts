@@ -16,9 +16,9 @@ export type LogStorageConformance<Location> = StoreSetup<Location, LogStorage> &
   /** The number of random histories, one for each seed. Default 40. */
   readonly runs?: number;
   /**
-   * Simulates losses of power. Makes the calls on a new store, each after the previous call has resolved.
-   * Between any two disk operations, yields the location as a crash could leave it. Data that was
-   * not yet durable may be present, missing or torn.
+   * Simulates losses of power. Makes the calls on a new store, each after the previous call has
+   * resolved. Between any two disk operations, yields the location as a crash could leave it. Data
+   * that was not yet durable may be present, missing or torn.
    */
   crashes?(calls: readonly StorageCall[]): AsyncIterable<StorageCrash<Location>>;
 };

@@ -48,7 +48,8 @@ export function declareForeignData({ lawUnless, options }: TransportSuite): void
     await eventually(
       () => isReported() || n1.messages.length > 0,
       "another codec is reported again and again as garbageReceived, with the code and the " +
-        "message of the codec's error; or as peerUnreachable, with isRejection and the name of a codec",
+        "message of the codec's error; or as peerUnreachable, with isRejection and the name " +
+        "of a codec",
     );
     assertEqual(n1.messages.length, 0, "messages that the codec from the suite cannot decode");
   });

@@ -66,7 +66,7 @@ export function transportConformance(
 
 const DEAD_MACHINE =
   "a peer whose machine loses power. Its connections never end by themselves, so use pings or\n" +
-  "TCP keep-alive. To check it, drop a peer's packets with a firewall: peerDisconnected must follow.";
+  "TCP keep-alive. To check it, let a firewall drop a peer's packets, and wait for the event.";
 
 const optionalReason = schema.optional(schema.text);
 const setupSchema = schema.object({
@@ -209,7 +209,7 @@ function declareSize({ law, lawUnless, options }: TransportSuite): void {
       const [n1, n2] = await connect();
       assertThat(
         n1.transport.codec !== undefined,
-        "the property codec is the transport's codec, so that a node accepts only commands that fit",
+        "the property codec is set, so that a node accepts only commands that fit",
       );
       const capacity = measureCapacity(n1.transport, 100_000);
       const content = new Uint8Array(capacity.dataBytes).fill(255);

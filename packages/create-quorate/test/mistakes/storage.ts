@@ -115,7 +115,7 @@ export const storageMistakes: readonly Mistake[] = [
         "latest && readerOf(latest)",
         `latest && {
           ...readerOf(latest),
-          read: async (at, length) => readerOf((await readSnapshot(path)) ?? latest).read(at, length),
+          read: async (at, size) => readerOf((await readSnapshot(path)) ?? latest).read(at, size),
         }`,
       ],
     ],
