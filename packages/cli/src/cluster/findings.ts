@@ -11,9 +11,7 @@ import {
   diagnosisOf,
   foreignClusterOf,
   conditionsOf,
-  mixedTransportsIn,
   stateOf,
-  TRANSPORT_HINT,
 } from "./health.ts";
 import { wrongPortHintOf } from "./http.ts";
 import type { NodeReport } from "./node-reports.ts";
@@ -158,12 +156,6 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
       : [{ code: error.code, reason: reasonOf(error), detail: error.message }];
   const findings = conditions.map((condition) => findingOf(node, condition));
   if (status === undefined || view === undefined) return findings;
-  const hasOtherTransport = status.transport !== view.transport && !confirmsLeader;
-  const mixed = hasOtherTransport ? mixedTransportsIn(health.statuses) : undefined;
-  if (mixed !== undefined) {
-    const detail = `the nodes have different transports: ${mixed}`;
-    findings.unshift({ kind: "fault", node, detail, hint: TRANSPORT_HINT });
-  }
   if (status.diagnosis === undefined && !confirmsLeader) {
     findings.push({
       kind: "symptom",

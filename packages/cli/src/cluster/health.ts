@@ -7,6 +7,7 @@ import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import { bytesText, countText, durationText, membersText } from "../program/table.ts";
+import { withTransportsAsCause } from "./mixed-transports.ts";
 import {
   collectReports,
   type LeaderReport,
@@ -19,8 +20,6 @@ import { withoutRashAdvice } from "./rash-advice.ts";
 export const ADDRESS_HINT =
   "Add its HTTP address to --endpoints or QUORATE_ENDPOINTS. To let the commands find it, start " +
   "it with advertise: { http }, or with { peer, http } as its entry in members.";
-
-export const TRANSPORT_HINT = "Restart the nodes with one transport, and with their data.";
 
 export type ClusterHealth = {
   readonly reports: readonly NodeReport[];
@@ -51,8 +50,9 @@ export type ClusterHealth = {
 
 export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promise<ClusterHealth> {
   const collected = await collectReports(cli, endpoints, { confirm: true });
-  const reports = canWork(collected) ? collected.map(withoutRashAdvice) : collected;
-  const clusterId = mainClusterOf(reports);
+  const clusterId = mainClusterOf(collected);
+  const explained = withTransportsAsCause(collected, clusterId);
+  const reports = canWork(explained) ? explained.map(withoutRashAdvice) : explained;
   const dispute = clusterId === undefined ? disputeOf(reports) : undefined;
   const own = reports.filter((report) => foreignClusterOf(report, clusterId) === undefined);
   // The endpoints include a second cluster with a leader. Clients with these endpoints would write
@@ -180,17 +180,6 @@ function disputeOf(reports: readonly NodeReport[]): string | undefined {
     "decides, so this command cannot tell which cluster is the right one. Do not empty any " +
     "directory. Start the missing voters, or compare the ids with those in the names of backups."
   );
-}
-
-/** Names the transport of each node, if the transports differ, as they do during a swap. */
-export function mixedTransportsIn(statuses: readonly NodeStatus[]): string | undefined {
-  const named = statuses.filter(({ transport }) => transport !== undefined);
-  const byTransport = Map.groupBy(named, ({ transport }) => transport);
-  if (byTransport.size < 2) return undefined;
-  const groups = Array.from(byTransport, ([transport, nodes]) => {
-    return `${transport} on ${nodes.map(({ id }) => id).join(", ")}`;
-  });
-  return groups.join("; ");
 }
 
 /** Returns why a node is suspended, with the remedy, or undefined if no node is. */

@@ -10,13 +10,16 @@ import {
   ADDRESS_HINT,
   type ClusterHealth,
   foreignClusterOf,
-  mixedTransportsIn,
   suspensionIn,
-  TRANSPORT_HINT,
   withRemedy,
 } from "./health.ts";
+import { mixedTransportsIn, TRANSPORT_HINT } from "./mixed-transports.ts";
 import { isSeenRunning } from "./rash-advice.ts";
 
+/** Ends the hint of a node that reaches no majority, and knows no other cause than silence. */
+export const SELF_ADVICE = ". quorate doctor asks every node";
+
+const LAST_RESORT = "Only if their data is lost, use quorate recover.";
 const LATE_VOTES =
   "Enough voters run, but their votes do not arrive in time. " +
   "If this lasts, check for packet loss, slow disks and CPU load.";
@@ -73,21 +76,12 @@ function explainAbsentVoters(
   }
   if (running.length >= quorum) return undefined;
   const unlocated = down.filter((id) => health.unlocated.includes(id));
-  if (unlocated.length > 0) {
-    // The node reaches the voters at their peer addresses, so it knows more than this command.
-    const ofNode = explanationOf(health.view);
-    if (ofNode !== undefined) return ofNode;
-    // These voters may run, so this text must not lead the operator to `recover`.
-    return (
-      `${quorumText(health)}. No HTTP address is known for ${unlocated.join(", ")}, so this ` +
-      `command cannot tell how many run. Check that each voter runs. ${ADDRESS_HINT}`
-    );
-  }
+  if (unlocated.length > 0) return explainUnlocatedVoters(health, unlocated);
   const cause =
     `${quorumText(health)}, and ${down.join(", ")} cannot be reached. ` +
     `Start ${quorum - running.length} of them.`;
   if (statuses.length === running.length) {
-    return `${cause} Only if their data is lost, use quorate recover.`;
+    return `${cause} ${LAST_RESORT}`;
   }
   return (
     `${cause} Check their volumes, because a node with an empty directory has a new id. ` +
@@ -95,9 +89,19 @@ function explainAbsentVoters(
   );
 }
 
+function explainUnlocatedVoters(health: ClusterHealth, unlocated: readonly string[]): string {
+  // The node reaches the voters at their peer addresses, so it knows more than this command.
+  const ofNode = explanationOf(health.view);
+  if (ofNode !== undefined) return ofNode.replace(`${SELF_ADVICE}.`, `. ${LAST_RESORT}`);
+  return (
+    `${quorumText(health)}. No HTTP address is known for ${unlocated.join(", ")}, so this ` +
+    `command cannot tell how many run. Check that each voter runs. ${LAST_RESORT} ${ADDRESS_HINT}`
+  );
+}
+
 function explainMixedTransports(running: readonly NodeStatus[]): string | undefined {
   const mixed = mixedTransportsIn(running);
-  return mixed && `The nodes have different transports: ${mixed}. ${TRANSPORT_HINT}`;
+  return mixed && `${mixed}. ${TRANSPORT_HINT}`;
 }
 
 function explainImpairedVoters(

@@ -83,18 +83,27 @@ export function report(
     ...(created.isMovable ? [moving] : []),
     "  4. Start the others with empty directories. They join by themselves.",
   ];
+  const outside = [
+    "     Also move away all data that their storage keeps outside those directories,",
+    "     or give each node an empty place. A node with a new directory rejects old data.",
+  ];
   const lines = [
     `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,
     ...describeContent(created),
     ...describeStorage(created),
     "Next steps:",
     "  1. Stop all nodes of the old cluster, and move their data directories away.",
+    ...(isOwnStorage(created) ? [] : outside),
     "  2. If you use locks, wait for their longest time to live, or stop all their holders.",
     "     Until then, a holder from the old cluster may work at the same time as a new one.",
     ...(isNamed ? withMembers : withPeers),
     ...(from === undefined || cluster === from.cluster ? [] : renaming),
   ];
   cli.report({ cluster, id, ...created }, `${lines.join("\n")}\n`);
+}
+
+function isOwnStorage({ storage, isMovable }: NewCluster): boolean {
+  return isMovable && (storage === "file" || storage === "sqlite");
 }
 
 function describeStorage({ storage, isMovable }: NewCluster): readonly string[] {

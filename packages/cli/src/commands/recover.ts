@@ -28,7 +28,9 @@ export function addRecoverCommand(cli: Cli, adapters: Adapters): void {
     "create a new cluster from the data of one stopped node, if a majority is lost for good",
   );
   addSettingsOptions(command, {
-    data: "data directory of the stopped node; its data is not changed",
+    data:
+      "directory of the stopped node; a storage other than file and sqlite may " +
+      "rewrite its files, so copy them first",
     storage: "storage of that node (default: QUORATE_STORAGE, --config, or as in the directory)",
   })
     .requiredOption("--into <directory>", "directory to create; it must not exist yet")

@@ -31,26 +31,27 @@ export function withoutLeftovers(
   return { sources, warnings };
 }
 
-/** A broker would otherwise take the certificates of the nodes for its own. */
+/**
+ * A broker would otherwise take the certificates of the nodes for its own. Keys without a type
+ * beside them stay, because they may be the protection of the selected transport.
+ */
 function* removeOtherSections(sources: Sources, { type, by }: Selection): Iterable<string> {
-  let previousType = "tcp";
+  const replacesTcp = type !== "tcp" && (typeOf(sources.file) ?? "tcp") === "tcp";
   for (const name of sourcesBefore(by)) {
     const section = sources[name]["transport"];
-    previousType = typeOf(sources[name]) ?? previousType;
-    if (!isObject(section) || previousType === type) continue;
-    // Other keys without a type may be meant for the new transport, such as a broker's password.
-    if (typeOf(sources[name]) === undefined && !isProtectionOfTcp(section)) continue;
-    delete sources[name]["transport"];
+    const ownType = typeOf(sources[name]);
+    if (!isObject(section) || ownType === type) continue;
     const keys = Object.keys(section).filter((key) => key !== "type");
-    if (keys.length === 0) continue;
     const names = keys.map((key) => `transport.${key}`).join(", ");
-    yield `the transport "${type}" ignores the keys of "${previousType}" in the ${name}: ${names}`;
+    if (ownType !== undefined) {
+      delete sources[name]["transport"];
+      if (keys.length === 0) continue;
+      yield `the transport "${type}" ignores the keys of "${ownType}" in the ${name}: ${names}`;
+    } else if (replacesTcp && ("tls" in section || "insecure" in section)) {
+      yield `the transport "${type}" uses ${names} of the ${name}. ` +
+        `Set the type there: to "${type}" if that is right, or to "tcp" if they are keys of TCP`;
+    }
   }
-}
-
-function isProtectionOfTcp(section: Unchecked): boolean {
-  const isProtection = "insecure" in section || valueAt(section, ["tls", "cert"]) !== undefined;
-  return isProtection && !("servers" in section);
 }
 
 /** No flag can unset `insecure`, which TCP rejects beside certificates. */

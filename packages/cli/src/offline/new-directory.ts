@@ -2,16 +2,17 @@
 //
 // Our own storages write a scratch directory beside the target, which one rename makes the target.
 // Another storage may derive a place elsewhere from the path, so it writes the target itself. After
-// a crash, its data has no identity, and a node rejects such data.
+// a crash, the record in the directory says that it is unfinished.
 
 import { existsSync } from "node:fs";
 import { mkdir, readdir, rm, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { codeOf, fullCodeOf, QuorateError } from "@quorate/contracts";
+import { codeOf, fullCodeOf, QuorateError, type StoreIdentity } from "@quorate/contracts";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { createScratch, renameDurably } from "../files/output-file.ts";
-import { lockDirectory, markDirectory, namesBesideLock } from "./claim.ts";
+import { lockDirectory, markUsed, namesBesideLock } from "./claim.ts";
 import type { Place } from "./old-stores.ts";
+import { writeRecord } from "./storage-record.ts";
 
 export type NewDirectory = {
   readonly directory: string;
@@ -55,9 +56,11 @@ async function fillInPlace<Result>(into: Place, fill: Fill<Result>) {
   // Another command may have filled the directory before this one got the lock.
   if ((await namesBesideLock(directory)).length > 0) throw notEmpty(directory);
   try {
+    await writeRecord(directory, { storage: storage.type, state: "unfinished" });
+    const before = await namesBesideLock(directory);
     const result = await fill(into);
-    const isMovable = (await namesBesideLock(directory)).length > 0;
-    await markDirectory(directory, storage.type);
+    const isMovable = (await namesBesideLock(directory)).length > before.length;
+    await markUsed(directory, storage.type, await identityAt(into));
     return { ...result, isMovable };
   } catch (error) {
     const names = await namesBesideLock(directory);
@@ -65,6 +68,17 @@ async function fillInPlace<Result>(into: Place, fill: Fill<Result>) {
     for (const path of created) await rm(path, { recursive: true, force: true });
     throw OCCUPIED.has(fullCodeOf(error)) ? occupied(into, error) : error;
   }
+}
+
+async function identityAt({ directory, storage }: Place): Promise<StoreIdentity> {
+  await using stores = await storage.create(directory);
+  const { identity } = await stores.storage.load();
+  if (identity !== undefined) return identity;
+  throw new QuorateError({
+    code: "QUORATE_STORAGE_FAILED",
+    message: `the storage "${storage.type}" has not kept the data that was written to it`,
+    hint: "Test the storage with logStorageConformance.",
+  });
 }
 
 /** Rejects unless the directory is missing or empty. */

@@ -5,18 +5,18 @@
 // original, as a start of the node would.
 
 import { existsSync } from "node:fs";
-import { cp, mkdir, readdir, rm } from "node:fs/promises";
+import { cp, mkdir, readdir } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { markerFileName } from "@quorate/contracts/adapter-kit";
 import { type ClusterData, readClusterData } from "@quorate/raft";
 import { createScratch } from "../files/output-file.ts";
 import { UsageError } from "../program/cli.ts";
 import { lockDirectory } from "./claim.ts";
 import { rejectRunning } from "./running-node.ts";
 import type { SelectedStorage } from "./selected-storage.ts";
+import { checkRow, checkStore, readRecord } from "./storage-record.ts";
 import {
-  markedKind,
+  hasOtherMarker,
   type StorageType,
   type Stores,
   storageTypeOf,
@@ -39,6 +39,8 @@ export async function withOldData<Result>(
   into: string,
   work: Work<Result>,
 ): Promise<Result> {
+  const record = readRecord(old.directory);
+  if (record !== undefined) checkRow(old.directory, record, old.storage.type);
   const stores = await old.storage.create(old.directory);
   if (stores.ownType === undefined) return withOriginal(old, stores, work);
   let parent = dirname(resolve(into));
@@ -78,26 +80,20 @@ async function withOriginal<Result>(
   unloaded: Stores,
   work: Work<Result>,
 ): Promise<Result> {
-  // The directory may be lost, while the storage has its data elsewhere.
-  const wasMissing = !existsSync(directory);
+  const record = readRecord(directory);
+  const names = await readdir(directory).catch(() => []);
+  // A node with another directory may be using the store, and only that directory has its lock.
+  // The directory of an embedded node has a marker, but no record.
+  const isOfNode = record === undefined ? hasOtherMarker(names) : record.state === "used";
+  if (!isOfNode) throw noStore(directory, storage.type);
   await using _ = await lockDirectory(directory);
-  const wasMarked = markedKind(await readdir(directory)) !== undefined;
   await using stores = unloaded;
-  const data = await readClusterData(stores).catch(async (error: unknown) => {
-    await stores[Symbol.asyncDispose]();
-    // This code means that the stores are empty. Only then is it safe to undo the load.
-    if (codeOf(error) !== "QUORATE_ARGUMENT_INVALID") throw error;
-    if (!wasMarked) await removeMarker(directory);
-    if (wasMissing) await rm(directory, { recursive: true });
-    throw noStore(directory, storage.type, error);
+  const data = await readClusterData(stores).catch((error: unknown) => {
+    const isEmpty = codeOf(error) === "QUORATE_ARGUMENT_INVALID";
+    throw isEmpty ? noStore(directory, storage.type, error) : error;
   });
+  if (record !== undefined) checkStore(directory, record, data.identity);
   return await work(data);
-}
-
-/** The marker of a storage that was selected by mistake would lock the right storage out. */
-async function removeMarker(directory: string): Promise<void> {
-  const kind = markedKind(await readdir(directory));
-  if (kind !== undefined) await rm(join(directory, markerFileName(kind)));
 }
 
 function noStore(data: string, type: string, cause?: unknown): QuorateError {

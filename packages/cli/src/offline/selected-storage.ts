@@ -7,7 +7,7 @@ import type { Adapters } from "../adapters.ts";
 import { quote } from "../config/parse.ts";
 import { UsageError } from "../program/cli.ts";
 import { createAdapter } from "../service/compose.ts";
-import { kindOfRow } from "./claim.ts";
+import { readRecord } from "./storage-record.ts";
 import {
   markedKind,
   ownTypeOf,
@@ -61,7 +61,7 @@ export function selectStorage(
   };
 }
 
-/** Returns the storage of a used directory. Its marker decides, unless the section has a type. */
+/** Returns the storage of a used directory. Its files decide, unless the section has a type. */
 export async function selectStorageOf(
   directory: string,
   adapters: Adapters,
@@ -71,7 +71,7 @@ export async function selectStorageOf(
   // Opening the directory reports why it cannot be read.
   const names = await readdir(directory).catch(() => []);
   const kind = markedKind(names);
-  const marked = Object.keys(adapters.storages).find((type) => kindOfRow(type) === kind);
-  const type = marked ?? storageTypeOf(directory, names);
+  const marked = Object.keys(adapters.storages).find((type) => type === kind);
+  const type = readRecord(directory)?.storage ?? marked ?? storageTypeOf(directory, names);
   return selectStorage(adapters, { ...section, type });
 }

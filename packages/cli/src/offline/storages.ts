@@ -8,6 +8,7 @@ import type { NodeStores } from "@quorate/raft";
 import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
 import { UsageError } from "../program/cli.ts";
+import { readRecord } from "./storage-record.ts";
 
 // For commands that inspect a data directory.
 export {
@@ -54,12 +55,18 @@ export function markedKind(names: readonly string[]): string | undefined {
   return names.flatMap((name) => /^raft-log\.([a-z\d]+)$/.exec(name)?.[1] ?? []).at(-1);
 }
 
+/** True if a storage that is not one of our own has left its marker among these files. */
+export function hasOtherMarker(names: readonly string[]): boolean {
+  const kind = markedKind(names);
+  return kind !== undefined && !Object.hasOwn(filesOfStorage, kind);
+}
+
 /**
  * Returns the storage that has written a directory with these files. Throws for any other storage,
  * because an operator who is told that a directory has no data may delete it.
  */
 export function storageTypeOf(directory: string, names: readonly string[]): StorageType {
-  const kind = markedKind(names);
+  const kind = readRecord(directory)?.storage ?? markedKind(names);
   const type = storageTypes.find((each) => each === kind);
   if (type !== undefined) return type;
   // The file storage reports an empty directory, and the loss of its own marker.

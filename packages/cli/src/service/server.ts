@@ -98,8 +98,6 @@ export async function startServer<S extends State>(
     await stores?.release();
     throw error;
   }
-  // The node works without the marker, for example on a full disk.
-  await stores.mark().catch((err: unknown) => logger.warn({ err }, "directoryNotMarked"));
   access.follow(service);
   const identity = { nodeId: service.node.id, version: definition.version };
   audit.info({ ...readyFieldsOf(checked, service), ...identity }, "ready");

@@ -1,61 +1,119 @@
-// Creates the stores of a node. If they are not Quorate's own, it also protects their directory:
-// see ../offline/claim.ts.
+// Creates the stores of a node. If they are not Quorate's own, it also locks their directory and
+// ties it to them: see claim.ts and storage-record.ts in ../offline.
 
 import { readdir } from "node:fs/promises";
-import {
-  afterPredecessor,
-  checkStorageKind,
-  type PredecessorOptions,
-} from "@quorate/contracts/adapter-kit";
+import { type LogStorage, QuorateError } from "@quorate/contracts";
+import { afterPredecessor, type PredecessorOptions } from "@quorate/contracts/adapter-kit";
 import type { NodeStores } from "@quorate/raft";
 import type { StorageContext } from "../adapters.ts";
 import type { CheckedConfig } from "../config/types.ts";
-import { kindOfRow, lockDirectory, markDirectory } from "../offline/claim.ts";
-import { DatabaseFolder, markedKind, ownTypeOf, storesOf } from "../offline/storages.ts";
+import { lockDirectory, markUsed } from "../offline/claim.ts";
+import {
+  checkRow,
+  checkStore,
+  readRecord,
+  type StorageRecord,
+  writeRecord,
+} from "../offline/storage-record.ts";
+import { DatabaseFolder, hasOtherMarker, markedKind, ownTypeOf } from "../offline/storages.ts";
 import { composeStores } from "./compose.ts";
 
 export type ClaimedStores = NodeStores & {
-  /** Call it after the start of the node. Before, the storage may not have written its marker. */
-  mark(): Promise<void>;
   /** Call it after the node has closed the stores. */
   release(): Promise<void>;
 };
 
-/** Rejects with `QUORATE_DATA_LOCKED` or `QUORATE_STORAGE_MISMATCH`. */
+/** A data directory, and the key of its storage's row. */
+type Claim = { readonly directory: string; readonly type: string };
+
+/** Rejects with `QUORATE_DATA_LOCKED` or `QUORATE_STORAGE_MISMATCH`, as does the storage's load. */
 export async function claimStores(
   checked: CheckedConfig,
   { onEvent, onWaiting }: Pick<StorageContext, "onEvent"> & Pick<PredecessorOptions, "onWaiting">,
 ): Promise<ClaimedStores> {
   const { data: directory, storage: section } = checked.config;
   new DatabaseFolder(directory).checkUnmarked();
-  const context = { directory, onEvent };
-  const stores = await composeStores(checked, context);
-  if (ownTypeOf(stores, directory) !== undefined || !stores.storage.supports.durable) {
-    return { ...stores, mark: async () => {}, release: async () => {} };
-  }
+  const stores = await composeStores(checked, { directory, onEvent });
+  const needsNoClaim =
+    !stores.storage.supports.durable ||
+    (ownTypeOf(stores, directory) !== undefined && readRecord(directory) === undefined);
+  if (needsNoClaim) return { ...stores, release: async () => {} };
   const lock = await afterPredecessor(() => lockDirectory(directory), { onWaiting });
   const release = async (): Promise<void> => lock[Symbol.asyncDispose]();
   try {
-    await rejectOtherStorage(checked, context);
+    const claim = { directory, type: section.type };
+    const record = await claimRecord(claim);
+    return { ...stores, storage: withRecord(stores.storage, claim, record), release };
   } catch (error) {
     await release();
     throw error;
   }
-  return { ...stores, mark: () => markDirectory(directory, section.type), release };
 }
 
-/**
- * A storage that ignores markers takes the directory of another storage for empty, and the node
- * would start without its votes and entries. The key of a row need not be the kind of its storage,
- * so a marker of another kind counts only if the storage finds no identity.
- */
-async function rejectOtherStorage(checked: CheckedConfig, context: StorageContext): Promise<void> {
-  const { directory } = context;
+/** Resolves with undefined for the directory of an embedded node, which has only a marker. */
+async function claimRecord(claim: Claim): Promise<StorageRecord | undefined> {
+  const { directory, type } = claim;
+  const found = readRecord(directory);
+  if (found !== undefined) {
+    checkRow(directory, found, type);
+    return found;
+  }
   const names = await readdir(directory);
-  const kind = kindOfRow(checked.config.storage.type);
-  if ((markedKind(names) ?? kind) === kind) return;
-  const { storage, snapshots } = await composeStores(checked, context);
-  await using stores = storesOf(storage, snapshots.store);
-  const { identity } = await stores.storage.load();
-  if (identity === undefined) checkStorageKind({ directory, names, kind });
+  if (hasOtherMarker(names)) return undefined;
+  if (markedKind(names) !== undefined) throw await otherStorage(claim);
+  const record: StorageRecord = { storage: type, state: "new" };
+  await writeRecord(directory, record);
+  return record;
+}
+
+/** Returns a storage that loads only the store of the record, and records a new identity. */
+function withRecord(
+  storage: LogStorage,
+  claim: Claim,
+  record: StorageRecord | undefined,
+): LogStorage {
+  const { directory, type } = claim;
+  return {
+    async load() {
+      const stored = await storage.load();
+      const { identity } = stored;
+      if (record !== undefined) checkStore(directory, record, identity);
+      else if (identity === undefined) throw await otherStorage(claim);
+      const isUnrecorded = identity !== undefined && record?.state !== "used";
+      if (isUnrecorded) await markUsed(directory, type, identity);
+      return stored;
+    },
+    async initialise(identity) {
+      // Otherwise a crash could leave an identity that the next start takes for another node's.
+      const { incarnation } = identity;
+      await writeRecord(directory, { storage: type, state: "new", incarnation });
+      await storage.initialise(identity);
+      await markUsed(directory, type, identity);
+    },
+    supports: storage.supports,
+    directory: storage.directory ?? directory,
+    get isDiskLow() {
+      return storage.isDiskLow === true;
+    },
+    get freeBytes() {
+      return storage.freeBytes;
+    },
+    write: (write) => storage.write(write),
+    writeMetadata: (metadata) => storage.writeMetadata(metadata),
+    read: (range) => storage.read(range),
+    compact: (base) => storage.compact(base),
+    close: () => storage.close(),
+  };
+}
+
+/** A storage that ignores markers would start the node without its votes and entries. */
+async function otherStorage({ directory, type }: Claim): Promise<QuorateError> {
+  const kind = markedKind(await readdir(directory));
+  return new QuorateError({
+    code: "QUORATE_STORAGE_MISMATCH",
+    message: `${directory} contains the storage "${kind}", and no data of the row "${type}"`,
+    hint:
+      "Start the node with the storage that has written the directory. To change the storage, " +
+      "move the directory aside while a majority runs, or restore a backup with --storage.",
+  });
 }

@@ -1,13 +1,21 @@
 // `recover`, `restore` and `start` with storages of a service's table that the command line knows
 // only by their ports. These storages take no lock and write no marker.
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { createLogStorage } from "@quorate/contracts/adapter-kit";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import { sampleService } from "@quorate/server/fixtures";
-import { fileSnapshotStore } from "@quorate/storage-file";
+import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { eventually } from "@quorate/testkit/eventually";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, describe, expect, test } from "vitest";
@@ -19,9 +27,12 @@ import { runProgram, sampleProgram } from "../support/run.ts";
 
 let root: string;
 let loads: number;
+/** Runs before and after each change of a store. */
+let onStore: () => void;
 beforeEach(() => {
   root = temporaryDirectory();
   loads = 0;
+  onStore = () => {};
 });
 
 function storesAt(place: string) {
@@ -32,7 +43,11 @@ function storesAt(place: string) {
       mkdirSync(place, { recursive: true });
       return existsSync(file) ? deserialize(readFileSync(file)) : undefined;
     },
-    store: async (_changes, content) => writeFileSync(file, serialize(content)),
+    async store(_changes, content) {
+      onStore();
+      writeFileSync(file, serialize(content));
+      onStore();
+    },
   });
   const store = fileSnapshotStore({ directory: join(place, "snapshots") });
   return { storage, snapshots: { store } };
@@ -45,6 +60,19 @@ const adapters: Adapters = {
     "in-directory": ({ directory }) => storesAt(directory),
     beside: ({ directory, options }) => storesAt(directory + Object(options).suffix),
     elsewhere: ({ options }) => storesAt(join(root, Object(options).place)),
+    mixed: ({ directory }) => ({
+      storage: fileLogStorage({ directory }),
+      snapshots: storesAt(directory).snapshots,
+    }),
+    marking({ directory }) {
+      const { storage, snapshots } = storesAt(directory);
+      const load = storage.load.bind(storage);
+      storage.load = () => {
+        writeFileSync(join(directory, "raft-log.journal"), "");
+        return load();
+      };
+      return { storage, snapshots };
+    },
     memory: () => ({ storage: memoryLogStorage(), snapshots: { store: memorySnapshotStore() } }),
   },
 };
@@ -102,6 +130,7 @@ describe.each([
   test("is recovered, and keeps its old data", async () => {
     const { stdout } = await quorate(`${recover} --config ~/old.json${flags}`);
     expect(stdout.includes("Do not move the directory")).toBe(old !== inDirectory);
+    expect(stdout).toContain("keeps outside those directories");
     expect(await countOf("new")).toBe(2);
     expect(await countOf("old")).toBe(2);
   });
@@ -127,11 +156,89 @@ describe.each([
   });
 });
 
-test("recover finds the row from the directory", async () => {
-  await createOld(inDirectory);
-  await quorate(`${recover} --data ~/old`);
-  configure("new", inDirectory);
+test.each([inDirectory, { type: "mixed" }, { type: "marking" }])(
+  "recover finds the row %j from the directory",
+  async (storage) => {
+    await createOld(storage);
+    await quorate(`${recover} --data ~/old`);
+    configure("new", storage);
+    expect(await countOf("new")).toBe(2);
+  },
+);
+
+test.each(["missing", "empty", "unrelated"])(
+  "recover loads no store for a directory that is %s",
+  async (kind) => {
+    await createOld(elsewhere);
+    if (kind !== "missing") mkdirSync(join(root, "other"));
+    if (kind === "unrelated") writeFileSync(join(root, "other", "notes"), "");
+    const before = loads;
+    const { stderr } = await quorate(`${recover} --config ~/old.json --data ~/other`);
+    expect(stderr).toContain("no data of a node");
+    expect(loads).toBe(before);
+  },
+);
+
+test.each([{ ...elsewhere, place: "second" }, { type: "file" }])(
+  "a directory that was recovered into %j rejects the old store",
+  async (created) => {
+    await createOld(elsewhere);
+    configure("new", created);
+    await quorate(`${recover} --config ~/old.json --into-config ~/new.json`);
+    configure("new", elsewhere);
+    await expect(start("new")).rejects.toMatchObject({ code: "QUORATE_STORAGE_MISMATCH" });
+    configure("new", created);
+    expect(await countOf("new")).toBe(2);
+  },
+);
+
+test("a node whose store is gone starts only with a new directory", async () => {
+  await createOld(elsewhere);
+  renameSync(join(root, "first"), join(root, "unmounted"));
+  await expect(start("old")).rejects.toThrow("finds none");
+  renameSync(join(root, "old"), join(root, "aside"));
+  await using server = await start("old");
+  expect((await quorate(`counter add hits --endpoints ${server.url}`)).stdout).toBe("1\n");
+});
+
+test("a new directory rejects a used store, until the operator writes its record", async () => {
+  await createOld(elsewhere);
+  configure("new", elsewhere);
+  await expect(start("new")).rejects.toThrow("is a new directory");
+  const hint: string = await start("new").then(String, (error) => error.hint);
+  const [, record = "", file = ""] = /write (\S+) to (.+)\.$/.exec(hint) ?? [];
+  writeFileSync(file, record);
   expect(await countOf("new")).toBe(2);
+});
+
+/** Copies the files of `~/NAME` as a kill at the given call of `onStore` would leave it. */
+function copyAtStep(name: string, step: number): void {
+  let steps = 0;
+  onStore = () => {
+    steps += 1;
+    if (steps !== step) return;
+    mkdirSync(join(root, "killed"));
+    for (const entry of readdirSync(join(root, name), { withFileTypes: true })) {
+      if (!entry.isFile()) continue;
+      copyFileSync(join(root, name, entry.name), join(root, "killed", entry.name));
+    }
+  };
+}
+
+test.each([1, 2])("a node starts after a kill at step %i of its first start", async (step) => {
+  copyAtStep("old", step);
+  await createOld({ type: "marking" });
+  configure("killed", { type: "marking" });
+  await using server = await start("killed");
+  expect((await quorate(`counter add hits --endpoints ${server.url}`)).stdout).toBe("1\n");
+});
+
+test.each([inDirectory, { type: "file" }])("%j rejects a killed restore", async (storage) => {
+  await createOld({ type: "file" });
+  copyAtStep("new", 2);
+  await quorate("restore ~/backup --data ~/new --storage in-directory --id n1");
+  configure("killed", storage);
+  await expect(start("killed")).rejects.toThrow("has not finished");
 });
 
 test.each([`${recover} --config ~/old.json`, "restore ~/backup --config ~/old.json --data ~/new"])(

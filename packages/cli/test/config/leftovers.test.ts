@@ -49,9 +49,8 @@ const secrets: readonly [string, Given][] = [
 const protections: readonly [string, Given][] = [
   ...secrets,
   ["in the file: transport.tls", { file: { transport: { type: "tcp", tls } } }],
-  ["in the file: transport.tls", { file: { transport: { tls } } }],
-  ["in the file: transport.insecure", { file: { transport: { insecure: true } } }],
-  ["in the variables: transport.tls", { env: tlsVariables }],
+  ["in the file: transport.insecure", { file: { transport: { type: "tcp", insecure: true } } }],
+  ["in the variables: transport.tls", { env: { QUORATE_TRANSPORT: "tcp", ...tlsVariables } }],
 ];
 
 test.each(protections)("a swap to a broker warns: %s", (warning, given) => {
@@ -109,6 +108,35 @@ test.each<Given>([
   { flags: { ...natsFlags, ...tlsFlags } },
 ])("the certificates for a broker are kept: %#", (given) => {
   expect(load(given)).toEqual({ transport: { ...nats, tls }, warnings: [] });
+});
+
+test.each<[Given, object]>([
+  [
+    { env: tlsVariables, flags: natsFlags },
+    { ...nats, tls },
+  ],
+  [
+    { file: { transport: { type: "tcp" } }, env: tlsVariables, flags: natsFlags },
+    { ...nats, tls },
+  ],
+  [
+    {
+      file: { transport: { tls, credentialsFile: "n1.creds", servers: nats.servers } },
+      env: { QUORATE_TRANSPORT: "nats" },
+    },
+    { ...nats, tls, credentialsFile: "n1.creds" },
+  ],
+  [
+    { file: { transport: { tls } }, flags: { transportType: "open" } },
+    { type: "open", tls },
+  ],
+  [
+    { env: { QUORATE_TRANSPORT_INSECURE: "true" }, flags: { transportType: "open" } },
+    { type: "open", insecure: true },
+  ],
+])("a protection without a type goes to the selected transport: %#", (given, transport) => {
+  const warnings = [expect.stringContaining('or to "tcp" if they are keys of TCP')];
+  expect(load(given)).toEqual({ transport, warnings });
 });
 
 test.each<[Given, RegExp]>([

@@ -1,0 +1,56 @@
+// Explains the nodes that a swap of the transport has cut off. Such a node sees only silence or
+// noise, so it blames stopped voters or the codec. Only a command sees the transports of all nodes.
+
+import type { Condition } from "@quorate/raft";
+import type { NodeStatus } from "@quorate/server/http";
+import type { NodeReport } from "./node-reports.ts";
+
+export const TRANSPORT_HINT = "Restart the nodes with one transport, and with their data.";
+
+/** The conditions that different transports cause, on either side. */
+const SYMPTOMS = new Set([
+  "QUORATE_NO_LEADER",
+  "QUORATE_NOT_BOOTSTRAPPED",
+  "QUORATE_DECODE_FAILED",
+  "QUORATE_PEER_UNREACHABLE",
+  "QUORATE_MEMBER_BEHIND",
+]);
+
+/** Names the transport of each node, if the transports differ. */
+export function mixedTransportsIn(statuses: readonly NodeStatus[]): string | undefined {
+  const named = statuses.filter(({ transport }) => transport !== undefined);
+  const byTransport = Map.groupBy(named, ({ transport }) => transport);
+  if (byTransport.size < 2) return undefined;
+  const groups = Array.from(byTransport, ([transport, nodes]) => {
+    return `${transport} on ${nodes.map(({ id }) => id).join(", ")}`;
+  });
+  return `The nodes have different transports: ${groups.join("; ")}`;
+}
+
+/** Replaces the symptoms of different transports with their cause. */
+export function withTransportsAsCause(
+  reports: readonly NodeReport[],
+  clusterId: string | undefined,
+): readonly NodeReport[] {
+  const statuses = reports
+    .flatMap(({ status }) => status ?? [])
+    .filter((status) => !status.clusterId || status.clusterId === clusterId);
+  const detail = mixedTransportsIn(statuses);
+  if (detail === undefined) return reports;
+  const working = reports.filter(({ confirmsLeader }) => confirmsLeader);
+  const cutOff = statuses.filter(({ transport }) =>
+    working.every(({ status }) => transport !== undefined && status?.transport !== transport),
+  );
+  const isAboutCutOff = ({ peer }: Condition): boolean => cutOff.some(({ id }) => id === peer);
+  return reports.map((report) => {
+    const { status } = report;
+    if (status === undefined) return report;
+    const isCutOff = cutOff.includes(status);
+    const conditions = status.conditions.filter(
+      (condition) => !SYMPTOMS.has(condition.code) || !(isCutOff || isAboutCutOff(condition)),
+    );
+    if (!isCutOff) return { ...report, status: { ...status, conditions } };
+    conditions.unshift({ code: "QUORATE_NO_LEADER", detail, hint: TRANSPORT_HINT });
+    return { ...report, status: { ...status, conditions, diagnosis: detail } };
+  });
+}

@@ -1,0 +1,102 @@
+// The file that ties a data directory to one store, if the storage is not one of Quorate's own.
+//
+// Such a storage may keep its data anywhere, and need write no file into the directory. Without the
+// record, a wrong option or a missing volume would give the node an older store, or an empty one.
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { codeOf, QuorateError, type StoreIdentity } from "@quorate/contracts";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
+import * as v from "valibot";
+import { writeOutputFile } from "../files/output-file.ts";
+
+const RECORD_NAME = "service-storage.json";
+
+const recordSchema = v.object({
+  /** The key of the storage's row. */
+  storage: v.string(),
+  /**
+   * - `new`: no node has voted with the store, which may still lack its identity.
+   * - `unfinished`: `restore` or `recover` has begun to fill the store.
+   * - `used`: the store has its identity.
+   */
+  state: v.picklist(["new", "unfinished", "used"]),
+  incarnation: v.optional(v.string()),
+});
+
+export type StorageRecord = Readonly<v.InferOutput<typeof recordSchema>>;
+
+const REJOIN_HINT =
+  "If the data of this node is lost, move the directory aside while a majority runs, and start " +
+  "the node with an empty directory and an empty store.";
+
+/** Returns undefined if the directory is missing or has no record. */
+export function readRecord(directory: string): StorageRecord | undefined {
+  const file = join(directory, RECORD_NAME);
+  try {
+    return v.parse(recordSchema, JSON.parse(readFileSync(file, "utf8")));
+  } catch (cause) {
+    if (codeOf(cause) === "ENOENT" || codeOf(cause) === "ENOTDIR") return undefined;
+    if (codeOf(cause) !== undefined) throw cause;
+    throw mismatch(`${file} is corrupted`, `Replace it with a copy. ${REJOIN_HINT}`);
+  }
+}
+
+/** Resolves when the record is durable. */
+export async function writeRecord(directory: string, record: StorageRecord): Promise<void> {
+  await writeOutputFile(join(directory, RECORD_NAME), [`${JSON.stringify(record)}\n`], 0o600);
+  await nodeFileSystem.syncDirectory(directory);
+}
+
+/** Throws unless the row `type` may load the directory. Call it first: a load may write files. */
+export function checkRow(directory: string, { storage, state }: StorageRecord, type: string): void {
+  if (state === "unfinished") {
+    throw mismatch(
+      `a restore or a recovery into ${directory} has not finished`,
+      `Delete this directory, and any data that the storage "${storage}" keeps for it in ` +
+        "another place. Then repeat that command.",
+    );
+  }
+  if (storage === type) return;
+  throw mismatch(
+    `${directory} contains the storage "${storage}", not "${type}"`,
+    `Use --storage ${storage}. To change the storage of a node, move the directory aside while ` +
+      "a majority runs, or restore a backup with --storage.",
+  );
+}
+
+/** Throws unless the loaded store, which has this identity, is the store of the record. */
+export function checkStore(
+  directory: string,
+  { storage, state, incarnation }: StorageRecord,
+  found: StoreIdentity | undefined,
+): void {
+  if (found === undefined) {
+    if (state === "new") return;
+    throw mismatch(
+      `${directory} belongs to a node with data, but the storage "${storage}" finds none`,
+      "Check the section storage of the configuration, that its volume is mounted, and that " +
+        `the directory was not moved without its data. ${REJOIN_HINT}`,
+    );
+  }
+  if (found.incarnation === incarnation) return;
+  const data = `the data of node ${found.nodeId} of cluster ${found.clusterName}`;
+  if (incarnation !== undefined) {
+    throw mismatch(
+      `the storage "${storage}" finds ${data}, which is not the data of ${directory}`,
+      "Use the section storage that this directory was created with, such as that of " +
+        `--into-config. ${REJOIN_HINT}`,
+    );
+  }
+  const adopted: StorageRecord = { storage, state: "used", incarnation: found.incarnation };
+  throw mismatch(
+    `${directory} is a new directory, but the storage "${storage}" already has ${data}`,
+    "To start an empty node, as after a restore, move that data away or name an empty place in " +
+      "the section storage. Otherwise use the directory of that data. If only the directory is " +
+      `lost, write ${JSON.stringify(adopted)} to ${join(directory, RECORD_NAME)}.`,
+  );
+}
+
+function mismatch(message: string, hint: string): QuorateError {
+  return new QuorateError({ code: "QUORATE_STORAGE_MISMATCH", message, hint });
+}
