@@ -38,6 +38,8 @@ archiveConformance(
     name: "directoryArchive",
     newLocation,
     open: directoryArchive,
+    // A test below lists a large folder, without a sync for each file.
+    manyObjects: 40,
     cannotKill: "kills.e2e.test.ts has these cases",
     openDenied: () => directoryArchive(import.meta.filename),
   },

@@ -36,7 +36,6 @@ archiveConformance(
       return open("away");
     },
     largeBytes: 17 * 2 ** 20,
-    manyObjects: 1003,
   },
 );
 

@@ -4,7 +4,7 @@
 import { describe, expect, test } from "vitest";
 import type { PeerDirectory, Transport, TransportReceiver } from "@quorate/contracts";
 import { laneOf } from "@quorate/contracts/adapter-kit";
-import { transportConformance } from "../src/index.ts";
+import { plainCodec, transportConformance } from "../src/index.ts";
 import { brokenLaws, collectLaws, failureOf } from "./suite-runner.ts";
 
 type Message = Parameters<Transport["send"]>[0];
@@ -67,6 +67,7 @@ let openCount = 0;
 
 class HandOver implements Transport {
   readonly maxMessageBytes = maxMessageBytes;
+  readonly codec = plainCodec();
   readonly #nodeId: string;
   readonly #network: Network;
   readonly #mistake: Mistake;
@@ -414,7 +415,9 @@ describe("the transport suite", () => {
     for (const body of groups.values()) body();
     expect([...groups.keys()]).toContain("size");
     expect([...groups.keys()]).not.toContain("stress");
-    expect(printed).toEqual([expect.stringMatching(/not apply to bare:[^]*leaves nothing open/)]);
+    expect(printed).toEqual([
+      expect.stringMatching(/^Not checked for bare[^]*leaves nothing open/),
+    ]);
   });
 
   test("lists each case that a reason leaves out", () => {
@@ -427,7 +430,7 @@ describe("the transport suite", () => {
         openHandles: () => 0,
       }),
     );
-    expect(inapplicable).toHaveLength(6);
+    expect(inapplicable).toHaveLength(8);
     expect(inapplicable).toContain(
       "reconnects each time that a connection is reset (reason: it sends packets)",
     );

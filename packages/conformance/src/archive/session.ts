@@ -19,7 +19,7 @@ export type ArchiveConformance<Location> = KillSetup & {
   readonly openUnreachable?: () => Archive;
   /** The size of the largest object. Choose more than two parts of an upload. Default: 1 MiB. */
   readonly largeBytes?: number;
-  /** The length of the longest listing. Choose more than one page. Default: 40. */
+  /** The length of the longest listing. Choose more than one page. Default: 1003. */
   readonly manyObjects?: number;
 };
 

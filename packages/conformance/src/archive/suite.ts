@@ -178,7 +178,7 @@ function declareObjectLaws({ law, lawUnless }: ArchiveSuite): void {
 /** `-` and `.` sort before `/`, and digits after it. A walk in the order of names fails here. */
 const sortedKeys = ["B", "a-1/x", "a.1", "a/10", "a/9", "a/b/c", "a/c", "a0", "a_"];
 
-function declareListLaws({ law, options: { manyObjects = 40 } }: ArchiveSuite): void {
+function declareListLaws({ law, options: { manyObjects = 1003 } }: ArchiveSuite): void {
   const fill = async (archive: Archive) => {
     for (const key of sortedKeys.toReversed()) await put(archive, key);
   };

@@ -80,6 +80,15 @@ function declareContentLaws({ law }: SnapshotSuite): void {
     });
   }
 
+  law("may be written in chunks of different sizes", async (session) => {
+    const writer = await session.store.create(second.position);
+    for (const length of [700, 70_000, 1, 5000, 94_299]) {
+      await writer.write(second.content.subarray(writer.sizeBytes, writer.sizeBytes + length));
+    }
+    await writer.commit();
+    await assertKept(session, second);
+  });
+
   for (const sizeBytes of [0, 1, 65_535, 65_536, 65_537, 131_072]) {
     law(`may have ${sizeBytes} bytes`, async (session) => {
       await writeSnapshot(session.store, snapshotAt(1, sizeBytes));

@@ -92,7 +92,7 @@ const snapshotChunk: Message = {
   sequence: 9,
 };
 
-function declareDelivery({ law }: TransportSuite): void {
+function declareDelivery({ law, lawUnless, options }: TransportSuite): void {
   law("delivers in both directions", async ({ connect }) => {
     const [n1, n2] = await connect();
     await n2.reach(n1);
@@ -138,6 +138,17 @@ function declareDelivery({ law }: TransportSuite): void {
       assertEqual(inOrder.slice(0, n2.payload().length), range(1, 2000), "the rounds that arrived");
     },
   );
+
+  // Without connections, a burst may overflow the buffer of the receiver's socket.
+  const burstLaw = lawUnless(options.hasNoPeerLinks);
+  burstLaw("delivers the end of a burst without later traffic", async ({ connect }) => {
+    const [n1, n2] = await connect();
+    n1.sendHeartbeats("n2", ...range(1, 5000));
+    await eventually(
+      () => n2.payload().length === 5000 || n1.countEvents("messagesDropped") > 0,
+      "a receiver delivers every message that it has read, even if no further one arrives",
+    );
+  });
 
   law("never delivers inside a call of send", async ({ connect }) => {
     const [n1, n2] = await connect();

@@ -39,4 +39,10 @@ export const archiveMistakes: readonly Mistake[] = [
     law: "release their files",
     rule: "leaves no file or socket open",
   },
+  {
+    mistake: "lists only the first page",
+    edits: [["src/index.ts", "keys.toSorted()", "keys.toSorted().slice(0, 1000)"]],
+    law: "a long listing",
+    rule: "got 1000 elements, expected 1003",
+  },
 ];

@@ -122,4 +122,16 @@ export const storageMistakes: readonly Mistake[] = [
     law: "before their first read",
     rule: "keep their snapshot even if it is replaced",
   },
+  {
+    mistake: "takes all blocks of a snapshot for equally long",
+    edits: [
+      [
+        "src/snapshot-store.ts",
+        "void blocks.push(block)",
+        "void blocks.push(block.subarray(0, blocks[0]?.length))",
+      ],
+    ],
+    law: "chunks of different sizes",
+    rule: "may be written in chunks of different sizes",
+  },
 ];

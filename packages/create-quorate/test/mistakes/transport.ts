@@ -95,4 +95,16 @@ export const transportMistakes: readonly Mistake[] = [
     law: "noise inside an established connection",
     rule: "handles every error of its sockets",
   },
+  {
+    mistake: "leaves the rest of a burst unread",
+    edits: [
+      [
+        "src/frames.ts",
+        "while (!socket.destroyed)",
+        "for (let reads = 0; reads < 100 && !socket.destroyed; reads += 1)",
+      ],
+    ],
+    law: "the end of a burst",
+    rule: "a receiver delivers every message that it has read",
+  },
 ];
