@@ -22,7 +22,7 @@ import { declareBrokenConnections } from "./broken-connections.ts";
 import { declareBrokerDiscovery } from "./broker-discovery.ts";
 import { declareDiscovery } from "./discovery.ts";
 import { declareForeignData } from "./foreign-data.ts";
-import { declareLinks } from "./links.ts";
+import { connected, declareLinks } from "./links.ts";
 import { sessionsOf, type TransportSuite } from "./session.ts";
 import { type TransportConformance, whyNoTcp } from "./setup.ts";
 import { countTcpHandles } from "./sockets.ts";
@@ -325,8 +325,12 @@ function declarePeers({ law, lawUnless, options }: TransportSuite): void {
   });
 
   const outageLaw = lawUnless(options.hasNoPeerLinks ?? options.hasNoWire);
-  outageLaw("bounds the queue of a peer between two attempts", async ({ connect, start }) => {
-    const [n1, n2] = await connect();
+  outageLaw("bounds the queue of a peer between two attempts", async ({ start }) => {
+    const n1 = await start("n1");
+    n1.setPeers([]);
+    const n2 = await start("n2");
+    // A delivery is not enough: a link with several connections may not be complete yet.
+    await n1.expectEvent(connected, "an event peerConnected", () => n1.setPeers(["n2"]));
     const rule = "the end of a connection is reported with the event peerDisconnected";
     await n1.expectEvent({ type: "peerDisconnected", peer: "n2" }, rule, () => n2.close());
     await assertBoundedQueue(n1, () => start("n2"));

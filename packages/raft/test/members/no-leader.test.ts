@@ -105,7 +105,7 @@ test("a member that receives undecodable data names its codec, and not a recover
   ]);
   await site.run(31_000);
   expect(a.raft.currentStatus().conditions).toMatchObject([
-    { hint: expect.stringMatching(/^start a majority.*recover/) },
+    { hint: expect.stringMatching(/^start the voters that are down/) },
   ]);
 });
 

@@ -1,5 +1,6 @@
-// Runs the conformance suite for transports, with a certificate for each node.
+// Runs the conformance suite for transports, with a certificate for each node, and with a secret.
 
+import { randomBytes } from "node:crypto";
 import { transportConformance } from "@quorate/conformance";
 import { afterAll, describe, test } from "vitest";
 import { Authority, Files } from "./authority.ts";
@@ -24,5 +25,16 @@ transportConformance(
     name: "transport-tcp with TLS",
     newNetwork: () =>
       networkOf((nodeId) => ({ tls: files.get(nodeId)?.paths ?? { ca: "", cert: "", key: "" } })),
+  },
+);
+
+const secret = randomBytes(32).toString("base64");
+
+transportConformance(
+  { describe, test },
+  {
+    name: "transport-tcp with a secret",
+    newNetwork: () => networkOf(() => ({ secret })),
+    hasDiscovery: true,
   },
 );
