@@ -14,6 +14,8 @@ type Template = {
   readonly alsoNeeds?: readonly string[];
   /** The range of Node versions, beginning with the oldest. Default: `>=22.12`. */
   readonly node?: string;
+  /** Further flags of `node --test`. */
+  readonly testFlags?: readonly string[];
 };
 
 /** The templates, by their folder in `templates`. */
@@ -33,7 +35,11 @@ export const templates: Readonly<Record<string, Template>> = {
     node: "^24.16 || >=26.1",
   },
   storage: { description: "A log storage and a snapshot store for Quorate.", node: ">=22.13" },
-  transport: { description: "A transport for Quorate." },
+  transport: {
+    description: "A transport for Quorate.",
+    // Otherwise a run would never end after a test has found a leaked socket or timer.
+    testFlags: ["--test-force-exit"],
+  },
   codec: { description: "A codec for Quorate." },
   archive: { description: "An archive for the backups of Quorate." },
 };
@@ -116,6 +122,7 @@ function filesOf(template: string): readonly File[] {
 
 function manifestOf(folder: string, template: Template, files: readonly File[]): object {
   const { description, isApp = false, alsoNeeds = [], node = NODE_RANGE } = template;
+  const { testFlags = [] } = template;
   const sources = files.filter(({ path }) => path.startsWith("src"));
   const inSources = [...importsOf(sources), ...alsoNeeds];
   const inTests = importsOf(files.filter(({ path }) => path.startsWith("test")));
@@ -134,8 +141,7 @@ function manifestOf(folder: string, template: Template, files: readonly File[]):
     engines: { node },
     scripts: {
       build: "tsc",
-      // Without this flag, a run would never end after a test has found a leaked socket or timer.
-      test: 'tsc && node --test --test-force-exit "dist/test/*.js"',
+      test: ["tsc && node --test", ...testFlags, '"dist/test/*.js"'].join(" "),
       ...(isApp ? { start: "node dist/src/main.js" } : { prepublishOnly: "npm test" }),
     },
     // An adapter has peer dependencies, so that it uses the contracts that the application has
