@@ -56,16 +56,16 @@ export const transportMistakes: readonly Mistake[] = [
   {
     mistake: "keeps all messages for a peer that is down",
     edits: [
-      ["src/link.ts", "const REDIAL_MS", "const backlog: Uint8Array[] = []; const REDIAL_MS"],
+      ["src/link.ts", "class Link {", "class Link { backlog: Uint8Array[] = [];"],
       [
         "src/link.ts",
         "socket.setTimeout(0);",
-        "socket.setTimeout(0); for (const one of backlog.splice(0)) writeFrame(socket, one);",
+        "socket.setTimeout(0); for (const one of this.backlog.splice(0)) writeFrame(socket, one);",
       ],
       [
         "src/link.ts",
         "=== undefined) return true;",
-        "=== undefined) return backlog.push(message) > 0;",
+        "=== undefined) return this.backlog.push(message) > 0;",
       ],
     ],
     law: "between two attempts",
