@@ -4,7 +4,11 @@
 // test it would look verified. As a skipped test it would hide the tests that should have run.
 
 /** Declares a test, which fails if its body throws or rejects. */
-type TestFunction = (title: string, body: () => Promise<void> | void, timeoutMs: number) => unknown;
+type TestFunction = (
+  title: string,
+  body: () => Promise<void> | void,
+  timeoutMs?: number,
+) => unknown;
 
 /**
  * Replaces the five seconds of vitest and jest, which a test with child processes exceeds. A test
