@@ -45,7 +45,11 @@ async function killedAfterCalls(subject: KillSubject<StorageCall>): Promise<unkn
   const location = await subject.setup.newLocation();
   const trials = [{ location, fault: { type: "none" } } as const];
   const child = await startChild(subject, { script: calls.map((call) => [call]), trials });
-  await child.until(() => child.trials[0]?.isFinished === true).finally(() => child.kill());
+  try {
+    await child.until(() => child.trials[0]?.isFinished === true);
+  } finally {
+    await child.kill();
+  }
   return location;
 }
 
