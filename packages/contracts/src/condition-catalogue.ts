@@ -52,6 +52,12 @@ export const conditionCatalogue: Readonly<Record<string, ErrorDescription>> = {
     title: "The checksum of the state differs from that of the leader",
     hint: "Start all voters. The node that differs from a majority then stops, and names the remedy.",
   },
+  QUORATE_SNAPSHOTS_DIFFER: {
+    title: "The state machine has different snapshots at the same index",
+    hint:
+      "Make apply deterministic, and then replace the data of the wrong nodes. " +
+      "If only the bytes differ, make snapshot deterministic, or set compareSnapshots to false.",
+  },
   QUORATE_PAGE_CORRUPT: {
     title: "A page of the database is corrupted, and is being repaired",
     hint: "Check the disk of this node.",
@@ -95,6 +101,22 @@ export const incidentCatalogue: Readonly<Record<string, ErrorDescription>> = {
     hint:
       "If the node should have had data, check its volume. Writes after that point are lost. " +
       "Locks and jobs wait for their old holders, or until locks.endRestoreWait is called.",
+  },
+  QUORATE_SNAPSHOTS_NOT_COMPARED: {
+    title: "A divergence of this node's state would not be noticed",
+    hint: "Test the state machine with its conformance suite.",
+    reasons: {
+      tooLarge: {
+        title: "The state is too large to compare",
+        hint:
+          "Test the state machine with its conformance suite. " +
+          "To omit this message, set compareSnapshots to false.",
+      },
+      failed: {
+        title: "The state machine cannot make a snapshot",
+        hint: "Correct its method snapshot. With a snapshot store, this error stops the node later.",
+      },
+    },
   },
   QUORATE_CLOSE_HOOK_FAILED: {
     title: "A hook of beforeClose failed",

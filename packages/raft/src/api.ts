@@ -148,7 +148,7 @@ export type NodeStatus = RaftStatus & {
   readonly clusterName: string;
   /** The random id of the cluster. It is undefined while the store is empty, and then constant. */
   readonly clusterId: string | undefined;
-  /** The conditions of the membership. `healthOf` adds those of disks, links and the state. */
+  /** The conditions of the membership and of `compareSnapshots`. `healthOf` adds all others. */
   readonly conditions: readonly Condition[];
   /** True if the store is empty, and the leader has reported that this node is not a member. */
   readonly isWaitingToBeAdded: boolean;

@@ -158,6 +158,16 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
     },
   );
 
+  law("the snapshot of the empty state restores the empty state", async ({ log, random }) => {
+    const machine = await machineAfter(log);
+    const empty = newMachine(options);
+    await restoreFrom(machine, [], random);
+    assertSameState(machine, empty);
+    const results = await applyEach(machine, log);
+    assertEqual(results, await applyEach(empty, log), "the results after the empty snapshot");
+    assertSameState(machine, empty);
+  });
+
   law("restore replaces the whole previous state", async ({ log, random }) => {
     const machine = await machineAfter(log);
     const otherLog = randomLog(options, random);

@@ -107,6 +107,8 @@ export class ArchiveWork {
     timeline.onCommitted(Math.min(index, writer.inheritedIndex));
     timeline.onCurrent();
     timeline.onCommitted(index);
+    // The archive must begin with that snapshot. Entries alone would be restored onto an old state.
+    if (this.#snapshots?.first?.isPending === true) return;
     const isFirstCommit = this.#uploader === undefined;
     this.#uploader ??= new Uploader(this.#parts, writer);
     this.#uploader.source.commitIndex = index;

@@ -8,9 +8,10 @@ import {
   systemClock,
 } from "@quorate/contracts";
 import { guardCalls, guardMachine } from "@quorate/contracts/internal";
+import { restoreOwnSnapshot } from "../snapshots/first-snapshot.ts";
 import { withSnapshots } from "../snapshots/with-snapshots.ts";
 import { isDurable } from "./arguments.ts";
-import type { RaftNodeOptions } from "./options.ts";
+import type { AnyNodeOptions, RaftNodeOptions } from "./options.ts";
 
 /** Throws `QUORATE_OPTIONS_INVALID` if another node has already changed the machine. */
 export function durableMachineOf<Q, A, R>(
@@ -29,12 +30,23 @@ export function durableMachineOf<Q, A, R>(
   };
 }
 
+/**
+ * Prepares the machine of a node that has found no snapshot. That leaves the machine free for
+ * another node, so a start that fails later, such as at a busy port, can be retried with it.
+ */
+export async function restoreInitialState(options: AnyNodeOptions): Promise<void> {
+  const { stateMachine: machine, snapshots } = options;
+  if (isDurable(machine) || snapshots?.store === undefined) return;
+  if (owners.has(machine)) throw usedByOtherNode();
+  await restoreOwnSnapshot(guardMachine(machine));
+}
+
 /** Marks the node that has changed each machine. */
 const owners = new WeakMap<object, symbol>();
 
 /**
- * A node applies its log to an empty machine. In a machine that a restarted node uses again, or
- * that two nodes share, each command would take effect twice.
+ * In a machine that two nodes share, each command would take effect twice. No comparison could
+ * show that. The same happens if a node without snapshots restarts with its old machine.
  */
 function forOneNode<Q, A, R>(machine: StateMachine<Q, A, R>): StateMachine<Q, A, R> {
   if (owners.has(machine)) throw usedByOtherNode();

@@ -114,6 +114,13 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
      */
     readonly snapshots?: SnapshotOptions | (SnapshotTuning & { readonly store?: undefined });
     /**
+     * The leader compares the results of `snapshot` on all members, and reports a difference as
+     * the condition `QUORATE_SNAPSHOTS_DIFFER`. A state above 4 MiB and a `DurableStateMachine`
+     * are not compared. With false, this node neither begins a comparison nor takes part in one.
+     * Default true.
+     */
+    readonly compareSnapshots?: boolean | undefined;
+    /**
      * The leader uploads the committed entries to this archive, so that any moment can be
      * restored. Give all nodes the same archive. Its failures are conditions, and never stop a
      * node. Default: none.
@@ -225,6 +232,7 @@ const snapshotOptions: OptionTable<keyof SnapshotOptions> = {
 
 type OwnName =
   | "stateMachine"
+  | "compareSnapshots"
   | "onCall"
   | "onLease"
   | "measuresProposals"
@@ -288,6 +296,7 @@ export const sharedOptions: OptionTable<
 const raftNodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknown>> = {
   ...sharedOptions,
   stateMachine: { check: stateMachineSchema, isRequired: true },
+  compareSnapshots: row.flag,
   onCall: { check: callback },
   onLease: { check: callback },
   isIdleEntry: { check: callback },
@@ -297,8 +306,13 @@ const raftNodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknow
 };
 
 const noStore = is("absent, because a durable state machine has its own", () => false);
+const noComparison = is(
+  "false or absent, because a durable state machine is not compared",
+  (value) => value === false,
+);
 const durableNodeOptions = {
   ...raftNodeOptions,
+  compareSnapshots: { check: noComparison },
   snapshots: row.group({ ...snapshotOptions, store: { check: noStore } }),
 };
 

@@ -50,14 +50,14 @@ import { checkDiscovery } from "../members/peers/placement.ts";
 import { reportConditions } from "../monitor/condition-events.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
 import { restoreIfEmpty } from "../restore/restore-if-empty.ts";
-import { checkCall, checkConstruction, optionsOf } from "./arguments.ts";
+import { checkCall, checkConstruction, isDurable, optionsOf } from "./arguments.ts";
 import { PendingChanges } from "./changes.ts";
 import { Broadcast, endlessLog } from "./events.ts";
 import { ForwardedChanges } from "./forwarded-changes.ts";
 import { ForwardedProposals } from "./forwarded-proposals.ts";
 import { LogWork } from "./log-work.ts";
 import type { Input, Loop } from "./loop.ts";
-import { durableMachineOf } from "./machine.ts";
+import { durableMachineOf, restoreInitialState } from "./machine.ts";
 import {
   DEFAULT_CLOSE_TIMEOUT_MS,
   type RaftNodeOptions,
@@ -73,6 +73,8 @@ import { PendingReads } from "./reads.ts";
 import { ReadyCalls } from "./ready-calls.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";
+import { Comparison } from "../snapshots/comparison.ts";
+import { FirstSnapshot } from "../snapshots/first-snapshot.ts";
 import { SnapshotWork } from "../snapshots/snapshots.ts";
 import { explainRunningNode, reportedStatus, StatusFeed } from "./status.ts";
 import { Turns } from "./turns.ts";
@@ -99,6 +101,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   readonly #members: Members;
   readonly #replica: Replica<Query, QueryResult, Result>;
   readonly #snapshots: SnapshotWork | undefined;
+  readonly #comparison: Comparison | undefined;
   readonly #archive: ArchiveWork | undefined;
   readonly #proposals: Proposals<Result>;
   readonly #forwardedProposals: ForwardedProposals<Result>;
@@ -177,6 +180,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#perform(this.#raft.ready(now), now);
 
     this.#expireCalls(now);
+    this.#comparison?.tick(now);
     this.#options.monitor?.afterTurn?.(now);
     const snapshotsDueMs = this.#snapshots?.tick(now) ?? Number.POSITIVE_INFINITY;
     this.#turns.scheduleAt(Math.min(this.#nextDeadline(), snapshotsDueMs));
@@ -238,6 +242,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   /** Reports applied entries to the core, so that it hands over the next committed entries. */
   #onApplied(entries: readonly Entry[]): void {
     this.#raft.applied(this.#replica.last.index);
+    this.#comparison?.digests.onStateChanged();
     this.#snapshots?.afterApply(entries);
     this.#turns.scheduleTurn();
   }
@@ -511,7 +516,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       lastApplied: this.#replica.last.index,
       clusterName: this.#identity.clusterName,
       clusterId: this.#members.clusterId,
-      conditions: this.#members.conditions,
+      conditions: [...this.#members.conditions, ...(this.#comparison?.conditions ?? [])],
       isWaitingToBeAdded: this.#members.isWaitingToBeAdded,
       address: this.#members.ownAddress,
       desiredVoters: this.#members.desiredVoters,
@@ -581,8 +586,8 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    * clean-up are in the property `suppressed` of the start's error.
    *
    * Rejects with `QUORATE_CLUSTER_MISMATCH`, `QUORATE_NODE_MISMATCH`, `QUORATE_LOG_CORRUPT`,
-   * `QUORATE_STORE_OUTDATED`, `QUORATE_OPTIONS_INVALID/timeouts`, `QUORATE_OPTIONS_INVALID`, or
-   * with an error of the storage or the transport.
+   * `QUORATE_STORE_OUTDATED`, `QUORATE_OPTIONS_INVALID/timeouts`, `QUORATE_OPTIONS_INVALID`,
+   * `QUORATE_SNAPSHOT_FAILED`, or with an error of the storage or the transport.
    */
   static async start<Query, QueryResult, Result>(
     given: RaftStartOptions<Query, QueryResult, Result>,
@@ -593,6 +598,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       checkDiscovery(options, options.transport);
       const capacity = capacityOf(options.transport, options.limits);
       const recovered = await recover(options, machine, restoreIfEmpty);
+      if (recovered.lastApplied.index === 0) await restoreInitialState(options);
       const node = new RaftNode(options, recovered, machine, capacity);
       await node.#join();
       return node;
@@ -687,9 +693,11 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     }
     const store = machine.snapshots;
     if (store !== undefined) {
-      const parts = { ...loop, store, options: snapshots, replica };
+      const first = isDurable(options.stateMachine) ? undefined : new FirstSnapshot(loop);
+      const parts = { ...loop, store, options: snapshots, replica, first };
       this.#snapshots = new SnapshotWork(parts, snapshotBytes);
     }
+    this.#comparison = this.#newComparison();
     if (options.archive !== undefined) {
       const parts = { loop, options, peerCalls: this.peerCalls, snapshots: this.#snapshots };
       this.#archive = new ArchiveWork(options.archive, parts);
@@ -729,14 +737,29 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   #newReplica(machine: DurableStateMachine<Query, QueryResult, Result>, lastApplied: EntryId) {
     return new Replica(machine, lastApplied, {
       resume: (work) => this.#resume(work),
+      applyLimit: () =>
+        Math.min(
+          this.#snapshots?.first?.applyLimit ?? Infinity,
+          this.#comparison?.digests.applyLimit ?? Infinity,
+        ),
       onEntry: (entry, result) => {
         this.#proposals.onApplied(entry, result);
         this.#forwardedProposals.onApplied(entry, result);
       },
       onApplied: (entries) => this.#onApplied(entries),
-      onInstalled: (index) => this.#proposals.onSnapshotInstalled(index),
+      onInstalled: (index) => {
+        this.#proposals.onSnapshotInstalled(index);
+        this.#comparison?.digests.onStateChanged();
+      },
       onIdle: () => this.#reads.serveWaiting(),
     });
+  }
+
+  #newComparison(): Comparison | undefined {
+    const { stateMachine: machine, compareSnapshots = true } = this.#options;
+    if (!compareSnapshots || isDurable(machine)) return undefined;
+    const parts = { machine, replica: this.#replica, snapshots: this.#snapshots };
+    return new Comparison(this.#loop, this.peerCalls, parts);
   }
 
   #newForwardedProposals(): ForwardedProposals<Result> {

@@ -13,6 +13,8 @@ import { failureOf } from "../errors.ts";
 type Host<Result> = {
   /** Runs `work` as an input, unless the node has stopped. An exception stops the node. */
   readonly resume: (work: () => void) => void;
+  /** Returns the last index that may be applied now. Later entries wait. */
+  readonly applyLimit: () => number;
   /** Called for each applied entry, with the result if it is a command. */
   onEntry(entry: Entry, result: Result | undefined): void;
   readonly onApplied: (entries: readonly Entry[]) => void;
@@ -61,9 +63,11 @@ export class Replica<Query, QueryResult, Result> {
    */
   apply(): void {
     if (this.#isFrozen) return;
-    const entries = this.#committed;
-    if (entries.length === 0 || this.isBusy) return;
-    this.#committed = [];
+    if (this.#committed.length === 0 || this.isBusy) return;
+    const count = this.#host.applyLimit() - this.last.index;
+    if (count <= 0) return;
+    const entries = this.#committed.slice(0, count);
+    this.#committed = this.#committed.slice(count);
     const commands = entries.filter(({ kind }) => kind === "command");
     const results = commands.length === 0 ? [] : applyCommands(this.machine, commands);
     if (results instanceof Promise) {

@@ -40,6 +40,10 @@ export class SnapshotChunks {
     return chunk.byteLength > 0 ? chunk : undefined;
   }
 
+  *[Symbol.iterator](): Iterator<Uint8Array> {
+    for (let chunk = this.next(); chunk !== undefined; chunk = this.next()) yield chunk;
+  }
+
   /** Lets the machine free the state, even if no chunk was requested yet. Idempotent. */
   release(): void {
     const source = this.#source;

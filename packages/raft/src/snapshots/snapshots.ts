@@ -1,8 +1,8 @@
 // Takes the snapshots of a node, installs the snapshots of its leader, and compacts the log. Thesis
 // chapter 5.
 //
-// growth.ts decides when a snapshot is due. sender.ts and receiver.ts transfer snapshots between
-// nodes.
+// growth.ts and first-snapshot.ts decide when a snapshot is due. sender.ts and receiver.ts transfer
+// snapshots between nodes.
 
 import {
   codeOf,
@@ -15,6 +15,7 @@ import type { Entry, Ready } from "@quorate/core";
 import type { IncomingSnapshot, SnapshotTuning } from "../api.ts";
 import type { Loop } from "../driver/loop.ts";
 import type { Replica } from "../driver/replica.ts";
+import type { FirstSnapshot } from "./first-snapshot.ts";
 import { hasOutgrown, LogVolume, type Mark } from "./growth.ts";
 import { SnapshotReceiver } from "./receiver.ts";
 import { SnapshotSender } from "./sender.ts";
@@ -32,6 +33,8 @@ type Parts = Loop & {
   readonly store: SnapshotStore;
   readonly options: SnapshotTuning;
   readonly replica: Replica<never, unknown, unknown>;
+  /** Undefined for a `DurableStateMachine`. */
+  readonly first: FirstSnapshot | undefined;
 };
 
 /** The snapshot work of one node. */
@@ -83,6 +86,19 @@ export class SnapshotWork {
     return this.#latest.index;
   }
 
+  /** The size of the latest snapshot, or 0. */
+  get latestBytes(): number {
+    return this.#latest.sizeBytes;
+  }
+
+  get isTaking(): boolean {
+    return this.#pending > 0;
+  }
+
+  get first(): FirstSnapshot | undefined {
+    return this.#parts.first;
+  }
+
   /** The most bytes of entries that the log keeps for the archive. */
   get maxPinnedBytes(): number {
     const { storage, options } = this.#parts;
@@ -107,6 +123,7 @@ export class SnapshotWork {
    * `tick`, or Infinity.
    */
   tick(nowMs: number): number {
+    this.first?.compact(this.#latest.index);
     if (nowMs >= this.#retryAtMs) {
       this.#retryAtMs = Number.POSITIVE_INFINITY;
       this.#takeIfDue();
@@ -164,7 +181,7 @@ export class SnapshotWork {
    */
   releasePin(): void {
     const { storage, input } = this.#parts;
-    if (this.#isLatestInherited) this.#takeIfDue();
+    if (this.#isLatestInitial) this.#takeIfDue();
     if (this.#held === undefined) return;
     const { snapshotIndex: index, pinnedIndex } = this.#held;
     const isReleased = storage.isDiskLow === true || this.#pinnedIndex() > pinnedIndex;
@@ -239,9 +256,10 @@ export class SnapshotWork {
     return this.#retryAtMs !== Number.POSITIVE_INFINITY;
   }
 
-  /** True while a restored cluster has only the snapshot from which it was restored. */
-  get #isLatestInherited(): boolean {
+  /** True while the latest snapshot has the state with which a new or restored cluster began. */
+  get #isLatestInitial(): boolean {
     const { index } = this.#latest;
+    if (this.first !== undefined && index === 1) return true;
     return index > 0 && index <= (this.#parts.descent()?.index ?? 0);
   }
 
@@ -262,10 +280,11 @@ export class SnapshotWork {
     const { freeBytes } = this.#parts.storage;
     const isDue =
       entries >= everyEntries || hasOutgrown({ entries, bytes, freeBytes }, this.#latest.sizeBytes);
-    if (!isDue) return;
-    // The archive of a restored cluster begins with the latest snapshot. If a new one replaced it
-    // before its upload, the moments between the two could never be restored.
-    if (this.#isLatestInherited && this.#indexBeforePin() <= this.#latest.index) return;
+    const isFirst = this.first !== undefined && this.#latest.index === 0;
+    if (!isDue && !isFirst) return;
+    // The archive begins with the initial snapshot. If a new one replaced it before its upload, the
+    // moments between the two could never be restored.
+    if (this.#isLatestInitial && this.#indexBeforePin() <= this.#latest.index) return;
     this.take().catch((error: unknown) => this.#onFailed(error));
   }
 

@@ -80,7 +80,7 @@ class SnapshottingMachine<Query, QueryResult, Result>
   async #write(store: SnapshotStore, position: SnapshotPosition, chunks: SnapshotChunks) {
     const writer = await store.create(position);
     try {
-      for (let chunk = chunks.next(); chunk !== undefined; chunk = chunks.next()) {
+      for (const chunk of chunks) {
         await writer.write(chunk);
         // A shorter chunk is the last chunk.
         if (chunk.byteLength === CHUNK_BYTES) await this.#nextTurn();

@@ -28,7 +28,8 @@ export class WordList implements StateMachine<"all", readonly string[], number> 
   }
 
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
-    this.words.splice(0, this.words.length, ...(await text(chunks)).split("\n"));
+    const lines = await text(chunks);
+    this.words.splice(0, this.words.length, ...(lines === "" ? [] : lines.split("\n")));
   }
 }
 

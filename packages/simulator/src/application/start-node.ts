@@ -4,6 +4,7 @@ import type { Clock } from "@quorate/contracts";
 import { startNode, type StateNode } from "@quorate/node";
 import type { RaftSetup } from "@quorate/node/internal";
 import { type NodeEvent, RaftNode, type RaftNodeOptions } from "@quorate/raft";
+import { withSnapshots } from "@quorate/raft/internal";
 import type { Call, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import type { Host } from "../builds/build.ts";
@@ -85,12 +86,16 @@ async function startRaft({ machine: state, ...setup }: RaftSetup, parts: Applica
     snapshot: () => state.snapshot(),
     restore: (chunks, last) => state.restore(chunks, last),
   });
+  // Like `startNode`, this passes a durable machine, which has no first snapshot or comparison.
+  const { store, ...tuning } = ports.snapshots ?? {};
+  const clock = coarseClock(parts);
   const raft = await RaftNode.start<Call, unknown, undefined>({
     ...setup,
     ...ports,
     limits: { ...ports.limits, ...options.limits },
-    clock: coarseClock(parts),
-    stateMachine: checked,
+    clock,
+    stateMachine: withSnapshots(checked, { store, clock }),
+    snapshots: tuning,
     onEvent: (event) => setup.onEvent?.(event),
   });
   slowDownCommands(state, parts);

@@ -419,10 +419,14 @@ export class Machine implements ObservedNode {
     inspector.notify("onLease", this, { index: lease.index, untilMs });
   }
 
-  /** Allows the node to stop if it has correctly rejected its store. */
+  /** Reports different snapshots. Allows a node to stop if it has correctly rejected its store. */
   #onEvent(boot: Boot, event: NodeEvent): void {
-    if (event.type !== "failed" || this.running !== boot) return;
-    const { world, machines } = this.#cluster;
+    if (this.running !== boot) return;
+    const { world, machines, report } = this.#cluster;
+    if (event.type === "condition" && event.code === "QUORATE_SNAPSHOTS_DIFFER") {
+      report("equal replicas", `${this.id} reports ${event.code}: ${event.detail}`);
+    }
+    if (event.type !== "failed") return;
     const { reached } = world;
     if (event.code === "QUORATE_STORE_OUTDATED" && mayBeOutdated(this)) {
       boot.mayStop = true;

@@ -1,0 +1,129 @@
+// The leader compares the states of a `StateMachine` on all members. Raft makes only the logs
+// equal: a machine that reads a clock would give each node another state, without any error.
+//
+// 1. The leader sends its last index to each member. No member has applied more at that moment.
+// 2. Each member applies up to that index, and responds with a digest of `snapshot`: digests.ts.
+// 3. Different digests are a condition. It never stops a node, because a correct machine may also
+//    write equal states as different bytes.
+
+import { schema } from "@quorate/contracts/adapter-kit";
+import type { NodeId } from "@quorate/core";
+import type { Condition } from "../api.ts";
+import { decodeJson, encodeJson } from "../driver/json.ts";
+import type { Loop } from "../driver/loop.ts";
+import type { PeerCalls } from "../driver/peer-calls.ts";
+import { type Digest, type DigestParts, Digests, digestSchema } from "./digests.ts";
+
+/** See `peer-calls.ts`. */
+const CALL_TYPE = 0x83;
+const AFTER_ELECTION_MS = 1000;
+const INTERVAL_MS = 5000;
+/** A member that is down delays the comparison of the others by this long. */
+const TIMEOUT_MS = 3000;
+
+type Response = { readonly id: NodeId; readonly digest: Digest | undefined };
+type Difference = { readonly condition: Condition; readonly ids: readonly NodeId[] };
+
+export class Comparison {
+  readonly digests: Digests;
+  readonly #loop: Loop;
+  readonly #peerCalls: PeerCalls;
+  #dueMs: number;
+  #difference: Difference | undefined;
+
+  constructor(loop: Loop, peerCalls: PeerCalls, parts: DigestParts) {
+    this.digests = new Digests(loop, parts);
+    this.#loop = loop;
+    this.#peerCalls = peerCalls;
+    this.#dueMs = loop.clock.now() + AFTER_ELECTION_MS;
+    peerCalls.handle(CALL_TYPE, (call) => this.#respond(call));
+  }
+
+  get conditions(): readonly Condition[] {
+    return this.#difference === undefined ? [] : [this.#difference.condition];
+  }
+
+  /** Needs no timer, because a leader with peers takes a turn for each heartbeat. */
+  tick(nowMs: number): void {
+    if (!this.#loop.raft.isLeader) {
+      this.#difference = undefined;
+      this.#dueMs = nowMs + AFTER_ELECTION_MS;
+    } else if (nowMs >= this.#dueMs && nowMs >= this.digests.pausedUntilMs) {
+      this.#dueMs = nowMs + INTERVAL_MS;
+      void this.#compare();
+    }
+  }
+
+  async #compare(): Promise<void> {
+    const { raft } = this.#loop;
+    const { id: ownId, lastIndex: index, peers } = raft.status();
+    if (peers.length === 0) {
+      this.#difference = undefined;
+      return;
+    }
+    const ofPeers = peers.map(({ id }) => this.#request(id, index));
+    const own = { id: ownId, digest: await this.digests.at(index) };
+    const responses = [own, ...(await Promise.all(ofPeers))];
+    if (raft.isLeader) this.#evaluate(index, responses);
+  }
+
+  async #request(id: NodeId, index: number): Promise<Response> {
+    const call = Uint8Array.of(CALL_TYPE, ...encodeJson(index));
+    try {
+      const response = await this.#peerCalls.call(id, call, { timeoutMs: TIMEOUT_MS });
+      // The schema has confirmed the type.
+      return { id, digest: decodeJson(response, digestSchema) as Digest | undefined };
+    } catch {
+      return { id, digest: undefined };
+    }
+  }
+
+  async #respond(call: Uint8Array): Promise<Uint8Array> {
+    const index = decodeJson(call.subarray(1), schema.count);
+    const digest = typeof index === "number" ? await this.digests.at(index) : undefined;
+    return encodeJson(digest ?? null);
+  }
+
+  #evaluate(index: number, responses: readonly Response[]): void {
+    const previous = this.#difference;
+    // A node that may have differed, and that has not responded, may still differ.
+    const unchecked = responses
+      .filter(({ id, digest }) => digest === undefined && previous?.ids.includes(id))
+      .map(({ id }) => id);
+    const groups = groupByDigest(responses);
+    if (groups.size <= 1) {
+      if (unchecked.length === 0) this.#difference = undefined;
+      return;
+    }
+    const condition = snapshotsDiffer(index, groups);
+    this.#difference = { condition, ids: unchecked.concat(...groups.values()) };
+    if (previous === undefined) this.#loop.publish({ type: "condition", ...condition });
+  }
+}
+
+/** Returns the nodes that have each digest, under a description of that digest. */
+function groupByDigest(responses: readonly Response[]): ReadonlyMap<string, readonly NodeId[]> {
+  const groups = new Map<string, NodeId[]>();
+  for (const { id, digest } of responses) {
+    if (digest === undefined) continue;
+    const description = `${digest.sizeBytes} bytes with checksum ${digest.checksum}`;
+    const others = groups.get(description) ?? [];
+    groups.set(description, [...others, id].toSorted());
+  }
+  return groups;
+}
+
+function snapshotsDiffer(index: number, groups: ReadonlyMap<string, readonly NodeId[]>): Condition {
+  const found = Array.from(groups, ([description, ids]) => `${ids.join(", ")}: ${description}`);
+  return {
+    code: "QUORATE_SNAPSHOTS_DIFFER",
+    detail:
+      `at index ${index}, the snapshots of the state machine differ (${found.join("; ")}). ` +
+      "Either the states have diverged, or snapshot writes equal states as different bytes",
+    hint:
+      "Let apply use no clock, random numbers or other input besides its commands, and let " +
+      "snapshot and restore cover the whole state. A state on disk needs a snapshot store. " +
+      "Then give the wrong nodes empty data directories, one at a time, while a right node " +
+      "leads. If only the bytes differ, sort them, or set compareSnapshots to false",
+  };
+}
