@@ -567,6 +567,11 @@ const descriptions = {
       "Correct the definition as described in the message.",
     ),
     reasons: {
+      result: permanent(
+        "A result of the state machine cannot be copied",
+        "Return plain data or an Error, such as { ...instance }. " +
+          "Do not repeat a command: it has taken effect.",
+      ),
       writeOutsideCommand: rejection(
         "A table was written outside of a command",
         "Write tables in commands only, and before the command returns.",

@@ -24,13 +24,15 @@ export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
  * so does every other node that applies the command. Throw a `QuorateError` to give that failure
  * its own code and remedy.
  *
- * The machine may keep, change and reuse all bytes that it receives or returns.
+ * The machine may keep, change and reuse all bytes that it receives or returns. Results must be
+ * plain data or errors. Any other result fails its call with `QUORATE_STATE_INVALID/result`.
  */
 export type StateMachine<Query, QueryResult, Result> = {
   /**
    * Applies the commands in order and returns one result for each command. It may depend only on
    * the state and the commands: not on a clock or random numbers. If it returns a promise, queries
-   * wait for that promise. A single result must not be a promise or an iterator.
+   * wait for that promise, so it must not await a call of its own node. A single result must not be
+   * a promise or an iterator.
    */
   apply(commands: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
   /**

@@ -21,7 +21,7 @@ export type MemoryNetworkOptions = {
   readonly defer?: (deliver: () => void) => void;
   /**
    * The maximum number of messages in flight to one node from its peers. Further messages are
-   * dropped. All other senders share a second limit of this size. Default 10,000, at least 1.
+   * dropped. All other senders share a second limit of this size. Default 100,000, at least 1.
    */
   readonly maxInFlight?: number;
 };
@@ -90,7 +90,8 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
     value: options,
     hint: "Correct this option of memoryNetwork.",
   });
-  const { defer = queueMicrotask, maxInFlight = 10_000 } = options;
+  // Each follower may forward 10,000 proposals at once. A dropped one has an unknown outcome.
+  const { defer = queueMicrotask, maxInFlight = 100_000 } = options;
   const dns = new Map<string, MemoryDnsRecord>();
   const network: NetworkState = {
     members: new Map(),

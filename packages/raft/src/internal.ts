@@ -10,6 +10,7 @@ export {
 export { checkCoreOptions } from "./driver/core-options.ts";
 export { Broadcast } from "./driver/events.ts";
 export { decodeJson, encodeJson } from "./driver/json.ts";
+export { withRemoval } from "./driver/known-causes.ts";
 export { LeaseClock } from "./driver/lease-clock.ts";
 export type { Input } from "./driver/loop.ts";
 export {

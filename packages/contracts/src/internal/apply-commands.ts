@@ -16,13 +16,33 @@ const HINT =
   "even after a restart: deploy a state machine to all nodes that returns a result " +
   "for this command, for example an error value";
 
+/** The errors of a node's calls. They advise a retry, which does not help a node that stops. */
+const CALL_ERRORS = new Set([
+  "QUORATE_ABORTED",
+  "QUORATE_BUSY",
+  "QUORATE_CHANGE_REJECTED",
+  "QUORATE_MEMBER_BEHIND",
+  "QUORATE_NO_LEADER",
+  "QUORATE_NOT_LEADER",
+  "QUORATE_PROPOSAL_DROPPED",
+  "QUORATE_PROPOSAL_TIMEOUT",
+  "QUORATE_READ_TIMEOUT",
+  "QUORATE_STALE_TOO_OLD",
+  "QUORATE_TRANSFER_ABORTED",
+  "QUORATE_TRANSFER_REJECTED",
+]);
+
+const CALL_HINT =
+  "apply must not await a call of a node: that call may wait for apply, and ends differently on " +
+  "each node. Make the call after propose has resolved, and deploy that change to all nodes";
+
 /**
  * Applies the commands and returns one result for each command. Returns a promise only if the
  * machine does, and that promise rejects with the same errors.
  *
  * @throws QuorateError `QUORATE_APPLY_FAILED` if the machine throws, or returns the wrong number of
  *   results. `details` has the `firstIndex` and `lastIndex` of the commands. A `QuorateError` of
- *   the machine is rethrown unchanged.
+ *   the machine is rethrown unchanged, unless it comes from a call of a node.
  */
 export function applyCommands<Result>(
   machine: Pick<StateMachine<never, unknown, Result>, "apply">,
@@ -53,10 +73,14 @@ function isThenable<Value>(value: Value | Promise<Value>): value is Promise<Valu
 }
 
 /**
- * Returns the error to throw after `apply` has thrown. A `QuorateError` is kept: it has its own
- * code and remedy, or it comes from a nested call that names the failed command more exactly.
+ * Returns the error to throw after `apply` has thrown. A `QuorateError` is usually kept: it has its
+ * own code and remedy, or it comes from a nested call that names the failed command more exactly.
  */
 function applyThrew(cause: unknown, commands: readonly CommittedCommand[]): unknown {
+  if (isQuorateError(cause) && CALL_ERRORS.has(cause.code)) {
+    const problem = `threw ${cause.code} of a call that it awaited (${cause.message})`;
+    return applyFailed(commands, { problem, hint: CALL_HINT, cause });
+  }
   if (isQuorateError(cause)) return cause;
   return applyFailed(commands, { problem: `threw: ${messageOf(cause)}`, cause });
 }

@@ -4,14 +4,18 @@
 // `structuredClone` does not fit: it throws at a function, and turns a `Buffer` or an instance of a
 // class into something else.
 
-/** Copies typed arrays, dates, arrays, maps, sets and plain objects, and passes on all else. */
-export function copyValue<Value>(value: Value): Value {
-  if (typeof value !== "object") return value;
+/**
+ * Copies typed arrays, array buffers, dates, arrays, maps, sets and plain objects. Passes on every
+ * other object or function, and reports it to `onShared`.
+ */
+export function copyValue<Value>(value: Value, onShared?: (part: object) => void): Value {
+  if (!isReference(value)) return value;
   const copies = new Map<object, object>();
   const copyOf = (original: unknown): unknown => {
-    if (typeof original !== "object" || original === null) return original;
+    if (!isReference(original)) return original;
     const copy = copies.get(original) ?? copyShallowly(original);
-    if (copy !== original) copies.set(original, copy);
+    if (copy === original) onShared?.(original);
+    else copies.set(original, copy);
     return copy;
   };
   const root = copyOf(value);
@@ -19,6 +23,10 @@ export function copyValue<Value>(value: Value): Value {
   for (const copy of copies.values()) replaceParts(copy, copyOf);
   // A copy has the type of its original.
   return root as Value;
+}
+
+function isReference(value: unknown): value is object {
+  return typeof value === "function" || (typeof value === "object" && value !== null);
 }
 
 function copyShallowly(original: object): object {
@@ -29,12 +37,36 @@ function copyShallowly(original: object): object {
   const prototype = Object.getPrototypeOf(original);
   if (prototype === Object.prototype) return { ...original };
   if (prototype === null) return Object.assign(Object.create(null), original);
-  const isExactly = (type: { readonly prototype: unknown }) => prototype === type.prototype;
-  if (Array.isArray(original) && isExactly(Array)) return original.slice();
-  if (original instanceof Map && isExactly(Map)) return new Map(original);
-  if (original instanceof Set && isExactly(Set)) return new Set(original);
-  if (original instanceof Date && isExactly(Date)) return new Date(original);
-  return original;
+  if (Array.isArray(original) && prototype === Array.prototype) return original.slice();
+  // The name of a built-in class tells the type.
+  switch (builtInClassOf(original)) {
+    case "Object":
+      return { ...original };
+    case "Array":
+      return [...(original as unknown[])];
+    case "Map":
+      return new Map(original as Map<unknown, unknown>);
+    case "Set":
+      return new Set(original as Set<unknown>);
+    case "Date":
+      return new Date(original as Date);
+    case "ArrayBuffer":
+      return (original as ArrayBuffer).slice(0);
+    case undefined:
+    default:
+      return original;
+  }
+}
+
+/**
+ * Returns undefined for a subclass or a user's class. A comparison of prototypes would miss the
+ * plain data of another realm, such as a result of `structuredClone` under Jest.
+ */
+function builtInClassOf(value: object): string | undefined {
+  const prototype = Object.getPrototypeOf(value);
+  if (!Object.hasOwn(prototype, "constructor")) return undefined;
+  const { name } = prototype.constructor;
+  return Object.prototype.toString.call(value) === `[object ${name}]` ? name : undefined;
 }
 
 function replaceParts(copy: object, copyOf: (part: unknown) => unknown): void {
@@ -47,6 +79,9 @@ function replaceParts(copy: object, copyOf: (part: unknown) => unknown): void {
     copy.clear();
     for (const part of parts) copy.add(copyOf(part));
   } else if (!ArrayBuffer.isView(copy)) {
-    for (const [key, part] of Object.entries(copy)) Reflect.set(copy, key, copyOf(part));
+    for (const key of Reflect.ownKeys(copy)) {
+      const part = Reflect.get(copy, key);
+      if (isReference(part)) Reflect.set(copy, key, copyOf(part));
+    }
   }
 }

@@ -7,29 +7,43 @@ import { QuorateError } from "../errors.ts";
 import type { CommittedCommand, SnapshotContent, StateMachine } from "../state-machine.ts";
 import { applyCommands } from "./apply-commands.ts";
 import { concatBytes } from "../adapter-kit/bytes.ts";
-import { copyValue } from "./copy-value.ts";
+import {
+  checkFinished,
+  copyCommandResult,
+  copyQueryResult,
+  ignoreRejection,
+} from "./machine-results.ts";
 import { snapshotChunks } from "./snapshot-content.ts";
 
 type Commands = readonly CommittedCommand[];
 type Calls<Q, A, R> = Pick<StateMachine<Q, A, R>, "apply" | "query">;
 
+/** Separates a result from the state, before the next command changes that state. */
+export type TakeResult = <Result>(result: Result, command: CommittedCommand) => Result;
+
 /** Returns a machine that follows the rules of `zeroCopy`, whether or not `machine` does. */
-export function guardMachine<Q, A, R>(machine: StateMachine<Q, A, R>): StateMachine<Q, A, R> {
+export function guardMachine<Q, A, R>(
+  machine: StateMachine<Q, A, R>,
+  takeResult: TakeResult = copyCommandResult,
+): StateMachine<Q, A, R> {
   if (machine.zeroCopy === true) return machine;
   return {
-    ...guardCalls(machine),
+    ...guardCalls(machine, takeResult),
     snapshot: () => copyAtOnce(machine.snapshot()),
     restore: (chunks, last) => restoreWhole(chunks, (whole) => machine.restore(whole, last)),
   };
 }
 
 /** Guards the two methods that a `DurableStateMachine` has too. */
-export function guardCalls<Q, A, R>(machine: Calls<Q, A, R>): Calls<Q, A, R> {
+export function guardCalls<Q, A, R>(
+  machine: Calls<Q, A, R>,
+  takeResult: TakeResult,
+): Calls<Q, A, R> {
   const copying = { apply: (commands: Commands) => machine.apply(commands.map(copyCommand)) };
   const applyOne = (command: CommittedCommand) => applyCommands(copying, [command]);
   return {
-    apply: (commands) => applyInTurn(commands, applyOne),
-    query: (query) => ownQueryResult(machine.query(query)),
+    apply: (commands) => applyInTurn(commands, applyOne, takeResult),
+    query: (query) => copyQueryResult(machine.query(query)),
   };
 }
 
@@ -41,18 +55,24 @@ export function guardCalls<Q, A, R>(machine: Calls<Q, A, R>): Calls<Q, A, R> {
 function applyInTurn<Result>(
   commands: Commands,
   applyOne: (command: CommittedCommand) => readonly Result[] | Promise<readonly Result[]>,
+  takeResult: TakeResult,
 ): readonly Result[] | Promise<readonly Result[]> {
   const results: Result[] = [];
-  const keep = (applied: readonly Result[]) => results.push(...applied.map(ownCommandResult));
-  const continueAfter = async (applying: Promise<readonly Result[]>) => {
-    keep(await applying);
-    for (const command of commands.slice(results.length)) keep(await applyOne(command));
+  const keep = (command: CommittedCommand, applied: readonly Result[]) => {
+    for (const result of applied) {
+      checkFinished(result);
+      results.push(takeResult(result, command));
+    }
+  };
+  const continueAfter = async (first: CommittedCommand, applying: Promise<readonly Result[]>) => {
+    keep(first, await applying);
+    for (const command of commands.slice(results.length)) keep(command, await applyOne(command));
     return results;
   };
   for (const command of commands) {
     const applied = applyOne(command);
-    if (applied instanceof Promise) return continueAfter(applied);
-    keep(applied);
+    if (applied instanceof Promise) return continueAfter(command, applied);
+    keep(command, applied);
   }
   return results;
 }
@@ -64,39 +84,6 @@ function applyInTurn<Result>(
  */
 function copyCommand({ index, term, data }: CommittedCommand): CommittedCommand {
   return { index, term, data: new Uint8Array(data) };
-}
-
-/** With `commands.map(async …)`, the next command would begin before this command has ended. */
-function ownCommandResult<Result>(result: Result): Result {
-  if (!isUnfinished(result)) return copyValue(result);
-  ignoreRejection(result);
-  throw new QuorateError({
-    code: "QUORATE_APPLY_FAILED",
-    message: "apply of the state machine returned a promise or an iterator as a command's result",
-    hint: "return finished values. For asynchronous work, make apply itself async",
-  });
-}
-
-/** An unfinished query would read the state later, in the middle of an `apply` or a `restore`. */
-function ownQueryResult<Result>(result: Result): Result {
-  if (!isUnfinished(result)) return copyValue(result);
-  ignoreRejection(result);
-  throw new QuorateError({
-    code: "QUORATE_STATE_INVALID",
-    message: "query of the state machine returned a promise or an iterator",
-    hint: "return a finished value, such as [...map.keys()], without async",
-  });
-}
-
-function isUnfinished(value: unknown): boolean {
-  if (typeof value !== "object" || value === null) return false;
-  const has = (method: PropertyKey) => typeof Reflect.get(value, method) === "function";
-  return has("then") || has(Symbol.asyncIterator) || (has("next") && has(Symbol.iterator));
-}
-
-/** No caller receives this promise, and an unhandled rejection would end the process. */
-function ignoreRejection(value: unknown): void {
-  void Promise.allSettled([value]);
 }
 
 /**

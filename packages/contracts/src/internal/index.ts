@@ -17,7 +17,8 @@ export { nodeOf } from "./node-of.ts";
 // Driving a state machine
 export { applyCommands } from "./apply-commands.ts";
 export { copyValue } from "./copy-value.ts";
-export { guardCalls, guardMachine } from "./guard-machine.ts";
+export { guardCalls, guardMachine, type TakeResult } from "./guard-machine.ts";
+export { copyCommandResult } from "./machine-results.ts";
 export { inEmptyContext, inInterruptibleContext } from "./empty-context.ts";
 export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 

@@ -1,4 +1,5 @@
 // A copy equals its original, and shares no plain data with it.
+import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { copyValue } from "../../src/internal/copy-value.ts";
 
@@ -16,6 +17,14 @@ test("a change of the original does not reach the copy, at any depth", () => {
 test.each([new Error("no such key"), new URL("file:///"), () => {}, null])(
   "%s is passed on as it is",
   (value) => expect(copyValue([value])[0]).toBe(value),
+);
+
+test.each(["({})", "[]", "new Map()", "new Set()", "new Date(1)", "new ArrayBuffer(1)"])(
+  "%s of another realm is copied",
+  (source) => {
+    const value: unknown = runInNewContext(source);
+    expect(copyValue(value)).not.toBe(value);
+  },
 );
 
 test("a cycle stays a cycle", () => {

@@ -6,7 +6,7 @@
 // A request is sent once, and is valid only in the term of its leader. A command has no identity by
 // which a leader could recognise a retry, so a second request could apply it twice.
 
-import type { QuorateError } from "@quorate/contracts";
+import type { CommittedCommand, QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { Entry, EntryId, NodeId, Ready } from "@quorate/core";
 import type { Condition, Proposed } from "../api.ts";
@@ -15,6 +15,8 @@ import { respondWith, resultOf } from "./leader-response.ts";
 import type { Loop } from "./loop.ts";
 import type { PeerCalls } from "./peer-calls.ts";
 import type { Proposal, Proposals } from "./proposals.ts";
+import { deliver } from "./results.ts";
+import { SentCommands } from "./sent-commands.ts";
 import { Waiting } from "./waiting.ts";
 
 /** The node, as its forwarded proposals use it. */
@@ -34,6 +36,7 @@ type Sent<Result> = {
   readonly term: number;
   /** The entry will have a higher index than this. */
   readonly afterIndex: number;
+  readonly checksum: number;
   readonly cancellation: AbortController;
 };
 
@@ -47,6 +50,8 @@ const HEADER_BYTES = 17;
 const MAX_SENT_BYTES = 8 * 2 ** 20;
 /** Limits the results that one lost response can keep in memory. */
 const MAX_KEPT_RESULTS = 100_000;
+/** The most proposals of all followers that a leader has in progress. */
+const MAX_SERVING = 10_000;
 
 /** Both ends of the forwarding on one node: it sends as a follower, and responds as the leader. */
 export class ForwardedProposals<Result> {
@@ -54,7 +59,9 @@ export class ForwardedProposals<Result> {
   readonly #host: Host<Result>;
   /** The oldest comes first. */
   readonly #sent = new Set<Sent<Result>>();
+  readonly #sentCommands = new SentCommands();
   #sentBytes = 0;
+  #serving = 0;
   /**
    * The results of recent commands, by index. This node may apply a command before the leader's
    * response has told it whose command that is.
@@ -76,7 +83,8 @@ export class ForwardedProposals<Result> {
     const status = this.#loop.raft.status();
     const { leaderId, term, commitIndex: afterIndex } = status;
     // An empty node may still join another cluster, which has other entries at the same indexes.
-    if (leaderId === undefined || status.lastIndex === 0) {
+    // A removed node would never receive the entry.
+    if (leaderId === undefined || status.lastIndex === 0 || status.isRemoved) {
       const conditions = this.#host.conditions();
       caller.reject(notLeader({ ...status, leaderId: undefined, conditions }));
       return;
@@ -86,8 +94,15 @@ export class ForwardedProposals<Result> {
       caller.reject(rejection);
       return;
     }
-    const sent = { caller, leaderId, term, afterIndex, cancellation: new AbortController() };
+    const checksum = this.#sentCommands.add(data, afterIndex);
+    const cancellation = new AbortController();
+    const sent = { caller, leaderId, term, afterIndex, checksum, cancellation };
     void this.#exchange(sent, encode({ term, timeoutMs: caller.timeoutMs, data }));
+  }
+
+  /** True if the command may belong to a proposal whose index the leader has not reported yet. */
+  mayAwait(command: CommittedCommand): boolean {
+    return this.#sentCommands.mayInclude(command);
   }
 
   onApplied({ index, term, kind }: Entry, result: Result | undefined): void {
@@ -149,6 +164,7 @@ export class ForwardedProposals<Result> {
     } catch (error) {
       caller.reject(error);
     }
+    this.#sentCommands.delete(sent.checksum);
     this.#sent.delete(sent);
     this.#sentBytes -= request.byteLength;
   }
@@ -158,7 +174,7 @@ export class ForwardedProposals<Result> {
     if (entry.index > this.#host.lastApplied()) {
       this.#host.proposals.follow(entry, caller);
     } else if (kept?.term === entry.term) {
-      caller.resolve(kept);
+      deliver(caller, kept);
     } else {
       const message =
         `this node lacks the result of index ${entry.index}: ` +
@@ -171,10 +187,16 @@ export class ForwardedProposals<Result> {
   async #serve({ term, timeoutMs, data }: Request): Promise<number> {
     const { raft, clock } = this.#loop;
     if (term !== this.#host.lastLedTerm()) throw mayHaveRun(raft.options.id, term);
+    if (this.#serving >= MAX_SERVING) throw busy("forwarded proposals at the leader");
     const caller = new Waiting<Proposed<Result>>(clock.now(), { timeoutMs }, "unknown");
     this.#host.propose({ type: "proposal", data, caller, term });
-    const { index } = await caller.promise;
-    return index;
+    this.#serving += 1;
+    try {
+      const { index } = await caller.promise;
+      return index;
+    } finally {
+      this.#serving -= 1;
+    }
   }
 }
 

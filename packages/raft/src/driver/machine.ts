@@ -7,7 +7,7 @@ import {
   type StateMachine,
   systemClock,
 } from "@quorate/contracts";
-import { guardCalls, guardMachine } from "@quorate/contracts/internal";
+import { guardCalls, guardMachine, type TakeResult } from "@quorate/contracts/internal";
 import { withSnapshots } from "../snapshots/with-snapshots.ts";
 import { isDurable } from "./arguments.ts";
 import type { RaftNodeOptions } from "./options.ts";
@@ -15,14 +15,15 @@ import type { RaftNodeOptions } from "./options.ts";
 /** Throws `QUORATE_OPTIONS_INVALID` if another node has already changed the machine. */
 export function durableMachineOf<Q, A, R>(
   options: RaftNodeOptions<Q, A, R>,
+  takeResult: TakeResult,
 ): DurableStateMachine<Q, A, R> {
   const { stateMachine: machine, snapshots, clock = systemClock } = options;
   if (!isDurable(machine)) {
-    return withSnapshots(forOneNode(machine), { store: snapshots?.store, clock });
+    return withSnapshots(forOneNode(machine, takeResult), { store: snapshots?.store, clock });
   }
   if (machine.zeroCopy === true) return machine;
   return {
-    ...guardCalls(machine),
+    ...guardCalls(machine, takeResult),
     snapshots: machine.snapshots,
     persist: (position) => machine.persist(position),
     install: (snapshot) => machine.install(snapshot),
@@ -36,9 +37,12 @@ const owners = new WeakMap<object, symbol>();
  * A node applies its log to an empty machine. In a machine that a restarted node uses again, or
  * that two nodes share, each command would take effect twice.
  */
-function forOneNode<Q, A, R>(machine: StateMachine<Q, A, R>): StateMachine<Q, A, R> {
+function forOneNode<Q, A, R>(
+  machine: StateMachine<Q, A, R>,
+  takeResult: TakeResult,
+): StateMachine<Q, A, R> {
   if (owners.has(machine)) throw usedByOtherNode();
-  const guarded = guardMachine(machine);
+  const guarded = guardMachine(machine, takeResult);
   const owner = Symbol();
   const claim = (): void => {
     if (!owners.has(machine)) owners.set(machine, owner);

@@ -26,8 +26,10 @@ type PeerCallsParts = {
 /** Returns the response to a call. It receives the whole call, including the type. */
 type CallHandler = (data: Uint8Array) => Uint8Array | void | Promise<Uint8Array>;
 
-/** The most outgoing calls that wait for a response, and the most incoming calls in progress. */
+/** The most outgoing calls that wait for a response, and the most calls in `onCall`. */
 const MAX_CALLS = 10_000;
+/** The response to a call beyond that limit. No handler may return these bytes. */
+const BUSY_RESPONSE = new TextEncoder().encode("QUORATE_BUSY");
 
 /** The calls between one node and the other nodes of its cluster. */
 export class PeerCalls {
@@ -71,6 +73,7 @@ export class PeerCalls {
     });
   }
 
+  /** The handler limits its own calls in progress: only it can prove that a call has no effect. */
   handle(type: number, handler: CallHandler): void {
     this.#handlers[type] = handler;
   }
@@ -85,7 +88,8 @@ export class PeerCalls {
     if (caller === undefined) return;
     // The response may report a write, and its caller may wait until this node has applied it.
     this.#parts.raft.reportCommitted({ index: message.commitIndex, term: message.commitTerm });
-    caller.resolve(message.data);
+    if (isBusyResponse(message.data)) caller.reject(peerBusy(message.from));
+    else caller.resolve(message.data);
   }
 
   /** Rejects the pending calls. The node calls it when it stops. */
@@ -95,17 +99,34 @@ export class PeerCalls {
   }
 
   async #serve({ from, requestId, data: request }: PeerCallRequest): Promise<void> {
-    const { nodeId, raft, send, onCall } = this.#parts;
-    // The call is dropped like a message in a full queue. The caller retries it.
-    if (this.#serving >= MAX_CALLS) return;
+    const { nodeId, raft, send } = this.#parts;
+    // A call that is rejected is recorded too, so that its duplicate cannot run later.
     if (!this.#received.add(from, requestId)) return;
-    this.#serving += 1;
-    const data = await dispatchCall(request, this.#handlers, onCall);
-    this.#serving -= 1;
+    const data = await dispatchCall(request, this.#handlers, (call) => this.#passToOnCall(call));
     const { index: commitIndex, term: commitTerm } = raft.lastCommitted;
     const header = { from: nodeId, to: from, term: 0 };
     send({ type: "callResponse", ...header, requestId, commitIndex, commitTerm, data });
   }
+
+  async #passToOnCall(request: Uint8Array): Promise<Uint8Array> {
+    if (this.#serving >= MAX_CALLS) return BUSY_RESPONSE;
+    this.#serving += 1;
+    const response = await dispatchCall(request, {}, this.#parts.onCall);
+    this.#serving -= 1;
+    return response;
+  }
+}
+
+function isBusyResponse(data: Uint8Array): boolean {
+  if (data.length !== BUSY_RESPONSE.length) return false;
+  return BUSY_RESPONSE.every((byte, position) => byte === data[position]);
+}
+
+/** The peer may have rejected a duplicate of a call that had run before its restart. */
+function peerBusy(peer: NodeId): Error {
+  return outcomeUnknown(`too many calls of other nodes are waiting at ${peer}`, {
+    isPeerBusy: true,
+  });
 }
 
 /**

@@ -8,6 +8,7 @@ import type { Entry, EntryId, Raft, Ready } from "@quorate/core";
 import type { Condition, Proposed } from "../api.ts";
 import { busy, commandTooLarge, notLeader, outcomeUnknown, transferring } from "../errors.ts";
 import type { Loop } from "./loop.ts";
+import { deliver } from "./results.ts";
 import type { Waiting } from "./waiting.ts";
 
 /** A command that the core has not received yet. */
@@ -20,7 +21,12 @@ export type Proposal<Result> = {
 };
 
 /** The caller of a proposal that is in the log, and the term of its entry. */
-type Appended<Result> = { readonly term: number; readonly caller: Waiting<Proposed<Result>> };
+type Appended<Result> = {
+  readonly term: number;
+  readonly caller: Waiting<Proposed<Result>>;
+  /** False for the proposal of a follower, which takes the result from its own `apply`. */
+  readonly needsResult: boolean;
+};
 
 /** The proposals of one node that have not ended. */
 export class Proposals<Result> {
@@ -66,17 +72,24 @@ export class Proposals<Result> {
     const { term } = result;
     if (term > this.#unapplied.term) this.#unapplied = { term, sizeBytes: 0 };
     this.#unapplied.sizeBytes += data.byteLength;
-    this.follow(result, caller);
+    const needsResult = requiredTerm === undefined;
+    this.follow(result, caller, needsResult);
   }
 
   /** Ends a call when this node applies the index of its entry. */
-  follow({ index, term }: EntryId, caller: Waiting<Proposed<Result>>): void {
+  follow({ index, term }: EntryId, caller: Waiting<Proposed<Result>>, needsResult = true): void {
     const others = this.#byIndex.get(index);
     if (others === undefined) {
-      this.#byIndex.set(index, [{ term, caller }]);
+      this.#byIndex.set(index, [{ term, caller, needsResult }]);
     } else {
-      others.push({ term, caller });
+      others.push({ term, caller, needsResult });
     }
+  }
+
+  /** True if a caller waits for the result at this index. */
+  awaits({ index }: EntryId): boolean {
+    const waiting = this.#byIndex.get(index) ?? [];
+    return waiting.some(({ caller, needsResult }) => needsResult && !caller.isSettled);
   }
 
   /** Keeps a proposal for {@link submitQueued}, or rejects it if the queue is full. */
@@ -99,7 +112,7 @@ export class Proposals<Result> {
     for (const { term, caller } of waiting) {
       if (term === entry.term) {
         // Index and term identify an entry, so this is the caller's command, and it has a result.
-        caller.resolve({ index: entry.index, term, result: result as Result });
+        deliver(caller, { index: entry.index, term, result: result as Result });
       } else {
         caller.reject(dropped(entry, term));
       }

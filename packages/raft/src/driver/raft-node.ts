@@ -9,6 +9,7 @@
 // inputs. The class has three parts: the loop, the public methods, and the start and stop.
 
 import {
+  type CommittedCommand,
   type DurableStateMachine,
   type Outcome,
   type QuorateError,
@@ -55,6 +56,7 @@ import { PendingChanges } from "./changes.ts";
 import { Broadcast, endlessLog } from "./events.ts";
 import { ForwardedChanges } from "./forwarded-changes.ts";
 import { ForwardedProposals } from "./forwarded-proposals.ts";
+import { withLongApply, withRemoval } from "./known-causes.ts";
 import { LogWork } from "./log-work.ts";
 import type { Input, Loop } from "./loop.ts";
 import { durableMachineOf } from "./machine.ts";
@@ -73,6 +75,7 @@ import { PendingReads } from "./reads.ts";
 import { ReadyCalls } from "./ready-calls.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";
+import { copyIfAwaited } from "./results.ts";
 import { SnapshotWork } from "../snapshots/snapshots.ts";
 import { explainRunningNode, reportedStatus, StatusFeed } from "./status.ts";
 import { Turns } from "./turns.ts";
@@ -110,6 +113,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   readonly #statuses = new StatusFeed(() => this.currentStatus());
   readonly #operations: Measurements["operations"] | undefined;
   readonly #writes: Operation | undefined;
+  readonly #rethrow = (error: unknown) => rethrowAtCaller(this.#withKnownCause(error));
   #nextExpiryMs = 0;
   #isExpiryPlanned = false;
   #state: NodeStatus["state"] = "running";
@@ -304,20 +308,21 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   async ready(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);
     this.#beginCall(options);
-    await this.#readyCalls.add(options).catch(rethrowAtCaller);
+    await this.#readyCalls.add(options).catch(this.#rethrow);
   }
 
   /**
    * Replicates a command. Resolves with the state machine's result when the command is committed,
    * and applied on this node. Only the leader takes a proposal, unless it has `forward`.
    *
-   * The call copies `data` and the plain data in the result, unless the machine has `zeroCopy`.
+   * The call copies `data` and the result, unless the machine has `zeroCopy`.
    *
    * - The command has no effect after `QUORATE_NOT_LEADER` (see `details.leaderId`),
    *   `QUORATE_NO_LEADER`, `QUORATE_BUSY`, `QUORATE_STORAGE_FULL`, `QUORATE_TOO_LARGE`,
    *   `QUORATE_PROPOSAL_DROPPED` and `QUORATE_ARGUMENT_INVALID`.
    * - The command may still take effect after an error with `outcome: "unknown"`:
    *   `QUORATE_PROPOSAL_TIMEOUT`, `QUORATE_ABORTED`, `QUORATE_CLOSED`, or a failure of the node.
+   * - The command has taken effect after `QUORATE_STATE_INVALID/result`.
    */
   propose(data: Uint8Array, options?: ProposeOptions): Promise<Proposed<Result>> {
     try {
@@ -335,7 +340,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     } else {
       this.#proposeHere({ type: "proposal", data: ownBytes(data, this.#zeroCopy), caller });
     }
-    return caller.promise.catch(rethrowAtCaller);
+    return caller.promise.catch(this.#rethrow);
   }
 
   /**
@@ -363,7 +368,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     const { consistency = "linearizable" } = options;
     const run = () => this.#reads.run(this.#zeroCopy ? query : copyValue(query), options);
     const result = measure(this.#operations?.[consistency], run);
-    return result.catch(rethrowAtCaller);
+    return result.catch(this.#rethrow);
   }
 
   /**
@@ -385,8 +390,11 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    * a newer snapshot has arrived from the leader meanwhile.
    */
   async takeSnapshot(): Promise<EntryId | undefined> {
+    // The caller may be `apply`. A snapshot in the middle of it would contain commands after its
+    // position, and a restart would apply them a second time.
+    await Promise.resolve();
     this.#beginCall();
-    const stored = await this.#snapshots?.take().catch(rethrowAtCaller);
+    const stored = await this.#snapshots?.take().catch(this.#rethrow);
     return stored && { index: stored.index, term: stored.term };
   }
 
@@ -411,7 +419,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     const result = measure(this.#operations?.membership, () =>
       route.changeMembership(changes, options),
     );
-    return result.catch(rethrowAtCaller);
+    return result.catch(this.#rethrow);
   }
 
   /**
@@ -429,7 +437,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#beginCall(options);
     const route = this.#routeOfChanges();
     const result = measure(this.#operations?.transfer, () => route.transferLeadership(to, options));
-    return result.catch(rethrowAtCaller);
+    return result.catch(this.#rethrow);
   }
 
   /**
@@ -553,6 +561,17 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     if (options?.signal?.aborted === true) throw aborted(options.signal.reason, "none");
   }
 
+  #withKnownCause(error: unknown): unknown {
+    // Only `@quorate/node` has `onCall`. It serves remote clients, and its users write no `apply`.
+    if (this.#options.onCall !== undefined) return withRemoval(error, this);
+    const named = withLongApply(error, this.#replica.applyingMs);
+    return withRemoval(named, this, { isCallerLocal: true });
+  }
+
+  #isAwaited(command: CommittedCommand): boolean {
+    return this.#proposals.awaits(command) || this.#forwardedProposals.mayAwait(command);
+  }
+
   /** Passes a proposal of this node or of a follower to the core. */
   #proposeHere(proposal: Proposal<Result>): void {
     const { isLeader } = this.#raft;
@@ -588,12 +607,14 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     given: RaftStartOptions<Query, QueryResult, Result>,
   ): Promise<RaftNode<Query, QueryResult, Result>> {
     const options = resolveOptions(given);
-    const machine = durableMachineOf(options);
+    let node: RaftNode<Query, QueryResult, Result> | undefined;
+    const takeResult = copyIfAwaited((command) => node !== undefined && node.#isAwaited(command));
+    const machine = durableMachineOf(options, takeResult);
     try {
       checkDiscovery(options, options.transport);
       const capacity = capacityOf(options.transport, options.limits);
       const recovered = await recover(options, machine, restoreIfEmpty);
-      const node = new RaftNode(options, recovered, machine, capacity);
+      node = new RaftNode(options, recovered, machine, capacity);
       await node.#join();
       return node;
     } catch (error) {
@@ -728,6 +749,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
 
   #newReplica(machine: DurableStateMachine<Query, QueryResult, Result>, lastApplied: EntryId) {
     return new Replica(machine, lastApplied, {
+      now: () => this.#loop.clock.now(),
       resume: (work) => this.#resume(work),
       onEntry: (entry, result) => {
         this.#proposals.onApplied(entry, result);

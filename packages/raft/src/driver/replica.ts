@@ -11,6 +11,7 @@ import { failureOf } from "../errors.ts";
 
 /** The node, as its replica uses it. */
 type Host<Result> = {
+  readonly now: () => number;
   /** Runs `work` as an input, unless the node has stopped. An exception stops the node. */
   readonly resume: (work: () => void) => void;
   /** Called for each applied entry, with the result if it is a command. */
@@ -37,6 +38,7 @@ export class Replica<Query, QueryResult, Result> {
   /** At most one install, and after it at most one `persist`. */
   #tasks: Task[] = [];
   #applying: Promise<void> | undefined;
+  #applyingSinceMs: number | undefined;
   /** True while a machine without `zeroCopy` persists. It serves queries, but must not change. */
   #isFrozen = false;
   #stopError: Error | undefined;
@@ -67,6 +69,7 @@ export class Replica<Query, QueryResult, Result> {
     const commands = entries.filter(({ kind }) => kind === "command");
     const results = commands.length === 0 ? [] : applyCommands(this.machine, commands);
     if (results instanceof Promise) {
+      this.#applyingSinceMs = this.#host.now();
       this.#applying = this.#stayBusy(results, (settled) => this.#finishApply(entries, settled));
       return;
     }
@@ -115,6 +118,11 @@ export class Replica<Query, QueryResult, Result> {
     });
   }
 
+  /** The duration of the asynchronous `apply` in progress, or 0. */
+  get applyingMs(): number {
+    return this.#applyingSinceMs === undefined ? 0 : this.#host.now() - this.#applyingSinceMs;
+  }
+
   /** Responds from the present state. Throws the error that the state machine throws. */
   serve(query: Query, consistency: Consistency): Queried<QueryResult> {
     const { index, term } = this.last;
@@ -138,6 +146,7 @@ export class Replica<Query, QueryResult, Result> {
   }
 
   #finishApply(entries: readonly Entry[], results: readonly Result[]): void {
+    this.#applyingSinceMs = undefined;
     let position = 0;
     for (const entry of entries) {
       this.#host.onEntry(entry, entry.kind === "command" ? results[position++] : undefined);

@@ -159,3 +159,15 @@ test("a follower sends neither too large a command nor too many bytes", async ()
   expect(await failures[8]).toMatchObject({ code: "QUORATE_BUSY", outcome: "none" });
   expect(held).toHaveLength(8);
 });
+
+test("the leader rejects the proposals beyond its limit without effect", async () => {
+  const followers = cluster.ids.filter((id) => id !== leaderId).map((id) => cluster.node(id));
+  const calls = followers.flatMap((node) =>
+    Array.from({ length: 5001 }, () => node.propose(word("a"), forward)),
+  );
+  const ends = await cluster.clock.settle(Promise.allSettled(calls));
+  const busy = { reason: { code: "QUORATE_BUSY", outcome: "none" } };
+  expect(ends.filter(({ status }) => status === "rejected")).toMatchObject([busy, busy]);
+  const next = await cluster.clock.settle(follower.propose(word("b"), forward));
+  expect(next.result).toBe(10_001);
+});

@@ -166,6 +166,47 @@ describe("queries and results", () => {
   });
 });
 
+describe("an apply that calls its own node", () => {
+  const calling = (call: (node: Node) => Promise<unknown>): Changes => ({
+    async apply() {
+      return [await call(cluster.node("n1") as never)];
+    },
+  });
+
+  test.each<[string, (node: Node) => Promise<unknown>]>([
+    ["propose", (node) => node.propose(Uint8Array.of(1), { timeoutMs: 10 })],
+    ["query", (node) => node.query(undefined, { minIndex: 99, timeoutMs: 10 })],
+    ["ready", (node) => node.ready({ timeoutMs: 10 })],
+  ])("is named when the error of %s stops the node", async (_, call) => {
+    const node = await startAlone(calling(call));
+    expect(await rejectionOf(add(node, 1))).toMatchObject({
+      code: "QUORATE_APPLY_FAILED",
+      hint: expect.stringContaining("apply must not await"),
+      retryable: false,
+    });
+  });
+
+  test("is named by the calls that time out behind it", async () => {
+    const node = await startAlone(calling((own) => own.ready()));
+    const cause = "apply of the state machine has not ended";
+    await expect(add(node, 1)).rejects.toThrow(cause);
+    await expect(cluster.clock.settle(node.query(undefined))).rejects.toThrow(cause);
+  });
+
+  test("gets a snapshot whose position includes its command", async () => {
+    const node = await startAlone({
+      apply() {
+        this.add(1);
+        void cluster.node("n1").takeSnapshot();
+        return [undefined];
+      },
+    });
+    await add(node, 1);
+    await cluster.clock.run(100);
+    expect(await sumAt(await start("n1"))).toBe(1);
+  });
+});
+
 describe("snapshots", () => {
   const PADDING_BYTES = 600_000;
 

@@ -21,3 +21,22 @@ test.each([
   }
   expect(onCall).toHaveBeenCalledTimes(served);
 });
+
+test("a call beyond the limit is rejected at once, and Raft's own calls are served", async () => {
+  const clock = new VirtualClock();
+  const peers: PeerCalls = new PeerCalls({
+    nodeId: "a",
+    raft: { lastCommitted: { index: 0, term: 0 }, reportCommitted() {} },
+    send: (message) => peers.receive(message),
+    clock,
+    random: () => 0,
+    onCall: () => new Promise(() => {}),
+  });
+  peers.handle(0x80, (request) => request);
+  const data = new Uint8Array(1);
+  for (let requestId = 0; requestId < 10_000; requestId += 1) {
+    peers.receive({ type: "callRequest", from: "b", to: "a", term: 0, requestId, data });
+  }
+  await expect(clock.settle(peers.call("a", data, {}))).rejects.toThrow("too many calls");
+  expect(await peers.call("a", Uint8Array.of(0x80), {})).toEqual(Uint8Array.of(0x80));
+});

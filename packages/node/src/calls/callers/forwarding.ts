@@ -150,7 +150,12 @@ export class Forwarder {
       replies = submissions.map(() => readReply(reader));
     } catch (error) {
       const failure = isQuorateError(error) && error.retryable ? error : unreadable(to);
-      for (const submission of submissions) submission.onNoResponse(failure);
+      // A busy leader has responded, so these requests are not suspected of having stopped it.
+      const hasResponded = failure.details["isPeerBusy"] === true;
+      for (const submission of submissions) {
+        if (hasResponded) submission.onFailure(failure);
+        else submission.onNoResponse(failure);
+      }
       return;
     } finally {
       this.#inFlight.delete(submissions);

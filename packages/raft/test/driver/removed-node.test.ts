@@ -1,0 +1,33 @@
+// Each call that fails at a removed node names the removal, and advises no retry there.
+import { rejectionOf } from "@quorate/testkit/rejection";
+import { afterEach, describe, expect, test } from "vitest";
+import { TestCluster, type TestNode, word } from "../support/cluster.ts";
+
+let cluster: TestCluster;
+afterEach(() => cluster.close());
+
+describe.each(["leaderId", "followerId"] as const)("after the removal of %s", (role) => {
+  test.each<[string, (node: TestNode) => Promise<unknown>]>([
+    ["a proposal", (node) => node.propose(word("a"))],
+    ["a forwarded proposal", (node) => node.propose(word("a"), { forward: true })],
+    ["a read", (node) => node.query("all", { forward: true })],
+    ["a lease read", (node) => node.query("all", { consistency: "lease" })],
+    ["a recent read", (node) => node.query("all", { consistency: "stale", maxAgeMs: 10 })],
+    ["a read of an index", (node) => node.query("all", { consistency: "stale", minIndex: 99 })],
+    ["a change", (node) => node.changeMembership([{ type: "remove", id: "n1" }])],
+    ["a transfer", (node) => node.transferLeadership()],
+    ["ready", (node) => node.ready({ timeoutMs: 100 })],
+  ])("%s names it", async (_, call) => {
+    cluster = new TestCluster(3);
+    for (const each of cluster.ids) await cluster.start(each, { onEvent() {} });
+    const { leader, [role]: id } = await cluster.roles();
+    await cluster.clock.settle(leader.changeMembership([{ type: "remove", id }]));
+    await cluster.clock.run(3000);
+    expect(await cluster.clock.settle(rejectionOf(call(cluster.node(id))))).toMatchObject({
+      message: expect.stringContaining(`${id} was removed from the cluster`),
+      hint: expect.stringContaining("add it again"),
+      retryable: false,
+      outcome: "none",
+    });
+  });
+});
