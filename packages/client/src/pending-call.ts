@@ -491,10 +491,13 @@ export class PendingCall {
     if (this.#isOutcomeUnknown) {
       return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...fields });
     }
+    // The usual hint would advise a retry, which cannot succeed at these endpoints.
+    const areAllRemoved = errors.every(({ details }) => details["isRemoved"] === true);
+    const remedy = areAllRemoved ? errors[0]?.hint : undefined;
     const code = errors.some((error) => aboutLeader.has(error.code))
       ? "QUORATE_NO_LEADER"
       : "QUORATE_UNREACHABLE";
-    return errors.find(isSpecificError) ?? new QuorateError({ code, ...fields });
+    return errors.find(isSpecificError) ?? new QuorateError({ code, hint: remedy, ...fields });
   }
 }
 

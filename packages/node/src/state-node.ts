@@ -28,6 +28,7 @@ import {
   optionsOf,
   sourceOf,
   untilInPlace,
+  withRemoval,
 } from "@quorate/raft/internal";
 import type {
   Batch,
@@ -170,7 +171,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly #calls: NodeCalls;
   readonly #bundler: CallBundler;
   readonly #closing: Closing;
-  readonly #rethrow = (error: unknown) => rethrowAtCaller(this.monitor.names.inError(error));
+  readonly #rethrow = (error: unknown) => rethrowAtCaller(this.#explained(error));
   #wasReady = false;
 
   /** @internal */
@@ -217,7 +218,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const planners = callers(state, "plan", (call) => call);
     this.batch = batchCaller(planners, (calls, options: StateCallOptions) =>
       parts.monitor.observeWrite(callBatch(calls, options)).catch((error: unknown) => {
-        throw this.monitor.names.inError(error);
+        throw this.#explained(error);
       }),
     );
     this.read = callers(state, "read", (call, options?: QueryOptions) => read(call, options ?? {}));
@@ -535,6 +536,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const traceparents = traceparentsOf(traceparent);
     const request = { type: "call", engine: TABLES, body, key, traceparents } as const;
     return this.#calls.call(request, options).then(unwrap);
+  }
+
+  #explained(error: unknown): unknown {
+    return this.monitor.names.inError(withRemoval(error, this.raft));
   }
 
   #checkCall(options: StateCallOptions): void {

@@ -10,6 +10,7 @@
 
 import { type Clock, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import type { RaftNode } from "@quorate/raft";
+import { withRemoval } from "@quorate/raft/internal";
 import type { Call } from "@quorate/state";
 import type { Watcher } from "@quorate/state/internal";
 import { emptyQuery } from "@quorate/state/protocol";
@@ -148,7 +149,7 @@ export class CurrentWatches {
     this.#failingSinceMs ??= startedAtMs;
     // An election takes longer in a cluster with long timeouts.
     const defaultOutageMs = Math.max(DEFAULT_OUTAGE_MS, 2 * contactTimeoutMs);
-    const error = notCurrent(id, cause);
+    const error = withRemoval(notCurrent(id, cause), this.#parts.raft);
     for (const watch of this.#open) {
       const { startMs, outageMs = defaultOutageMs } = watch.patience;
       const endsAtMs =

@@ -7,6 +7,7 @@ import { type Clock, codeOf, type EntryId, isQuorateError, QuorateError } from "
 import { copyError } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { Queried, QueryOptions } from "@quorate/raft";
+import { withRemoval } from "@quorate/raft/internal";
 import type { Call, Data, State } from "@quorate/state";
 import { callSpan } from "@quorate/state/internal";
 import {
@@ -188,7 +189,7 @@ export class RequestHandler {
   /** Encodes an error, with the details that a client needs to continue at another node. */
   #failure(thrown: unknown): Uint8Array {
     const { names } = this.#node.monitor;
-    const error = names.inError(thrown);
+    const error = names.inError(withRemoval(thrown, this.#node.raft));
     const { state, id } = this.#node.raft.currentStatus();
     if (state !== "running") return encodeFailure(names.inError(stopped(id, error)));
     if (!isQuorateError(error) || error.code !== "QUORATE_NOT_LEADER") return encodeFailure(error);

@@ -4,6 +4,7 @@
 import type { StateCallOptions } from "@quorate/node";
 import type { DatabaseNode } from "@quorate/node/internal";
 import type { CallOptions } from "@quorate/raft";
+import { withRemoval } from "@quorate/raft/internal";
 import { type CallResult, traceparentsOf } from "@quorate/state/protocol";
 import { unwrap } from "../engine/completions.ts";
 import { encodeRequest, OVERHEAD_BYTES } from "../engine/requests.ts";
@@ -74,7 +75,7 @@ export class LeaderLink {
     try {
       result = await this.node.callDatabase(call, { ...options, ...bounds });
     } catch (error) {
-      throw this.node.monitor.names.inError(error);
+      throw this.node.monitor.names.inError(withRemoval(error, this.node.raft));
     }
     const mustWait = result.index > 0 && !this.#hasConfirmed(result);
     if (mustWait) await this.#awaitOwnWrite(result.index, bounds);

@@ -5,6 +5,7 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
+import { withRemoval } from "@quorate/raft/internal";
 import type { LeaderLink } from "./leader-link.ts";
 
 export class StartGate {
@@ -47,7 +48,8 @@ export class StartGate {
     if (signal?.aborted === true) throw aborted(signal.reason, "none");
     const waiter = Promise.withResolvers<void>();
     const deadlineMs = this.#clock.now() + timeoutMs;
-    const onTimeout = () => waiter.reject(this.#notReady(timeoutMs));
+    const { raft } = this.#link.node;
+    const onTimeout = () => waiter.reject(withRemoval(this.#notReady(timeoutMs), raft));
     const onAbort = () => waiter.reject(aborted(signal?.reason, "none"));
     const cancelTimer =
       timeoutMs < Infinity ? this.#clock.schedule(deadlineMs, onTimeout) : undefined;

@@ -4,6 +4,7 @@ import { clientPath } from "@quorate/client/protocol";
 import { errorCatalogue, fullCodeOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { copyError } from "@quorate/contracts/internal";
+import { withRemoval } from "@quorate/raft/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
@@ -51,7 +52,8 @@ export function problemResponse(
   const { leaderId, term } = service.node.raft.currentStatus();
   // A client without credentials learns nothing about the cluster.
   const isAuthenticated = scope !== undefined;
-  const named = isAuthenticated ? service.node.monitor.names.inError(failure) : failure;
+  const { monitor, raft } = service.node;
+  const named = isAuthenticated ? monitor.names.inError(withRemoval(failure, raft)) : failure;
   const body = {
     ...failure.details,
     type: problemType(failure.code),
