@@ -20,7 +20,7 @@ const LONG_APPLY_MS = 100;
 export function withRemoval<Thrown>(
   error: Thrown,
   node: Node,
-  { isCallerLocal = false } = {},
+  { isCallerLocal = false }: { readonly isCallerLocal?: boolean } = {},
 ): Thrown | QuorateError {
   if (!isQuorateError(error) || !SYMPTOMS_OF_REMOVAL.includes(error.code)) return error;
   const { id, isRemoved, isLeaving, desiredVoters } = node.currentStatus();
