@@ -50,6 +50,11 @@ const examples: Readonly<Record<string, readonly (string | RegExp)[]>> = {
   "recipes/work-queue.ts": ["task 1: welcome ada@example.org"],
   "recipes/rate-limit.ts": ["1: allowed", "2: allowed", "3: too many requests"],
   "recipes/flags.ts": ["enabled: []", 'enabled: ["new-checkout"]'],
+  "state-on-disk.ts": [
+    "ten increments: 10, 10, 10",
+    "after a lost disk: 10, 10, 10",
+    "after a restart: 10, 10, 10",
+  ],
   "swap-storage.ts": ["files: 1, and after a restart 2", "SQLite: 1, and after a restart 2"],
   "swap-transport.ts": ["in memory: 1", "over TCP: 1", "over NATS: 1"],
   "simulate.ts": [1, 2, 3, 4, 5].map(
@@ -97,6 +102,7 @@ test("every example has a test", () => {
     "serve-shop.ts",
     "shop-cli.ts",
     "shop.ts",
+    "sqlite-machine.ts",
   ];
   // The test of the repository's README runs these programs.
   const inReadme = ["embed.ts", "one-lock.ts", "own-state.ts", "sqlite.ts"];

@@ -75,6 +75,26 @@ test.each(["TCP", "NATS"])("key-value.ts over %s loses no write with its leader"
   }
 });
 
+test.each(["performance.now()", "Math.random()"])(
+  "key-value.ts prints a warning if its apply uses %s",
+  async (impure) => {
+    const { directory, start, line } = processes();
+    const ports = await findFreePorts(6);
+    const env = { HTTP_PORTS: ports.slice(0, 3).join(), RAFT_PORTS: ports.slice(3).join() };
+    const program = readFileSync(join(folder, "key-value.ts"), "utf8")
+      .replace("command.value)", `pack(${impure}))`)
+      .replace("data/", `${directory}/`);
+    for (const id of ids) {
+      start(id, ["--input-type=module-typescript", "--eval", program, "key-value.ts", id], env);
+    }
+    const put = () => fetch(`http://127.0.0.1:${ports[0]}/key`, { method: "PUT", body: "value" });
+    await vi.waitFor(async () => expect((await put()).ok).toBe(true), 120_000);
+
+    const warning = await line((words) => words.includes("QUORATE_SNAPSHOTS_DIFFER:"));
+    expect(warning.join(" ")).toMatch(/at index \d+.*no clock, random numbers/);
+  },
+);
+
 test("each of the three processes of map.ts sees the keys of all", async () => {
   const { directory, start, line } = processes();
   const [program, addresses] = [join(folder, "map.ts"), await freeAddresses(3)];

@@ -24,13 +24,15 @@ export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
  * so does every other node that applies the command. Throw a `QuorateError` to give that failure
  * its own code and remedy.
  *
- * The machine may keep, change and reuse all bytes that it receives or returns.
+ * The machine may keep, change and reuse all bytes that it receives or returns. Results must be
+ * plain data or errors. Any other result fails its call with `QUORATE_STATE_INVALID/result`.
  */
 export type StateMachine<Query, QueryResult, Result> = {
   /**
    * Applies the commands in order and returns one result for each command. It may depend only on
    * the state and the commands: not on a clock or random numbers. If it returns a promise, queries
-   * wait for that promise. A single result must not be a promise or an iterator.
+   * wait for that promise, so it must not await a call of its own node. A single result must not be
+   * a promise or an iterator.
    */
   apply(commands: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
   /**
@@ -40,7 +42,7 @@ export type StateMachine<Query, QueryResult, Result> = {
   query(query: Query): QueryResult;
   /**
    * Returns the complete current state. Nodes that have applied the same commands must return
-   * equal bytes.
+   * equal bytes. The leader compares them, and reports `QUORATE_SNAPSHOTS_DIFFER`.
    *
    * The node copies all chunks before it applies the next command, and is blocked meanwhile.
    */
@@ -48,6 +50,9 @@ export type StateMachine<Query, QueryResult, Result> = {
   /**
    * Replaces the whole state with a snapshot, whose last entry is `last`. Rejects if the bytes are
    * not a valid snapshot.
+   *
+   * A node with a snapshot store calls it at every start. At the first start, the chunks are the
+   * machine's own `snapshot`, and `last.index` is 0.
    *
    * The chunks may have other boundaries than the chunks of `snapshot`. To read a small state at
    * once, pass them to `json`, `text` or `buffer` of `node:stream/consumers`.

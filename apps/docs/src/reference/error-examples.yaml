@@ -110,6 +110,12 @@ QUORATE_SIMULATION_FAILED: >-
   election safety does not hold after 1840.250 ms (seed 7): n1 and n3 both lead term 4
 QUORATE_SLOW: >-
   the link to n3 is slow: each round trip takes 400 ms or more
+QUORATE_SNAPSHOTS_DIFFER: >-
+  at index 42, the snapshots of the state machine differ (n1, n3: 18 bytes with checksum 907060870;
+  n2: 19 bytes with checksum 222957957). Either the states have diverged, or snapshot writes equal
+  states as different bytes
+QUORATE_SNAPSHOTS_NOT_COMPARED: >-
+  the state of n1 is not compared with the others: its snapshot is larger than 4 MiB
 QUORATE_SNAPSHOT_CORRUPT: the latest snapshot is incomplete
 QUORATE_SNAPSHOT_FAILED: >-
   the state machine could not make its snapshot: Invalid string length

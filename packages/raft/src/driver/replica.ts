@@ -11,6 +11,7 @@ import { failureOf } from "../errors.ts";
 
 /** The node, as its replica uses it. */
 type Host<Result> = {
+  readonly now: () => number;
   /** Runs `work` as an input, unless the node has stopped. An exception stops the node. */
   readonly resume: (work: () => void) => void;
   /** Returns the last index that may be applied now. Later entries wait. */
@@ -39,6 +40,7 @@ export class Replica<Query, QueryResult, Result> {
   /** At most one install, and after it at most one `persist`. */
   #tasks: Task[] = [];
   #applying: Promise<void> | undefined;
+  #applyingSinceMs: number | undefined;
   /** True while a machine without `zeroCopy` persists. It serves queries, but must not change. */
   #isFrozen = false;
   #stopError: Error | undefined;
@@ -63,14 +65,18 @@ export class Replica<Query, QueryResult, Result> {
    */
   apply(): void {
     if (this.#isFrozen) return;
-    if (this.#committed.length === 0 || this.isBusy) return;
-    const count = this.#host.applyLimit() - this.last.index;
+    const next = this.#committed[0];
+    if (next === undefined || this.isBusy) return;
+    // If the machine calls its node, this method runs again before `last` has moved. A count from
+    // `last` would then apply the rest of a cut batch too early.
+    const count = this.#host.applyLimit() - next.index + 1;
     if (count <= 0) return;
     const entries = this.#committed.slice(0, count);
     this.#committed = this.#committed.slice(count);
     const commands = entries.filter(({ kind }) => kind === "command");
     const results = commands.length === 0 ? [] : applyCommands(this.machine, commands);
     if (results instanceof Promise) {
+      this.#applyingSinceMs = this.#host.now();
       this.#applying = this.#stayBusy(results, (settled) => this.#finishApply(entries, settled));
       return;
     }
@@ -119,6 +125,11 @@ export class Replica<Query, QueryResult, Result> {
     });
   }
 
+  /** The duration of the asynchronous `apply` in progress, or 0. */
+  get applyingMs(): number {
+    return this.#applyingSinceMs === undefined ? 0 : this.#host.now() - this.#applyingSinceMs;
+  }
+
   /** Responds from the present state. Throws the error that the state machine throws. */
   serve(query: Query, consistency: Consistency): Queried<QueryResult> {
     const { index, term } = this.last;
@@ -142,6 +153,7 @@ export class Replica<Query, QueryResult, Result> {
   }
 
   #finishApply(entries: readonly Entry[], results: readonly Result[]): void {
+    this.#applyingSinceMs = undefined;
     let position = 0;
     for (const entry of entries) {
       this.#host.onEntry(entry, entry.kind === "command" ? results[position++] : undefined);

@@ -135,6 +135,7 @@ test("a snapshot for which there is no space is postponed, and the node continue
     openLatest: () => inner.openLatest(),
     close: () => inner.close(),
     create: (position) => {
+      if (position.index === 1) return inner.create(position);
       attempts += 1;
       if (!isFull) return inner.create(position);
       return Promise.reject(

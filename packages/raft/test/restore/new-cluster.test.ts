@@ -118,7 +118,10 @@ test("the new store is rejected to the old cluster, and members of the old one t
   const asOld = cluster.start(id, { storage: memoryLogStorage(target) });
   expect(await rejectionOf(asOld)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
   await restart(id, target);
-  for (const other of cluster.ids.filter((one) => one !== id)) await cluster.start(other);
+  for (const other of cluster.ids.filter((one) => one !== id)) {
+    const store = memorySnapshotStore(cluster.disks.get(other));
+    await cluster.start(other, { snapshots: { store } });
+  }
   await cluster.clock.run(1_000);
   expect(cluster.node(id).currentStatus()).toMatchObject({
     role: "leader",

@@ -78,6 +78,13 @@ async function startWith(
   return cluster.node(await cluster.elect());
 }
 
+/** Applies one command after the first snapshot, so that the next snapshot has a new index. */
+async function passFirstSnapshot(leader: TestNode, machine: LargeState): Promise<void> {
+  await cluster.clock.settle(leader.propose(word("x")));
+  await cluster.clock.run(20);
+  machine.done.length = 0;
+}
+
 /** Proposes one command after the other until `isEnough` returns true. */
 async function keepWriting(leader: TestNode, isEnough: () => boolean): Promise<void> {
   while (!isEnough()) await leader.propose(word("x"));
@@ -88,6 +95,7 @@ test("writes continue while a snapshot of a large state is taken, and no turn ma
   const machine = new LargeState(chunks);
   const turns = new Macrotasks();
   const leader = await startWith({ everyEntries: 10_000 }, machine, turns);
+  await passFirstSnapshot(leader, machine);
   turns.areReal = true;
   const taken = leader.takeSnapshot();
   const written = keepWriting(leader, () => machine.done.includes("end"));
@@ -133,6 +141,7 @@ function isChunk(what: string): boolean {
 test("a snapshot is the state of the moment when it was begun, whatever is applied meanwhile", async () => {
   const machine = new LargeState(20);
   const leader = await startWith({ everyEntries: 10_000 }, machine);
+  await passFirstSnapshot(leader, machine);
   const taken = leader.takeSnapshot();
   const written = keepWriting(leader, () => machine.done.includes("end"));
   await cluster.clock.run(20);
@@ -140,19 +149,20 @@ test("a snapshot is the state of the moment when it was begun, whatever is appli
   const position = await taken;
   const stored = cluster.disks.get("n1")?.snapshot;
   expect(stored?.stored).toMatchObject({ ...position, sizeBytes: 20 * CHUNK_BYTES });
-  expect(new Set(stored?.content)).toEqual(new Set([0]));
+  expect(new Set(stored?.content)).toEqual(new Set([1]));
 });
 
 test("a snapshot that is requested during another snapshot is taken afterwards", async () => {
   const machine = new LargeState(5);
   const leader = await startWith({ everyEntries: 10_000 }, machine);
+  await passFirstSnapshot(leader, machine);
   const first = leader.takeSnapshot();
   const proposed = leader.propose(word("x"));
   const second = leader.takeSnapshot();
   await cluster.clock.run(20);
   await proposed;
-  expect((await first)?.index).toBe(1);
-  expect((await second)?.index).toBe(2);
+  expect((await first)?.index).toBe(2);
+  expect((await second)?.index).toBe(3);
   const between = machine.done.slice(machine.done.indexOf("end") + 1);
   expect(machine.done.slice(0, machine.done.indexOf("end")).filter(isChunk)).toHaveLength(5);
   expect(between.filter(isChunk)).toHaveLength(5);
@@ -160,10 +170,10 @@ test("a snapshot that is requested during another snapshot is taken afterwards",
 
 test("a state machine that throws while it is asked for its state stops the node with QUORATE_SNAPSHOT_FAILED", async () => {
   const broken = new WordList();
+  const leader = await startLeader({ everyEntries: 5 }, broken);
   broken.snapshot = (): Uint8Array => {
     throw new Error("out of ideas");
   };
-  const leader = await startLeader({ everyEntries: 5 }, broken);
   const events = leader.events();
   const proposals = Promise.allSettled(Array.from({ length: 10 }, () => leader.propose(word("x"))));
   await cluster.clock.run(20);
@@ -186,6 +196,7 @@ test("a snapshot that the disk rejects releases the state and deletes the writte
   const store = memorySnapshotStore(cluster.disks.get("n1"));
   const create: typeof store.create = async (position) => {
     const writer = await store.create(position);
+    if (position.index === 1) return writer;
     writer.write = () => Promise.reject(new Error("disk full"));
     writer.abort = async () => void machine.done.push("aborted");
     return writer;
@@ -198,6 +209,7 @@ test("a snapshot that the disk rejects releases the state and deletes the writte
   };
   await cluster.start("n1", { stateMachine: machine, snapshots: { store: rejecting } });
   const leader = cluster.node(await cluster.elect());
+  await passFirstSnapshot(leader, machine);
   const taken = rejectionOf(leader.takeSnapshot());
   await cluster.clock.run(5);
   expect(await taken).toMatchObject({ message: "disk full" });

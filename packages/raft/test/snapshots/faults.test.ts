@@ -69,8 +69,11 @@ test("a node whose disk corrupts a received snapshot stops instead of rejecting 
   const store: SnapshotStore = {
     load: () => inner.load(),
     create: (position) => inner.create(position),
-    openLatest: () =>
-      Promise.reject(new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: "corrupted" })),
+    async openLatest() {
+      const reader = await inner.openLatest();
+      if (reader?.snapshot.index === 1) return reader;
+      throw new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: "corrupted" });
+    },
     close: () => inner.close(),
   };
   const node = await start(id, { snapshots: { store } });

@@ -44,9 +44,14 @@ async function start(stateMachine: SizedState, tuning: SnapshotTuning = {}): Pro
   return cluster.node(await cluster.elect());
 }
 
+/** The state is empty in its first snapshot. */
 async function startNew(stateMachine: SizedState): Promise<TestNode> {
   cluster = new TestCluster(1);
-  return start(stateMachine);
+  const { sizeMiB } = stateMachine;
+  stateMachine.sizeMiB = 0;
+  const node = await start(stateMachine);
+  stateMachine.sizeMiB = sizeMiB;
+  return node;
 }
 
 /**

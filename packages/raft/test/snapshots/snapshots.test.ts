@@ -286,7 +286,7 @@ test("P62 a snapshot that becomes due while another one is stored is taken right
     close: () => store.close(),
     create: async (position) => {
       const writer = await store.create(position);
-      commits.push(position.index);
+      if (position.index > 1) commits.push(position.index);
       if (commits.length === 1) await new Promise<void>((resolve) => (finish = resolve));
       return writer;
     },

@@ -1,0 +1,238 @@
+// A `DurableStateMachine` that keeps counters in a SQLite file. For your own data, change `SCHEMA`,
+// `apply` and `query`. state-on-disk.ts runs it.
+//
+// All commands since the last `persist` share one open transaction. `persist` commits it together
+// with the position in the log. So after a crash, the file has exactly the state at that position,
+// and the node applies the later commands again.
+
+import fs from "node:fs";
+import { dirname, join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import {
+  type CommittedCommand,
+  type DurableStateMachine,
+  QuorateError,
+  type SnapshotPosition,
+  type SnapshotReader,
+  type SnapshotStore,
+  type SnapshotWriter,
+  type StoredSnapshot,
+} from "@quorate/contracts";
+import { crc32 } from "@quorate/contracts/adapter-kit";
+
+const SCHEMA = "create table if not exists counters (name text primary key, value integer)";
+
+export class SqliteMachine implements DurableStateMachine<string, number, number> {
+  readonly snapshots: DatabaseStore;
+
+  constructor(directory: string) {
+    this.snapshots = new DatabaseStore(directory);
+  }
+
+  /**
+   * A command is the name of a counter. No statement may end the transaction: use savepoints, and
+   * catch only the errors of constraints. Other errors may have rolled back earlier commands.
+   */
+  apply(commands: readonly CommittedCommand[]): number[] {
+    const increment = this.snapshots.database.prepare(
+      "insert into counters values (?, 1) on conflict do update set value = value + 1 returning *",
+    );
+    return commands.map(({ data }) => {
+      const name = new TextDecoder().decode(data);
+      return Number(increment.get(name)?.["value"]);
+    });
+  }
+
+  query(name: string): number {
+    const select = this.snapshots.database.prepare("select value from counters where name = ?");
+    return Number(select.get(name)?.["value"] ?? 0);
+  }
+
+  async persist(position: SnapshotPosition): Promise<StoredSnapshot> {
+    return this.snapshots.commit(position);
+  }
+
+  async install(): Promise<void> {
+    this.snapshots.switchToLatest();
+  }
+}
+
+/** Presents the committed database as a snapshot, and receives the database of a leader. */
+class DatabaseStore implements SnapshotStore {
+  readonly #liveFile: string;
+  /** A complete database of the leader that is not installed yet. */
+  readonly #receivedFile: string;
+  readonly #temporaryDirectory: string;
+  #database: DatabaseSync | undefined;
+  #latest: { readonly snapshot: StoredSnapshot; readonly file: string } | undefined;
+
+  constructor(directory: string) {
+    this.#liveFile = join(directory, "state.db");
+    this.#receivedFile = join(directory, "received.db");
+    this.#temporaryDirectory = join(directory, "temporary");
+  }
+
+  get database(): DatabaseSync {
+    if (this.#database !== undefined) return this.#database;
+    throw new QuorateError({ code: "QUORATE_CLOSED", message: "the database is not open" });
+  }
+
+  async load(): Promise<StoredSnapshot | undefined> {
+    fs.rmSync(this.#temporaryDirectory, { recursive: true, force: true });
+    fs.mkdirSync(this.#temporaryDirectory, { recursive: true });
+    sync(join(this.#liveFile, "../.."));
+    this.#open();
+    for (const file of [this.#liveFile, this.#receivedFile]) {
+      const snapshot = snapshotIn(file);
+      if (snapshot !== undefined && this.#isNewer(snapshot)) this.#latest = { snapshot, file };
+    }
+    return this.#latest?.snapshot;
+  }
+
+  commit(position: SnapshotPosition): StoredSnapshot {
+    this.#checkNewer(position);
+    const { database } = this;
+    const size = "select page_count * page_size as bytes from pragma_page_count, pragma_page_size";
+    const snapshot = { ...position, sizeBytes: Number(database.prepare(size).get()?.["bytes"]) };
+    database.prepare("replace into raft values (1, ?)").run(JSON.stringify(snapshot));
+    database.exec("commit; begin immediate");
+    this.#latest = { snapshot, file: this.#liveFile };
+    fs.rmSync(this.#receivedFile, { force: true });
+    return snapshot;
+  }
+
+  switchToLatest(): void {
+    if (this.#latest?.file !== this.#receivedFile) return;
+    // A write-ahead log that stayed behind would corrupt the new file.
+    this.database.exec("rollback; pragma journal_mode = delete");
+    this.#closeDatabase();
+    renameDurably(this.#receivedFile, this.#liveFile);
+    this.#latest = { ...this.#latest, file: this.#liveFile };
+    this.#open();
+  }
+
+  /** Reads a copy, because commands continue during a transfer. Copying blocks the node. */
+  async openLatest(): Promise<SnapshotReader | undefined> {
+    if (this.#latest === undefined) return undefined;
+    const copy = join(this.#temporaryDirectory, crypto.randomUUID());
+    // A second connection sees only the committed state.
+    withDatabase(this.#latest.file, (committed) => committed.prepare("vacuum into ?").run(copy));
+    const snapshot = { ...this.#latest.snapshot, sizeBytes: fs.statSync(copy).size };
+    const handle = await fs.promises.open(copy);
+    return {
+      snapshot,
+      async read(offsetBytes, lengthBytes) {
+        const buffer = new Uint8Array(lengthBytes);
+        const { bytesRead } = await handle.read(buffer, 0, lengthBytes, offsetBytes);
+        return buffer.subarray(0, bytesRead);
+      },
+      async close() {
+        await handle.close();
+        fs.rmSync(copy, { force: true });
+      },
+    };
+  }
+
+  async create(position: SnapshotPosition): Promise<SnapshotWriter> {
+    this.#checkNewer(position);
+    const draft = join(this.#temporaryDirectory, crypto.randomUUID());
+    const abort = async () => fs.rmSync(draft, { force: true });
+    let sizeBytes = 0;
+    let checksum = 0;
+    return {
+      get sizeBytes() {
+        return sizeBytes;
+      },
+      async write(chunk) {
+        fs.appendFileSync(draft, chunk);
+        sizeBytes += chunk.length;
+        checksum = crc32(chunk, checksum);
+      },
+      commit: async (expected = { sizeBytes, checksum }) => {
+        try {
+          if (expected.sizeBytes !== sizeBytes || expected.checksum !== checksum) throw corrupted();
+          return this.#keepReceived(draft, { ...position, sizeBytes });
+        } finally {
+          await abort();
+        }
+      },
+      abort,
+    };
+  }
+
+  async close(): Promise<void> {
+    this.#closeDatabase();
+  }
+
+  #keepReceived(draft: string, snapshot: StoredSnapshot): StoredSnapshot {
+    this.#checkNewer(snapshot);
+    // After a recovery, the position has another cluster id than the file.
+    withDatabase(draft, (received) =>
+      received.prepare("replace into raft values (1, ?)").run(JSON.stringify(snapshot)),
+    );
+    sync(draft);
+    renameDurably(draft, this.#receivedFile);
+    this.#latest = { snapshot, file: this.#receivedFile };
+    return snapshot;
+  }
+
+  #open(): void {
+    this.#database = new DatabaseSync(this.#liveFile);
+    this.#database.exec(`
+      pragma journal_mode = wal;
+      pragma synchronous = full;
+      create table if not exists raft (id integer primary key, snapshot text);
+      begin immediate;
+      ${SCHEMA}`);
+  }
+
+  /** Discards the open transaction. */
+  #closeDatabase(): void {
+    this.#database?.close();
+    this.#database = undefined;
+  }
+
+  #isNewer({ index }: SnapshotPosition): boolean {
+    return index > (this.#latest?.snapshot.index ?? 0);
+  }
+
+  #checkNewer(position: SnapshotPosition): void {
+    if (this.#isNewer(position)) return;
+    const message = `a snapshot at index ${position.index} or later already exists`;
+    throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message });
+  }
+}
+
+function snapshotIn(file: string): StoredSnapshot | undefined {
+  if (fs.statSync(file, { throwIfNoEntry: false }) === undefined) return undefined;
+  const row = withDatabase(file, (database) => database.prepare("select * from raft").get());
+  return row === undefined ? undefined : JSON.parse(String(row["snapshot"]));
+}
+
+function withDatabase<Result>(file: string, work: (database: DatabaseSync) => Result): Result {
+  const database = new DatabaseSync(file);
+  try {
+    return work(database);
+  } finally {
+    database.close();
+  }
+}
+
+function renameDurably(from: string, to: string): void {
+  fs.renameSync(from, to);
+  sync(dirname(to));
+}
+
+function sync(path: string): void {
+  const descriptor = fs.openSync(path, "r");
+  try {
+    fs.fsyncSync(descriptor);
+  } finally {
+    fs.closeSync(descriptor);
+  }
+}
+
+function corrupted(): QuorateError {
+  const message = "the received database has a wrong size or checksum";
+  return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message });
+}

@@ -1,0 +1,190 @@
+// The leader reports nodes whose states differ, and stops none of them.
+import { memoryDisk } from "@quorate/memory";
+import { describe, expect, test, vi } from "vitest";
+import { word } from "../support/cluster.ts";
+import { SumCluster, type SumMachine } from "../support/sums.ts";
+
+const DIFFER = "QUORATE_SNAPSHOTS_DIFFER";
+const NOT_COMPARED = "QUORATE_SNAPSHOTS_NOT_COMPARED";
+const MiB = 2 ** 20;
+const withoutStore = { snapshots: undefined as never };
+
+async function codesOfLeader(cluster: SumCluster): Promise<readonly string[]> {
+  const { conditions } = cluster.node(await cluster.elect()).currentStatus();
+  return conditions.map(({ code }) => code);
+}
+
+async function startWith(changes: (machine: SumMachine) => Partial<SumMachine>, options = {}) {
+  const cluster = new SumCluster();
+  return cluster.startAll((id) => {
+    const machine = cluster.machine(id);
+    return { stateMachine: { ...machine, ...changes(machine) }, ...options };
+  });
+}
+
+describe("a difference", () => {
+  test("is logged once with the index, the nodes and both causes, and writes continue", async () => {
+    const logger = { debug() {}, info() {}, warn: vi.fn(), error() {} };
+    const cluster = await new SumCluster().startAll(() => ({ logger }));
+    cluster.amount = (id) => (id === "n2" ? 2 : 1);
+    await cluster.write(3);
+    await cluster.clock.run(20_000);
+    await cluster.write(1);
+
+    expect(logger.warn).toHaveBeenCalledOnce();
+    const line = logger.warn.mock.lastCall?.[1];
+    expect(line).toMatch(/SNAPSHOTS_DIFFER.*index 4.*diverged.*equal states as different bytes/);
+    expect(line).toContain("n1, n3: 1 bytes");
+    expect(line).toContain("n2: 1 bytes");
+    expect(cluster.sums).toEqual([4, 8, 4]);
+  });
+
+  test("is reported within ten seconds while another node is down", async () => {
+    const cluster = await new SumCluster().startAll();
+    const { leaderId, follower } = await cluster.roles();
+    await cluster.clock.run(1100);
+    await follower.close();
+    cluster.files.set(leaderId, 7);
+    await cluster.clock.run(9000);
+    expect(await codesOfLeader(cluster)).toContain(DIFFER);
+  });
+
+  test("of the initial states is reported", async () => {
+    const cluster = new SumCluster();
+    cluster.files.set("n3", 5);
+    await cluster.startAll();
+    await cluster.clock.run(1100);
+    expect(await codesOfLeader(cluster)).toEqual([DIFFER]);
+  });
+
+  test("after a restart without a snapshot store is reported", async () => {
+    const cluster = await new SumCluster().startAll(() => withoutStore);
+    await cluster.write(10);
+    await cluster.start("n1", withoutStore);
+    await cluster.clock.run(7000);
+    expect(cluster.sums).toEqual([20, 10, 10]);
+    expect(await codesOfLeader(cluster)).toEqual([DIFFER]);
+  });
+
+  test("lasts while the wrong node is down, and ends when it has a new disk", async () => {
+    const cluster = await new SumCluster().startAll();
+    const { followerId, follower } = await cluster.roles();
+    cluster.files.set(followerId, 7);
+    await cluster.clock.run(1100);
+    await follower.close();
+    await cluster.clock.run(10_000);
+    expect(await codesOfLeader(cluster)).toContain(DIFFER);
+
+    cluster.disks.set(followerId, memoryDisk());
+    await cluster.start(followerId);
+    await cluster.clock.run(10_000);
+    expect(await codesOfLeader(cluster)).toEqual([]);
+  });
+
+  test("is reported again by the next leader", async () => {
+    const cluster = await new SumCluster().startAll();
+    const { leader, followerId } = await cluster.roles();
+    cluster.files.set(followerId, 7);
+    await cluster.clock.run(1100);
+    await cluster.clock.settle(leader.transferLeadership(followerId));
+    await cluster.clock.run(1100);
+    expect(leader.currentStatus().conditions).toEqual([]);
+    expect(await codesOfLeader(cluster)).toEqual([DIFFER]);
+  });
+});
+
+describe.each([false, true])("under constant writes, with zeroCopy %s", (zeroCopy) => {
+  /** A slow `apply` receives long batches, which the comparison must cut. */
+  async function runBusyCluster(initialSumOfN2: number) {
+    const cluster = new SumCluster();
+    const { clock } = cluster;
+    const indexesAtN1: number[] = [];
+    cluster.files.set("n2", initialSumOfN2);
+    await cluster.startAll((id) => {
+      const machine = cluster.machine(id);
+      const apply: SumMachine["apply"] = async (commands) => {
+        // Each call of a node first applies the waiting entries, such as the rest of a cut batch.
+        void cluster.node(id).query("all", { consistency: "stale" });
+        if (id === "n1") indexesAtN1.push(...commands.map(({ index }) => index));
+        const endMs = clock.now() + (zeroCopy ? 70 : 13);
+        await new Promise<void>((resolve) => clock.schedule(endMs, resolve));
+        return machine.apply(commands);
+      };
+      return { stateMachine: { ...machine, apply, zeroCopy } };
+    });
+    const { leader } = await cluster.roles();
+    for (let count = 0; count < 150; count += 1) {
+      void leader.propose(word("+"));
+      await clock.run(10);
+    }
+    await clock.run(1000);
+    return { cluster, indexesAtN1 };
+  }
+
+  test("equal states cause no alarm, and the commands stay in order", async () => {
+    const { cluster, indexesAtN1 } = await runBusyCluster(0);
+    expect(cluster.eventsWith(DIFFER)).toEqual([]);
+    expect(indexesAtN1).toEqual(Array.from({ length: 150 }, (_, position) => position + 2));
+  });
+
+  test("the first comparison finds a difference", async () => {
+    const { cluster } = await runBusyCluster(1);
+    expect(cluster.eventsWith(DIFFER)).toHaveLength(1);
+  });
+});
+
+describe("snapshot", () => {
+  test("is not called with compareSnapshots: false", async () => {
+    const snapshot = vi.fn(() => word("0"));
+    const options = { ...withoutStore, compareSnapshots: false };
+    const cluster = await startWith(() => ({ snapshot }), options);
+    await cluster.clock.run(7000);
+    expect(snapshot).not.toHaveBeenCalled();
+  });
+
+  test("of a quarter MiB is called every 15 s", async () => {
+    const snapshot = vi.fn(() => new Uint8Array(MiB / 4));
+    const cluster = await startWith(() => ({ snapshot }), withoutStore);
+    await cluster.clock.run(15_000);
+    expect(snapshot).toHaveBeenCalledTimes(3);
+    await cluster.clock.run(2000);
+    expect(snapshot).toHaveBeenCalledTimes(6);
+  });
+
+  test("above 4 MiB is called once, and each node says once that it is not compared", async () => {
+    const snapshot = vi.fn(() => new Uint8Array(4 * MiB + 1));
+    const cluster = await startWith(() => ({ snapshot }), withoutStore);
+    await cluster.clock.run(12_000);
+    expect(snapshot).toHaveBeenCalledTimes(3);
+    expect(cluster.eventsWith(NOT_COMPARED)).toMatchObject(Array(3).fill({ reason: "tooLarge" }));
+  });
+
+  test("is compared again when a stored snapshot shows that the state has shrunk", async () => {
+    let padding = new Uint8Array(0);
+    const cluster = await startWith((machine) => ({
+      snapshot: () => [word(machine.query("all").join()), padding],
+    }));
+    await cluster.write(1);
+    padding = new Uint8Array(5 * MiB);
+    await cluster.clock.run(2000);
+    expect(cluster.eventsWith(NOT_COMPARED)).toHaveLength(3);
+
+    padding = new Uint8Array(0);
+    cluster.files.set("n1", 7);
+    for (const node of cluster.nodes.values()) await cluster.clock.settle(node.takeSnapshot());
+    await cluster.clock.run(5000);
+    expect(await codesOfLeader(cluster)).toEqual([DIFFER]);
+  });
+
+  test("that throws is reported once, and stops no node", async () => {
+    const snapshot = () => {
+      throw new Error("not implemented");
+    };
+    const cluster = await startWith(() => ({ snapshot }), withoutStore);
+    await cluster.clock.run(7000);
+    await cluster.write(1);
+    const detail = expect.stringContaining("snapshot of the state machine failed: not implemented");
+    expect(cluster.eventsWith(NOT_COMPARED)).toMatchObject(Array(3).fill({ detail }));
+    expect(cluster.sums).toEqual([1, 1, 1]);
+  });
+});
