@@ -15,6 +15,7 @@ test.each([
 });
 
 test("a state that outlives a process without a snapshot store is reported", async () => {
-  const run = simulate({ ...options, faults: { crash: 1 }, ...outlivingState() });
+  const script = [{ atMs: 2000, fault: "crash", node: "n1", downMs: 100 }] as const;
+  const run = simulate({ ...options, script, ...outlivingState() });
   await expect(run).rejects.toThrow("reports QUORATE_SNAPSHOTS_DIFFER");
 });

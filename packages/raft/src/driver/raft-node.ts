@@ -180,6 +180,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#members.tick(now);
     if (now >= this.#raft.nextDeadline()) this.#raft.tick(now);
     this.#log.checkSpace(now);
+    this.#snapshots?.first?.compact(this.#snapshots.latestIndex);
 
     this.#perform(this.#raft.ready(now), now);
 

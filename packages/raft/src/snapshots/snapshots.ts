@@ -123,7 +123,6 @@ export class SnapshotWork {
    * `tick`, or Infinity.
    */
   tick(nowMs: number): number {
-    this.first?.compact(this.#latest.index);
     if (nowMs >= this.#retryAtMs) {
       this.#retryAtMs = Number.POSITIVE_INFINITY;
       this.#takeIfDue();
