@@ -22,8 +22,8 @@ export function connectClient<S extends State>(cli: Cli): StateClient<S> {
  * While tokens or certificates are replaced, some nodes have the new files and others do not. So
  * the first rejection of each node counts as a refused connection, and the client tries the others.
  */
-export function fetchFromAnyNode(cli: Cli): FetchFunction {
-  const notRejectedYet = new Set(cli.endpoints());
+export function fetchFromAnyNode(cli: Cli, endpoints = cli.endpoints()): FetchFunction {
+  const notRejectedYet = new Set(endpoints);
   const skipOnce = (url: string, reason: string): void => {
     const endpoint = [...notRejectedYet].find((each) => url.startsWith(`${each}/`));
     if (endpoint === undefined || notRejectedYet.size === 1) return;

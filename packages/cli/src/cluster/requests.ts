@@ -15,6 +15,7 @@ import {
   problemOf,
   sendJson,
 } from "./http.ts";
+import { skipHungEndpoints } from "./hung-endpoints.ts";
 import { pause } from "./pause.ts";
 
 export type ClusterRequest = JsonRequest & {
@@ -49,10 +50,11 @@ export async function askCluster(
   const headers = { ...request.headers, ...(clusterId && { [clusterIdHeader]: clusterId }) };
   const { method = "GET" } = request;
   const hasEffect = method !== "GET";
-  const fetch = fetchFromAnyNode(cli);
+  const endpoints = hasEffect ? await skipHungEndpoints(cli) : cli.endpoints();
+  const fetch = fetchFromAnyNode(cli, endpoints);
   const search = {
     name: `${method} ${request.path}`,
-    endpoints: cli.endpoints(),
+    endpoints,
     hasEffect,
     graceMs: hasEffect ? Math.min(withinMs, LAST_ATTEMPT_MS) : 0,
     attempt: (endpoint: string, signal: AbortSignal) =>

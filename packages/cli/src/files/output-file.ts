@@ -21,7 +21,7 @@ const MAX_LINKS = 40;
  */
 export async function writeOutputFile(path: string, content: Content, mode: number): Promise<void> {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found !== undefined && (!found.isFile() || isStandardOutput(path))) {
+  if (isStream(path)) {
     await writeChunks(path, content, { flag: "a", mode }).catch((error: unknown) => {
       throw withPath(error, path);
     });
@@ -37,6 +37,12 @@ export async function writeOutputFile(path: string, content: Content, mode: numb
     await rm(partial, { force: true });
     throw withPath(error, path);
   }
+}
+
+/** Returns true if `writeOutputFile` cannot take back the bytes of a write that fails. */
+export function isStream(path: string): boolean {
+  const found = statSync(path, { throwIfNoEntry: false });
+  return found !== undefined && (!found.isFile() || isStandardOutput(path));
 }
 
 /** Creates a copy that only its owner can read, and resolves when its content is on disk. */

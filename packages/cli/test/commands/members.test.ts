@@ -184,8 +184,8 @@ function rejected(reason: string, retryable = false): QuorateError {
 
 test("a change that was sent and got no response ends with 4, and is not sent again", async () => {
   let sent = 0;
-  const fetch = (): Promise<Response> => {
-    sent += 1;
+  const fetch = (url: string): Promise<Response> => {
+    if (!url.endsWith("/v1/status")) sent += 1;
     return Promise.reject(Object.assign(new TypeError("fetch failed"), { code: "ECONNRESET" }));
   };
   const ended = await run(

@@ -47,9 +47,9 @@ test.each(["status", "doctor", "members list", "snapshot take", "snapshot save u
 
 test("snapshot save names the cause of a transfer that breaks", async () => {
   const error = new TypeError("terminated", { cause: new Error("other side closed") });
-  const body = new ReadableStream({ pull: (controller) => controller.error(error) });
+  const body = () => new ReadableStream({ pull: (controller) => controller.error(error) });
   const headers = { "raft-index": "1", "content-length": "9" };
-  const nodes = { "127.0.0.1:8101": { handle: () => new Response(body, { headers }) } };
+  const nodes = { "127.0.0.1:8101": { handle: () => new Response(body(), { headers }) } };
   const { stderr } = await run(["snapshot", "save", join(temporaryDirectory(), "saved")], nodes);
   expect(stderr).toContain("The snapshot ended after 0 of 9 bytes (other side closed).");
 });
