@@ -7,7 +7,6 @@ import {
   operation,
   optional,
   rejectionFields,
-  requestError,
   respond,
   responseSchema,
   storableJson,
@@ -77,11 +76,6 @@ batchRoutes.post(
     responses: { 200: responseSchema({ results: v.array(result) }) },
   }),
   async (c) => {
-    // If this were ignored, a part of the batch could take effect.
-    if (c.req.query("atomic") !== undefined) {
-      const message = '"atomic" is a field of the body, not a parameter.';
-      throw requestError("QUORATE_REQUEST_INVALID", message, { field: "atomic" });
-    }
     const { writes: requested, ...options } = c.req.valid("json");
     const completions = await callBatch(c, requested.map(callOf), options);
     const results = requested.map((each, position) => {

@@ -1,6 +1,6 @@
 // The Hono app with all routes that read or change the state of the service.
 
-import { Hono } from "@quorate/server/http";
+import { Hono, strictRoutes } from "@quorate/server/http";
 import { batchRoutes } from "./batch.ts";
 import { changeRoutes } from "./changes.ts";
 import { counterRoutes } from "./counters.ts";
@@ -8,10 +8,12 @@ import { lockRoutes } from "./locks.ts";
 import { registerRoutes } from "./registers.ts";
 import { watchRoutes } from "./watch.ts";
 
-export const serviceRoutes: Hono = new Hono()
+const routes = new Hono()
   .route("/v1/counters", counterRoutes)
   .route("/v1/registers", registerRoutes)
   .route("/v1", lockRoutes)
   .route("/v1/batch", batchRoutes)
   .route("/v1/watch", watchRoutes)
   .route("/v1/changes", changeRoutes);
+
+export const serviceRoutes: Hono = strictRoutes(routes);

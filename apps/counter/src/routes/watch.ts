@@ -44,6 +44,12 @@ watchRoutes.get(
         "The query needs one of counter=NAME, register=KEY, counters=PREFIX and registers=PREFIX.";
       throw requestError("QUORATE_REQUEST_INVALID", message);
     }
+    const isPage = counters !== undefined || registers !== undefined;
+    if (!isPage && (after !== undefined || limit !== undefined)) {
+      const field = after === undefined ? "limit" : "after";
+      const message = `The parameter "${field}" is only for counters=PREFIX and registers=PREFIX.`;
+      throw requestError("QUORATE_REQUEST_INVALID", message, { field });
+    }
     // Each `as` below names the type that its query returns.
     if (counter !== undefined) {
       const query = { path: "counters.get", input: checkName(counter) };

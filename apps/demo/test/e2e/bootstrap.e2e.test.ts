@@ -24,14 +24,14 @@ describe.each(transports)("three processes over %s", (transport) => {
     for (const id of others(cluster, leader.id)) {
       await observer.applied(1, [id]);
       const { url } = cluster.member(id);
-      const rejected = await ask(url, "/v1/counters/hits/increments?via=x", {
+      const rejected = await ask(url, "/v1/counters/hits/increments", {
         method: "POST",
         body: { by: 2 },
       });
       expect(rejected.status).toBe(307);
       expect(rejected.headers.get("raft-leader")).toBe(leader.id);
       expect(rejected.headers.get("location")).toBe(
-        `${cluster.member(leader.id).url}/v1/counters/hits/increments?via=x`,
+        `${cluster.member(leader.id).url}/v1/counters/hits/increments`,
       );
       const followed = await fetch(`${url}/v1/counters/hits/increments`, {
         method: "POST",
@@ -41,6 +41,9 @@ describe.each(transports)("three processes over %s", (transport) => {
       expect(followed.status).toBe(200);
       const read = await fetch(`${url}/v1/counters/hits`);
       expect(await read.json()).toMatchObject({ name: "hits" });
+      const withQuery = "/v1/counters/hits?max_wait_ms=5000";
+      const redirected = await ask(url, withQuery);
+      expect(redirected.headers.get("location")).toBe(cluster.member(leader.id).url + withQuery);
       const direct = await ask(url, "/v1/counters/hits?redirect=never");
       expect(direct.status).toBe(421);
     }

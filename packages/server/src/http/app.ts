@@ -25,6 +25,7 @@ import { probeRoutes } from "./routes/probes.ts";
 import { snapshotRoutes } from "./routes/snapshot.ts";
 import { statusRoutes } from "./routes/status.ts";
 import type { Service } from "./service.ts";
+import { strictRoutes } from "./strict-routes.ts";
 
 export type HttpOptions = {
   /** The title of the OpenAPI document. */
@@ -72,7 +73,7 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
     openApiRoutes({ name: options.name, version: service.version }, () => routes),
     ...(options.nodeRoutes ?? []),
     ...publicRoutes,
-  ];
+  ].map((group) => (isApi(group) ? strictRoutes(group) : group));
   const routes: readonly ListedRoute[] = listRoutes([ownRoutes, ...builtInRoutes]);
 
   // A separate app, so that no route of the application receives a request without credentials.
@@ -99,6 +100,11 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
     return continueTrace(request.headers, () => app.fetch(request, bindings));
   };
   return { handle, routes };
+}
+
+/** The other routes ignore unknown parameters, which probes, scrapers and browsers may add. */
+function isApi(group: Hono): boolean {
+  return group.routes.some(({ path }) => path.startsWith("/v1/"));
 }
 
 function appWithProblems(service: Service): Hono {

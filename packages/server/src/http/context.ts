@@ -58,6 +58,8 @@ export type RequestScope = {
   isAdminRoute: boolean;
   /** When the request arrived, if it has an idempotency key. Its body or handler may be slow. */
   readonly start: CallStart | undefined;
+  /** Set by a strict route. Throws if the parsed body has a field that belongs elsewhere. */
+  checkBody: ((body: unknown) => void) | undefined;
   readonly writes: RequestWrites;
   /** True once the handler and all middleware have returned the response. */
   hasResponded: boolean;
@@ -77,6 +79,7 @@ export function openScope(c: Context, service: Service, caller: Caller): void {
     details: undefined,
     isAdminRoute: false,
     start: hasKey ? service.node.machine.layer.noteStart() : undefined,
+    checkBody: undefined,
     writes: outgoing === undefined ? new RequestWrites() : writesOf(outgoing),
     hasResponded: false,
     errorWithoutEffect: undefined,

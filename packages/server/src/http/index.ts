@@ -18,6 +18,7 @@ export type { ServiceEnv } from "./context.ts";
 export { requireRole } from "./middleware/roles.ts";
 export { operation } from "./operation.ts";
 export type { Operation } from "./operation.ts";
+export { strictRoutes } from "./strict-routes.ts";
 export type { Fields, Responses } from "./route-list.ts";
 
 export { readJson, storableJson } from "./requests/body.ts";

@@ -1,5 +1,6 @@
 // Lists the routes of Hono apps with everything that their middleware declares: role, parameters,
-// body and responses. The default roles and the OpenAPI document derive from this list.
+// body and responses. The default roles, the checks of `strictRoutes` and the OpenAPI document
+// derive from this list.
 
 import type { StandardSchema } from "@quorate/state";
 import type { Hono } from "hono";
@@ -56,6 +57,11 @@ export function declaring<Middleware extends object>(
   return middleware;
 }
 
+export function declarationOf(handler: Routes["routes"][number]["handler"]): Declaration {
+  // Hono wraps the handlers of a nested app that has its own `onError`.
+  return declarations.get(findTargetHandler(handler)) ?? {};
+}
+
 /** Lists each method and path once. If several apps have the same route, the first app counts. */
 export function listRoutes(apps: readonly Routes[]): readonly ListedRoute[] {
   const listed = new Map<string, ListedRoute>();
@@ -66,9 +72,7 @@ export function listRoutes(apps: readonly Routes[]): readonly ListedRoute[] {
       const [first] = ofRoute;
       if (first === undefined || listed.has(key)) continue;
       const { method, path } = first;
-      // Hono wraps the handlers of a nested app that has its own `onError`.
-      const handlers = ofRoute.map(({ handler }) => findTargetHandler(handler));
-      const declared = handlers.map((handler) => declarations.get(handler) ?? {}).reduce(merge);
+      const declared = ofRoute.map(({ handler }) => declarationOf(handler)).reduce(merge);
       listed.set(key, { method, path, role: declared.role ?? defaultRoleOf(method), declared });
     }
   }

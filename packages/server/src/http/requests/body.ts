@@ -6,7 +6,7 @@ import type { Context } from "hono";
 import * as v from "valibot";
 import { findInexactInteger } from "../../json/exact-integers.ts";
 import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
-import { rejectIfClientLeft, scopeOf, type ServiceEnv } from "../context.ts";
+import { findScope, rejectIfClientLeft, scopeOf, type ServiceEnv } from "../context.ts";
 import { requestError } from "../responses/problem.ts";
 
 const MAX_BODY_BYTES = 1024 * 1024;
@@ -91,7 +91,26 @@ export async function readBody(
   }
   const text = decodeUtf8(bytes);
   keepForHono(c, text);
-  return parseJson(text, "The body");
+  const body = parseJson(text, "The body");
+  findScope(c)?.checkBody?.(body);
+  return body;
+}
+
+/** Returns false if the request certainly has no body. It is much faster than `hasBody`. */
+export function mayHaveBody(c: Context<ServiceEnv>): boolean {
+  if (c.req.header("transfer-encoding") !== undefined) return true;
+  const length = c.req.header("content-length");
+  if (length !== undefined) return Number(length) > 0;
+  // A request that came through `handle` may have a body without either header.
+  return c.env?.incoming === undefined && c.req.raw.body !== null;
+}
+
+/** Consumes the request, because a chunked body may turn out to be empty. */
+export async function hasBody(c: Context): Promise<boolean> {
+  // A `Request` hides the body of these methods, so only the headers show it.
+  if (c.req.method === "GET" || c.req.method === "HEAD") return mayHaveBody(c);
+  const bytes = await readBytes(c, 0);
+  return bytes === undefined;
 }
 
 /**

@@ -46,13 +46,20 @@ const retryHeaders = {
     "True if an earlier attempt with this Idempotency-Key got no response.",
   ),
 };
-const redirect = optional(v.string(), "With `never`, a follower responds with 421 instead of 307.");
 // An HTML form sends a field even if it is empty.
 const pageLimit = v.pipe(
   v.string(),
   v.transform((text) => text || "100"),
   decimal(1, maxPageEntries),
 );
+
+/** The query of a route at which a follower may redirect to the leader. */
+export const redirectQuery: { redirect: Field<"never"> } = {
+  redirect: optional(
+    v.literal("never", "must be never"),
+    "With `never`, a follower responds with 421 instead of 307.",
+  ),
+};
 
 /** The headers that every route evaluates. */
 export const commonHeaders: Fields = {
@@ -67,8 +74,8 @@ export const sharedParameters: Record<
   "read" | "write" | "watch" | "changes",
   Pick<Declaration, "query" | "headers">
 > = {
-  read: { query: { ...readQuery, redirect }, headers: readHeaders },
-  write: { query: { redirect }, headers: { "Idempotency-Key": idempotencyKey, ...retryHeaders } },
+  read: { query: { ...readQuery, ...redirectQuery }, headers: readHeaders },
+  write: { query: redirectQuery, headers: { "Idempotency-Key": idempotencyKey, ...retryHeaders } },
   watch: { headers: watchHeaders },
   changes: { headers: changesHeaders },
 };

@@ -88,7 +88,7 @@ function membersOf(body: JsonValue | undefined, allowed: readonly string[]): Jso
   const unknown = Object.keys(body).find((name) => !allowed.includes(name));
   if (unknown === undefined) return body as JsonObject; // checked above: an object, not an array
   const known = allowed.map((name) => `"${name}"`).join(" and ");
-  throw invalidMember(unknown.slice(0, 64), `is unknown; known: ${known}`);
+  throw invalidMember(unknown.slice(0, 64), `is unknown; known: ${known || "none"}`);
 }
 
 function checkFields<F extends Fields>(

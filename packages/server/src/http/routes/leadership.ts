@@ -7,8 +7,9 @@ import * as v from "valibot";
 import { scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
+import { redirectQuery } from "../requests/parameters.ts";
 import { optional } from "../requests/schemas.ts";
-import { rejectHeaders, validateJson } from "../requests/validators.ts";
+import { rejectHeaders, validateJson, validateQuery } from "../requests/validators.ts";
 import { jsonResponse } from "../responses/success.ts";
 import { detailOf, leaderOf, type ProblemOptions, problemResponse } from "../responses/problem.ts";
 import * as schemas from "../responses/schemas.ts";
@@ -33,6 +34,7 @@ export function leadershipRoutes(service: Service): Hono {
     "/v1/cluster/leader-transfer",
     requireRole("admin"),
     operation({ summary: "Transfer the leadership", responses: { 200: schemas.newLeader } }),
+    validateQuery(redirectQuery),
     validateJson({ to: optional(nodeId, "Default: the voter with the most complete log.") }),
     async (c) => {
       // The cluster stores no key for a transfer, so a retry would move the leadership again.

@@ -8,7 +8,7 @@ import { catchUp } from "../../node/catch-up.ts";
 import { normalAddress } from "../../sockets/addresses.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
-import { queryOptionsOf } from "../requests/parameters.ts";
+import { queryOptionsOf, redirectQuery } from "../requests/parameters.ts";
 import { flag, optional } from "../requests/schemas.ts";
 import { invalidMember, validateJson, validateQuery } from "../requests/validators.ts";
 import { requestError } from "../responses/problem.ts";
@@ -55,7 +55,8 @@ const newMember = {
 };
 
 const responses = { 200: schemas.members };
-const validateForce = validateQuery({
+const validateChangeQuery = validateQuery({
+  ...redirectQuery,
   force: optional(flag, "Makes the change even if the cluster would lose its quorum."),
 });
 
@@ -78,7 +79,7 @@ function listLevelRoutes(service: Service): Hono {
     "/",
     requireRole("admin"),
     changeOperation("Add a member; a voter is a learner until it has caught up"),
-    validateForce,
+    validateChangeQuery,
     validateJson(newMember),
     (c) => {
       const { id, role, ...addresses } = c.req.valid("json");
@@ -94,7 +95,7 @@ function listLevelRoutes(service: Service): Hono {
     "/",
     requireRole("admin"),
     changeOperation("Change several members in one step"),
-    validateForce,
+    validateChangeQuery,
     validateJson({ promote: memberIds, demote: memberIds, remove: memberIds }),
     (c) => {
       const ids = c.req.valid("json");
@@ -119,7 +120,7 @@ function memberLevelRoutes(service: Service): Hono {
     "/",
     requireRole("admin"),
     changeOperation("Change the role or the priority of a member"),
-    validateForce,
+    validateChangeQuery,
     validateJson({ role: v.optional(memberRole), priority: v.optional(memberPriority) }),
     (c) => {
       const name = nameInPath(c);
@@ -140,18 +141,24 @@ function memberLevelRoutes(service: Service): Hono {
     },
   );
 
-  app.delete("/", requireRole("admin"), changeOperation("Remove a member"), validateForce, (c) => {
-    const name = nameInPath(c);
-    return commitChanges(c, c.req.valid("query"), () => [
-      { type: "remove", id: memberIdOf(service.node, name) },
-    ]);
-  });
+  app.delete(
+    "/",
+    requireRole("admin"),
+    changeOperation("Remove a member"),
+    validateChangeQuery,
+    (c) => {
+      const name = nameInPath(c);
+      return commitChanges(c, c.req.valid("query"), () => [
+        { type: "remove", id: memberIdOf(service.node, name) },
+      ]);
+    },
+  );
 
   app.post(
     "/readmission",
     requireRole("admin"),
     changeOperation("Readmit a member that lost its disk"),
-    validateForce,
+    validateChangeQuery,
     validateJson({}),
     (c) => {
       const name = nameInPath(c);

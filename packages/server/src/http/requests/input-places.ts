@@ -1,0 +1,44 @@
+// Describes where a route takes its inputs, for the errors of `strict-routes.ts`.
+
+import type { Declaration, Fields } from "../route-list.ts";
+import { commonHeaders } from "./parameters.ts";
+
+/** Returns the place at which the route takes an input of this name, in any spelling. */
+export function findPlace(name: string, { query, headers, body }: Declaration): string | undefined {
+  const wanted = normalize(name);
+  const findIn = (fields: Fields = {}) =>
+    Object.keys(fields).find((each) => normalize(each) === wanted);
+
+  const field = typeof body === "object" ? findIn(body) : undefined;
+  if (field !== undefined) return `the field "${field}" of the JSON body`;
+  const parameter = findIn(query);
+  if (parameter !== undefined) return `the parameter "${parameter}" of the URL`;
+  const header = findIn({ ...headers, ...commonHeaders });
+  if (header !== undefined) return `the header ${header}`;
+  // Batches and the command line have this name for the condition.
+  const meansIfNoneMatch = wanted === "ifabsent" && headers?.["If-None-Match"] !== undefined;
+  return meansIfNoneMatch ? 'the header "If-None-Match: *"' : undefined;
+}
+
+/** Returns a sentence that lists all inputs of a route. */
+export function describeInputs({ query = {}, headers, body }: Declaration): string {
+  const parameters = listOf("parameters", query);
+  const allHeaders = listOf("headers", { ...headers, ...commonHeaders });
+  return `This route takes ${describeBody(body)}, ${parameters}, and ${allHeaders}.`;
+}
+
+function describeBody(body: Declaration["body"]): string {
+  if (body === undefined) return "no body";
+  if (typeof body === "string") return `its input as a body of the type ${body}`;
+  return `a JSON body with ${listOf("fields", body)}`;
+}
+
+function listOf(noun: string, fields: Fields): string {
+  const names = Object.keys(fields);
+  return names.length === 0 ? `no ${noun}` : `${noun} (${names.join(", ")})`;
+}
+
+/** Returns the same string for `minIndex`, `min_index` and `Raft-Min-Index`. */
+function normalize(name: string): string {
+  return name.toLowerCase().replaceAll(/^raft|[-_]/g, "");
+}
