@@ -14,5 +14,6 @@ export type { WriteResult } from "./program/write.ts";
 export { addReadOptions, parseJsonOrString, type ReadFlags } from "./program/arguments.ts";
 export { checkName } from "@quorate/server/internal";
 export { UsageError } from "./program/cli.ts";
+export { allowDashedValues } from "./program/dashed-values.ts";
 export { wholeNumber } from "./program/options.ts";
 export { quoteName } from "./program/terminal.ts";

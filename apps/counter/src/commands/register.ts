@@ -2,6 +2,7 @@
 
 import {
   addReadOptions,
+  allowDashedValues,
   checkName,
   UsageError,
   type WriteResult,
@@ -15,8 +16,10 @@ import { type Context, parseInteger, parseTtl, parseValue } from "./arguments.ts
 import { addChangesCommand } from "./changes.ts";
 import { addListCommands } from "./lists.ts";
 import { read } from "./reads.ts";
+import { readValue } from "./value-source.ts";
 
 type WriteFlags = {
+  readonly file?: string;
   readonly ifMatch?: number;
   readonly ifAbsent?: true;
   readonly string?: true;
@@ -62,14 +65,16 @@ function addWriteCommands(cli: Context, register: Command): void {
   timeToLive.argParser(parseTtl);
 
   cli
-    .addIdempotencyKey(register.command("set <key> <value>"))
+    .addIdempotencyKey(allowDashedValues(register.command("set <key> [value]")))
     .description("set the register to VALUE: JSON, or else a string")
+    .option("--file <path>", "read VALUE from this file, or with - from standard input")
     .option("--string", "treat VALUE as a string even if it is JSON")
     .addOption(timeToLive)
     .addOption(ifMatch)
     .option("--if-absent", "only if the register does not exist")
-    .action(async (key: string, text: string, flags: WriteFlags) => {
+    .action(async (key: string, argument: string | undefined, flags: WriteFlags) => {
       checkName(key);
+      const text = await readValue(argument, flags);
       const write = { key, value: parseValue(text, flags), ttlMs: flags.ttlMs };
       const input = { ...write, ...conditionOf(flags) };
       const result = await cli.write((call) => call.registers.set(input));
@@ -77,7 +82,7 @@ function addWriteCommands(cli: Context, register: Command): void {
     });
 
   cli
-    .addIdempotencyKey(register.command("cas <key> <expected> [value]"))
+    .addIdempotencyKey(allowDashedValues(register.command("cas <key> <expected> [value]")))
     .description("set the register to VALUE if it equals EXPECTED")
     .option("--string", "treat both values as strings even if they are JSON")
     .addOption(timeToLive)

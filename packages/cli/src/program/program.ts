@@ -23,6 +23,7 @@ import { addTlsCommands } from "../commands/tls.ts";
 import { addTokenCommands } from "../commands/token.ts";
 import { Cli, type CliIo } from "./cli.ts";
 import { createCommandContext } from "./command-context.ts";
+import { separateValues } from "./dashed-values.ts";
 import { exitCodeOfFailure, reportFailure } from "./failure.ts";
 import { addClusterOptions } from "./options.ts";
 
@@ -55,7 +56,7 @@ export async function runCommand<S extends State>(
   await addCommands(cli, options);
   try {
     const words = hasLocks(options.state) ? separateProgram(argv) : argv;
-    await cli.program.parseAsync(words, { from: "user" });
+    await cli.program.parseAsync(separateValues(cli.program, words), { from: "user" });
     return cli.exitCode;
   } catch (error) {
     return reportFailure(cli, error);

@@ -1,0 +1,61 @@
+// Reads the value of `register set`: from its argument, a file or standard input.
+
+import { createReadStream } from "node:fs";
+import { UsageError } from "@quorate/cli";
+import { messageOf } from "@quorate/contracts";
+
+type Flags = { readonly file?: string; readonly string?: true };
+
+/** No node accepts a larger value, and a device or a pipe may never end. */
+const MAX_BYTES = 1024 * 1024;
+const SOURCES = "Pass VALUE, or --file PATH, or --file - for standard input.";
+
+/** Resolves with the unparsed value. Rejects with `UsageError` unless it has exactly one source. */
+export async function readValue(argument: string | undefined, flags: Flags): Promise<string> {
+  if (flags.file !== undefined) {
+    if (argument !== undefined) {
+      throw new UsageError("VALUE and --file cannot be combined", SOURCES);
+    }
+    return await readText(flags.file, flags);
+  }
+  if (argument === undefined) throw new UsageError("missing VALUE", SOURCES);
+  // Other tools read standard input here. Storing the dash would discard that input.
+  if (argument === "-" && !flags.string) {
+    const hint = "Use --file - to read standard input, or add --string to store a dash.";
+    throw new UsageError("the value - is ambiguous", hint);
+  }
+  return argument;
+}
+
+async function readText(file: string, flags: Flags): Promise<string> {
+  const source = file === "-" ? "standard input" : file;
+  const bytes = await readBytes(file).catch((error: unknown) => {
+    throw new UsageError(`${source} cannot be read: ${messageOf(error)}`, "Check --file.");
+  });
+  if (bytes === undefined) {
+    const hint = "Split the value into several registers.";
+    throw new UsageError(`${source} has more than ${MAX_BYTES} bytes`, hint);
+  }
+  // A program that fails at the other end of a pipe must not erase the register.
+  if (bytes.length === 0 && !flags.string) {
+    throw new UsageError(`${source} is empty`, "Add --string to store an empty string.");
+  }
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    throw new UsageError(`${source} is not UTF-8`, "Encode binary data, for example with base64.");
+  }
+}
+
+/** Resolves with undefined if there are too many bytes. */
+async function readBytes(file: string): Promise<Uint8Array | undefined> {
+  const stream: AsyncIterable<Uint8Array> = file === "-" ? process.stdin : createReadStream(file);
+  const chunks: Uint8Array[] = [];
+  let sizeBytes = 0;
+  for await (const chunk of stream) {
+    chunks.push(chunk);
+    sizeBytes += chunk.length;
+    if (sizeBytes > MAX_BYTES) return undefined;
+  }
+  return Buffer.concat(chunks);
+}
