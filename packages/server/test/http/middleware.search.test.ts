@@ -388,9 +388,10 @@ describe("a stream that a middleware discards frees its place", () => {
     http: { host: "127.0.0.1", port: 0, limits: { maxWatches: 1, maxSnapshots: 1 } },
     access: { tokens, limits: { maxWatches: 1 } },
   };
+  const headers = { discard: "true" };
   const discard: MiddlewareHandler = async (c, next) => {
     await next();
-    if (c.req.query("discard") !== undefined && c.res.ok) throw new HTTPException(418);
+    if (c.req.header("discard") !== undefined && c.res.ok) throw new HTTPException(418);
   };
   const expectPlace = (ask: Awaited<ReturnType<typeof start>>, path: string) =>
     vi.waitFor(async () => {
@@ -403,20 +404,20 @@ describe("a stream that a middleware discards frees its place", () => {
     "at %s",
     async (path) => {
       const ask = await start({ ...oneOfEach, routes: new Hono().use(discard) });
-      expect((await ask("admin", `GET ${path}?discard`)).status).toBe(418);
+      expect((await ask("admin", `GET ${path}`, { headers })).status).toBe(418);
       await expectPlace(ask, path);
     },
   );
 
   test("if the middleware runs before authentication", async () => {
     const ask = await start({ ...oneOfEach, beforeAuthentication: [discard] });
-    expect((await ask("admin", `GET ${watchPath}?discard`)).status).toBe(418);
+    expect((await ask("admin", `GET ${watchPath}`, { headers })).status).toBe(418);
     await expectPlace(ask, watchPath);
   });
 
   test("among the 64 readers of /v1/events", async () => {
     const ask = await start({ routes: new Hono().use(discard) });
-    for (let count = 0; count < 64; count += 1) await ask("admin", "GET /v1/events?discard");
+    for (let count = 0; count < 64; count += 1) await ask("admin", "GET /v1/events", { headers });
     await expectPlace(ask, "/v1/events");
   });
 
@@ -433,10 +434,10 @@ describe("a stream that a middleware discards frees its place", () => {
       started,
     });
     const init = {
-      headers: { "content-type": contentType },
+      headers: { ...headers, "content-type": contentType },
       body: Uint8Array.of(kind, ...content),
     };
-    expect((await ask("admin", "POST /v1/client?discard", init)).status).toBe(418);
+    expect((await ask("admin", "POST /v1/client", init)).status).toBe(418);
     await expectPlace(ask, watchPath);
   });
 
@@ -451,7 +452,7 @@ describe("a stream that a middleware discards frees its place", () => {
       opened.resolve();
     });
     const ask = await start({ ...oneOfEach, routes });
-    await ask("admin", `GET ${watchPath}?discard`, { signal: leaving.signal }).catch(() => {});
+    await ask("admin", `GET ${watchPath}`, { headers, signal: leaving.signal }).catch(() => {});
     await opened.promise;
     await expectPlace(ask, watchPath);
   });
