@@ -108,3 +108,17 @@ test("a restore from the archive replaces an old state, even after a slow first 
   await cluster.clock.run(100);
   expect(cluster.sums).toEqual([4]);
 });
+
+test("an archive that is away from the beginning can later restore the first writes", async () => {
+  const archive = memoryArchive();
+  const put = vi.spyOn(archive, "put").mockRejectedValue(new Error("connection refused"));
+  const cluster = new SumCluster(1);
+  const store = memorySnapshotStore(cluster.disks.get("n1"));
+  await cluster.startAll(() => ({ archive, snapshots: { store, everyEntries: 2 } }));
+  await cluster.write(10);
+  put.mockRestore();
+  await cluster.clock.run(6000);
+
+  expect(await readArchive(archive, { at: 2 })).toMatchObject({ last: { index: 2 } });
+  expect(cluster.disks.get("n1")?.snapshot?.stored.index).toBe(11);
+});

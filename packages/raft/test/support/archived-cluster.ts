@@ -11,7 +11,8 @@ import {
   type SnapshotTuning,
   writeNewCluster,
 } from "../../src/index.ts";
-import { TestCluster, type TestNode, type TestOptions, word } from "./cluster.ts";
+import { withSnapshots } from "../../src/snapshots/with-snapshots.ts";
+import { TestCluster, type TestNode, type TestOptions, word, WordList } from "./cluster.ts";
 
 export const YEAR_MS = 365 * 86_400_000;
 
@@ -41,13 +42,16 @@ export class ArchivedCluster extends TestCluster {
   }
 
   override start(id: string, options: TestOptions = {}): Promise<TestNode> {
+    const store = memorySnapshotStore(this.disks.get(id));
     return super.start(id, {
       archive: this.#failingArchive(),
       onEvent: (event) => {
         if (fullCodeOf(event).includes("ARCHIVE")) this.reports.push(`${id} ${fullCodeOf(event)}`);
       },
       ...this.#settings,
-      snapshots: { ...this.#settings.snapshots, store: memorySnapshotStore(this.disks.get(id)) },
+      // Like tables and SQLite, this machine is durable, so its archive begins with entry 1.
+      stateMachine: withSnapshots(new WordList(), { store, clock: this.clock }),
+      snapshots: { ...this.#settings.snapshots },
       ...options,
     });
   }

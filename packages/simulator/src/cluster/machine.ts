@@ -31,6 +31,11 @@ import { classifyFailedStart, hasClonedStore, mayBeOutdated, mayBeOutvoted } fro
 import { type SlowCall, WatchedStateMachine } from "./watched-state-machine.ts";
 
 const CLUSTER_NAME = "simulated";
+/**
+ * The microtask rounds for the first `restore`. It waits for no simulated disk, so the start would
+ * otherwise stall until unrelated events settle promises.
+ */
+const FIRST_RESTORE_HOPS = 2000;
 
 /** The pauses of a slow state machine. The longest ones outlast several elections. */
 const pauses = {
@@ -335,6 +340,7 @@ export class Machine implements ObservedNode {
       onOverlap: (method, running) =>
         report("one call at a time", `${this.id} called ${method} during ${running}`),
       onApply: (command, result) => inspector.notify("onApply", this, command, result),
+      onFirstRestore: () => world.promisesSettled(FIRST_RESTORE_HOPS),
       onRestore: (appliedIndex) => inspector.notify("onRestore", this, appliedIndex),
       onThrow: () => {
         boot.mayStop = true;

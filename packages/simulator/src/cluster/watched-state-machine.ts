@@ -32,6 +32,8 @@ type Watcher = {
   /** Returns a promise for the end of a pause within this call, or undefined for no pause. */
   readonly pause: (call: SlowCall) => Promise<void> | undefined;
   readonly onApply: (command: CommittedCommand, result: unknown) => void;
+  /** Called when a start without a snapshot begins to restore the initial state. */
+  readonly onFirstRestore: () => void;
   readonly onRestore: (appliedIndex: number) => void;
   /** Called before the wrapper throws because of `throwsNext`. */
   readonly onThrow: () => void;
@@ -102,6 +104,7 @@ export class WatchedStateMachine implements Machine {
 
   restore(chunks: AsyncIterable<Uint8Array>, last: EntryId): Promise<void> {
     this.#checkIdle("restore");
+    if (last.index === 0) this.#watcher.onFirstRestore();
     const header = new Uint8Array(this.#headerBytes);
     return this.#during("restore", async () => {
       const content = await afterHeader(chunks, header);

@@ -71,8 +71,8 @@ export class World {
   }
 
   /** Call after settling promises: their callbacks run before the next event. */
-  promisesSettled(): void {
-    this.#hopsDue = Math.max(PROMISE_HOPS, this.#hopsOfEvent);
+  promisesSettled(hops: number = PROMISE_HOPS): void {
+    this.#hopsDue = Math.max(hops, this.#hopsDue, this.#hopsOfEvent);
   }
 
   /** Assumes from now on that every event settles promises. */

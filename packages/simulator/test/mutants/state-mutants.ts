@@ -33,8 +33,8 @@ export const stateMutants: readonly Mutant[] = [
       {
         package: "raft",
         file: "driver/replica.ts",
-        find: "if (entries.length === 0 || this.isBusy) return;",
-        replace: "if (entries.length === 0) return;",
+        find: "if (next === undefined || this.isBusy) return;",
+        replace: "if (next === undefined) return;",
       },
     ],
   },
