@@ -4,7 +4,7 @@ import type { LinkName, TimedAction } from "../../src/faults/action.ts";
 import type { AnyOptions } from "../../src/options/options.ts";
 import type { Mutant } from "./mutant.ts";
 
-export type Situation = Pick<AnyOptions, "nodes" | "durationMs" | "faults" | "script">;
+export type Situation = Pick<AnyOptions, "nodes" | "clients" | "durationMs" | "faults" | "script">;
 type ReadMutant = Pick<Mutant, "name" | "edits"> & { readonly situation: Situation };
 
 const file = "rules/reads.ts";
@@ -68,6 +68,8 @@ export const readMutants: readonly ReadMutant[] = [
     situation: {
       // The old leader needs this time to readmit and fill the new store, which then serves reads.
       durationMs: 4500,
+      // With 12 clients, only one seed in 60 has a read at the right moment.
+      clients: 36,
       script: [
         ...n1Leads,
         split(1000, ["n1"], ["n2"]),
