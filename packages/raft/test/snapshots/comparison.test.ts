@@ -93,6 +93,24 @@ describe("a difference", () => {
   });
 });
 
+test("a request that arrives after later commands causes no alarm", async () => {
+  const cluster = new SumCluster();
+  const { clock } = cluster;
+  await cluster.startAll((id) => {
+    const transport = cluster.network.transport(id);
+    const send = transport.send.bind(transport);
+    vi.spyOn(transport, "send").mockImplementation((message) => {
+      if (message.type === "callRequest") clock.schedule(clock.now() + 500, () => send(message));
+      else send(message);
+    });
+    return { transport };
+  });
+  await clock.run(1100);
+  await cluster.write(1);
+  await clock.run(1000);
+  expect(cluster.eventsWith(DIFFER)).toEqual([]);
+});
+
 describe.each([false, true])("under constant writes, with zeroCopy %s", (zeroCopy) => {
   /** A slow `apply` receives long batches, which the comparison must cut. */
   async function runBusyCluster(initialSumOfN2: number) {
