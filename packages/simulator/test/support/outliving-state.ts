@@ -1,5 +1,5 @@
 // A state machine whose sum outlives its process and its log, as a file beside the log would.
-import { concatBytes } from "@quorate/contracts/adapter-kit";
+import { text } from "node:stream/consumers";
 import { RaftNode, type StateMachine } from "@quorate/raft";
 import type { Build, SimulationOptions } from "../../src/index.ts";
 
@@ -42,8 +42,7 @@ function sumIn(file: File, amount: () => number): StateMachine<null, null, null>
     query: () => null,
     snapshot: () => Buffer.from(String(file.sum)),
     async restore(chunks) {
-      const bytes = concatBytes(await Array.fromAsync(chunks));
-      file.sum = Number(new TextDecoder().decode(bytes));
+      file.sum = Number(await text(chunks));
     },
   };
 }
