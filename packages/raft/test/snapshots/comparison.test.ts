@@ -24,7 +24,8 @@ async function startWith(changes: (machine: SumMachine) => Partial<SumMachine>, 
 
 describe("a difference", () => {
   test("is logged once with the index, the nodes and both causes, and writes continue", async () => {
-    const logger = { debug() {}, info() {}, warn: vi.fn(), error() {} };
+    const warn = vi.fn<(fields: object, line: string) => void>();
+    const logger = { debug() {}, info() {}, warn, error() {} };
     const cluster = await new SumCluster().startAll(() => ({ logger }));
     cluster.amount = (id) => (id === "n2" ? 2 : 1);
     await cluster.write(3);
@@ -153,7 +154,7 @@ describe.each([false, true])("under constant writes, with zeroCopy %s", (zeroCop
 
 describe("snapshot", () => {
   test("is not called with compareSnapshots: false", async () => {
-    const snapshot = vi.fn(() => word("0"));
+    const snapshot = vi.fn<() => Uint8Array>(() => word("0"));
     const options = { ...withoutStore, compareSnapshots: false };
     const cluster = await startWith(() => ({ snapshot }), options);
     await cluster.clock.run(7000);
@@ -161,7 +162,7 @@ describe("snapshot", () => {
   });
 
   test("of a quarter MiB is called every 15 s", async () => {
-    const snapshot = vi.fn(() => new Uint8Array(MiB / 4));
+    const snapshot = vi.fn<() => Uint8Array>(() => new Uint8Array(MiB / 4));
     const cluster = await startWith(() => ({ snapshot }), withoutStore);
     await cluster.clock.run(15_000);
     expect(snapshot).toHaveBeenCalledTimes(3);
@@ -170,11 +171,13 @@ describe("snapshot", () => {
   });
 
   test("above 4 MiB is called once, and each node says once that it is not compared", async () => {
-    const snapshot = vi.fn(() => new Uint8Array(4 * MiB + 1));
+    const snapshot = vi.fn<() => Uint8Array>(() => new Uint8Array(4 * MiB + 1));
     const cluster = await startWith(() => ({ snapshot }), withoutStore);
     await cluster.clock.run(12_000);
     expect(snapshot).toHaveBeenCalledTimes(3);
-    expect(cluster.eventsWith(NOT_COMPARED)).toMatchObject(Array(3).fill({ reason: "tooLarge" }));
+    expect(cluster.eventsWith(NOT_COMPARED)).toMatchObject(
+      cluster.ids.map(() => ({ reason: "tooLarge" })),
+    );
   });
 
   test("is compared again when a stored snapshot shows that the state has shrunk", async () => {
@@ -202,7 +205,7 @@ describe("snapshot", () => {
     await cluster.clock.run(7000);
     await cluster.write(1);
     const detail = expect.stringContaining("snapshot of the state machine failed: not implemented");
-    expect(cluster.eventsWith(NOT_COMPARED)).toMatchObject(Array(3).fill({ detail }));
+    expect(cluster.eventsWith(NOT_COMPARED)).toMatchObject(cluster.ids.map(() => ({ detail })));
     expect(cluster.sums).toEqual([1, 1, 1]);
   });
 });
