@@ -1,7 +1,7 @@
 // Stores for the tests with child processes. The suite cannot see the file operations of the log,
 // which is in a native database. A location selects a mistake.
 
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { deserialize, serialize } from "node:v8";
@@ -14,7 +14,16 @@ export type Mistake =
   | "ignores the errors of its database"
   | "persists later"
   | "overwrites its file"
-  | "never syncs";
+  | "never syncs"
+  | "syncs before its last write"
+  | Habit;
+
+/** Correct ways to write that look like a missing sync. */
+export type Habit =
+  | "leaves a hint and a pid file unsynced"
+  | "writes with O_SYNC"
+  | "syncs through another descriptor"
+  | "lets a database sync a file";
 
 export type Place = { readonly directory: string; readonly mistake: Mistake };
 
@@ -54,6 +63,7 @@ export function openFileMachine(place: Place): DurableStateMachine<number, numbe
   let counts = new Uint8Array(4);
   let saved: Saved | undefined;
   const snapshots = createSnapshotStore(path, async () => {
+    loadOtherFiles(place);
     saved = existsSync(path) ? deserialize(readFileSync(path)) : undefined;
     return {
       found: saved?.stored,
@@ -96,6 +106,36 @@ function save(path: string, bytes: Uint8Array, mistake: Mistake): void {
     return;
   }
   const target = mistake === "overwrites its file" ? path : `${path}.new`;
-  writeFileSync(target, bytes, { flush: mistake !== "never syncs" });
+  write(target, bytes, mistake);
   renameSync(target, path);
+}
+
+function write(path: string, bytes: Uint8Array, mistake: Mistake): void {
+  if (mistake === "syncs before its last write") {
+    writeFileSync(path, bytes.subarray(0, -1), { flush: true });
+    appendFileSync(path, bytes.subarray(-1));
+  } else if (mistake === "writes with O_SYNC") {
+    writeFileSync(path, "", { flush: true });
+    appendFileSync(path, bytes, { flag: "as" });
+  } else if (mistake === "syncs through another descriptor") {
+    writeFileSync(path, bytes);
+    appendFileSync(path, "", { flush: true });
+  } else {
+    writeFileSync(path, bytes, { flush: mistake !== "never syncs" });
+  }
+}
+
+/** Throws if the suite has emptied a file that it must leave alone. */
+function loadOtherFiles({ directory, mistake }: Place): void {
+  const path = join(directory, mistake === "lets a database sync a file" ? "database" : "pid");
+  if (existsSync(path) && readFileSync(path).length === 0) throw new Error(`${path} is empty`);
+  if (mistake === "leaves a hint and a pid file unsynced") {
+    writeFileSync(path, String(process.pid));
+    writeFileSync(join(directory, "hint"), "loaded");
+  } else if (mistake === "lets a database sync a file") {
+    writeFileSync(path, "");
+    const database = new DatabaseSync(path);
+    database.exec("create table parts (value)");
+    database.close();
+  }
 }

@@ -9,6 +9,7 @@ import {
   logStorageConformance,
 } from "../src/index.ts";
 import {
+  type Habit,
   type Mistake,
   module,
   openFileMachine,
@@ -73,10 +74,20 @@ describe("a durable state machine", () => {
     expect(await brokenLaws(machineLaws("none"))).toEqual([]);
   });
 
+  test.each<Habit>([
+    "leaves a hint and a pid file unsynced",
+    "writes with O_SYNC",
+    "syncs through another descriptor",
+    "lets a database sync a file",
+  ])("passes the test of syncs if it %s", async (habit) => {
+    expect(await failureOf(machineLaws(habit), SYNC)).toBeUndefined();
+  });
+
   test.each<[Mistake, string, string]>([
     ["persists later", STEPS, "the store keeps its data in a child process too"],
     ["overwrites its file", STEPS, "the store opens after a kill halfway through writeFile"],
     ["never syncs", SYNC, "wrote to a file, and resolved without a sync"],
+    ["syncs before its last write", SYNC, "undid the unsynced writes to counts"],
   ])("fails if it %s", async (mistake, law, rule) => {
     expect(await failureOf(machineLaws(mistake), law)).toContain(rule);
   });

@@ -12,12 +12,16 @@ export type FileOperation = {
   readonly effect: "read" | "write" | "change" | "sync";
   /** A path or a file descriptor. */
   readonly target: unknown;
+  /** The new path of a rename, a link or a copy. */
+  readonly destination: unknown;
   /** True if the call syncs by itself, as with the option `flush`. */
   readonly flushes: boolean;
   /** True if the call opens a file whose writes need no separate sync, as with `O_DSYNC`. */
   readonly opensSynchronous: boolean;
   /** Writes half of the data. Present for the functions that need several system calls. */
   readonly writeHalf?: () => void;
+  /** Adds a function that runs when the call has ended, before the store receives its result. */
+  readonly afterwards: (listener: () => void) => void;
 };
 
 /** Returns an error to make the operation fail with it, or undefined to let the operation run. */
@@ -59,8 +63,10 @@ export async function interceptFileOperations(interceptor: Interceptor): Promise
 
   for (const effect of ["read", "write", "change", "sync"] as const) {
     for (const name of namesOfEffect[effect]) {
-      const intercept = (args: readonly unknown[]) =>
-        isIgnored(args[0]) ? undefined : interceptor(operationOf({ name, effect }, args));
+      const intercept: Replacement["intercept"] = (args, afterwards) => {
+        if (isIgnored(args[0])) return undefined;
+        return interceptor(operationOf({ name, effect, afterwards }, args));
+      };
       replace(fs, { key: `${name}Sync`, style: "synchronous", intercept });
       replace(fs, { key: name, style: "callback", intercept });
       replace(fs.promises, { key: name, style: "promise", intercept });
@@ -73,7 +79,10 @@ export async function interceptFileOperations(interceptor: Interceptor): Promise
 type Replacement = {
   readonly key: string;
   readonly style: Style;
-  readonly intercept: (args: readonly unknown[]) => Error | undefined;
+  readonly intercept: (
+    args: readonly unknown[],
+    afterwards: FileOperation["afterwards"],
+  ) => Error | undefined;
   /** True if the file is `this` instead of the first argument. */
   readonly isMethod?: boolean;
 };
@@ -86,12 +95,37 @@ function replace(owner: object, { key, style, intercept, isMethod = false }: Rep
     apply(_, self: unknown, args: unknown[]) {
       if (isInside) return original.apply(self, args);
       return unintercepted(() => {
-        const error = intercept(isMethod ? [self, ...args] : args);
-        return error === undefined ? original.apply(self, args) : fail(style, error, args);
+        const listeners: (() => void)[] = [];
+        const error = intercept(isMethod ? [self, ...args] : args, (one) => listeners.push(one));
+        if (error !== undefined) return fail(style, error, args);
+        if (listeners.length === 0) return original.apply(self, args);
+        const onEnd = () => listeners.forEach((listener) => unintercepted(listener));
+        return callAndNotify(original.bind(self), args, { style, onEnd });
       });
     },
   });
   Reflect.set(owner, key, proxy);
+}
+
+function callAndNotify(
+  call: AnyFunction,
+  args: readonly unknown[],
+  { style, onEnd }: { readonly style: Style; readonly onEnd: () => void },
+): unknown {
+  if (style === "promise") return Promise.resolve(call(...args)).finally(onEnd);
+  if (style === "callback") {
+    // In this style, the last argument is the callback.
+    const callback = args.at(-1) as AnyFunction;
+    return call(...args.slice(0, -1), (...results: unknown[]) => {
+      onEnd();
+      callback(...results);
+    });
+  }
+  try {
+    return call(...args);
+  } finally {
+    onEnd();
+  }
 }
 
 function fail(style: Style, error: Error, args: readonly unknown[]): Promise<never> | undefined {
@@ -108,13 +142,21 @@ function isIgnored(target: unknown): boolean {
 }
 
 function operationOf(
-  { name, effect }: Pick<FileOperation, "name" | "effect">,
+  call: Pick<FileOperation, "name" | "effect" | "afterwards">,
   [file, second, options]: readonly unknown[],
 ): FileOperation {
+  const { name } = call;
   const target = propertyOf(file, "fd") ?? file;
+  const destination = ["rename", "link", "copyFile"].includes(name) ? second : undefined;
   const flushes = propertyOf(options, "flush") === true;
   const flag = name === "open" ? second : propertyOf(options, "flag");
-  const operation = { name, effect, target, flushes, opensSynchronous: isSynchronous(flag) };
+  const operation = {
+    ...call,
+    target,
+    destination,
+    flushes,
+    opensSynchronous: isSynchronous(flag),
+  };
   if (name !== "writeFile" && name !== "appendFile") return operation;
 
   const isData = typeof second === "string" || second instanceof Uint8Array;

@@ -4,10 +4,12 @@ import fs from "node:fs";
 import { basename } from "node:path";
 import { type FileOperation, unintercepted } from "./file-operations.ts";
 import { type Fault, type Progress, PROGRESS_FD } from "./protocol.ts";
+import { UnsyncedFiles } from "./unsynced-files.ts";
 
 export class Injector {
   readonly progress: Progress;
   readonly #fault: Fault;
+  readonly #unsynced = new UnsyncedFiles();
   /** The files whose sync has failed. Undefined while syncs work. */
   #failedSyncs: Set<string> | undefined;
   #hasSynchronousFile = false;
@@ -18,6 +20,7 @@ export class Injector {
       begun: 0,
       acknowledged: 0,
       steps: 0,
+      unsyncedSteps: 0,
       operations: 0,
       isFinished: false,
     };
@@ -43,6 +46,21 @@ export class Injector {
     process.kill(process.pid, "SIGKILL");
   }
 
+  /** Counts a moment at which the store may rely on its writes, if some of them are unsynced. */
+  unsyncedStep(moment: string): void {
+    const fault = this.#fault;
+    if (fault.type !== "powerLoss" || this.#hasSynchronousFile) return;
+    unintercepted(() => {
+      if (!this.#unsynced.canLoseWrites) return;
+      this.progress.unsyncedSteps += 1;
+      if (fault.step !== this.progress.unsyncedSteps) return;
+      const loss = `the unsynced writes to ${this.#unsynced.names.join(", ")}`;
+      this.report({ fault: `a loss of power ${moment} undid ${loss}`, hasKilledItself: true });
+      this.#unsynced.loseWrites();
+      process.kill(process.pid, "SIGKILL");
+    });
+  }
+
   failSyncs(): void {
     this.#failedSyncs = new Set();
   }
@@ -53,6 +71,11 @@ export class Injector {
     this.#hasSynchronousFile ||= operation.opensSynchronous;
     if (effect === "write" || effect === "change") this.step(`before ${call}`);
     if (writeHalf !== undefined) this.step(`halfway through ${call}`, () => attempt(writeHalf));
+    if (this.#fault.type === "powerLoss") {
+      this.#unsynced.onOperation(operation);
+      // A rename or a deletion may remove the only durable copy of the data.
+      if (effect === "change") operation.afterwards(() => this.unsyncedStep(`following ${call}`));
+    }
 
     this.progress.operations += 1;
     const isChosen =

@@ -2,7 +2,7 @@
 // or meets a failing disk, and the suite then opens the store again.
 
 import { SeededRandom, type Suite } from "../harness.ts";
-import { callsOf, type Fault, type Progress } from "./protocol.ts";
+import { callsOf, type Fault, type Progress, type Script } from "./protocol.ts";
 import { type KillSubject, Trials } from "./trials.ts";
 
 type AnySuite = Pick<Suite<unknown, unknown>, "testUnless" | "notChecked">;
@@ -27,6 +27,7 @@ export function declareKillLaws<Call>(suite: AnySuite, subject: KillSubject<Call
   });
   law("a call that writes to a file resolves only after a successful sync", async (trials) => {
     const hasSeenSyncs = await failSyncs(trials);
+    await loseUnsyncedWrites(trials);
     if (!subject.simulatesPowerLoss) suite.notChecked(hasSeenSyncs ? SOME_SYNCS : NO_SYNCS);
   });
 }
@@ -42,7 +43,7 @@ const HOW_TO_CHECK_SYNCS =
   "file must be synced, and so must the directory of each new or renamed file.";
 
 const SOME_SYNCS =
-  "a loss of power. The store syncs files, but it may miss one, or a directory.\n" +
+  "a loss of power. The store syncs files, but it may miss a directory, or a native write.\n" +
   HOW_TO_CHECK_SYNCS;
 
 const NO_SYNCS =
@@ -94,8 +95,7 @@ async function limitFiles<Call>(trials: Trials<Call>): Promise<boolean> {
 async function failSyncs<Call>(trials: Trials<Call>): Promise<boolean> {
   const { subject, short } = trials;
   const faults = short.flatMap((element, position): Fault[] => {
-    const isDurable = element !== "restart" && element.every((c) => subject.isDurable?.(c) ?? true);
-    return isDurable ? [{ type: "failingSyncs", position }] : [];
+    return isDurable(subject, element) ? [{ type: "failingSyncs", position }] : [];
   });
   const results = await trials.run({ faults });
   for (const { neededSync, failure, fault, begun } of results) {
@@ -108,6 +108,22 @@ async function failSyncs<Call>(trials: Trials<Call>): Promise<boolean> {
     );
   }
   return results.some(hasFailedCall);
+}
+
+/** Finds a sync that comes too early, too late or for another file, even in `load` and `close`. */
+async function loseUnsyncedWrites<Call>(trials: Trials<Call>): Promise<void> {
+  const { subject, short } = trials;
+  // A loss of power may undo the calls after the last durable one.
+  const lastDurable = short.findLastIndex((element) => isDurable(subject, element));
+  const script = short.slice(0, lastDurable + 1);
+  const [counted] = await trials.run({ faults: [{ type: "powerLoss" }], script });
+  await inPairs(trials.spreadOver(counted?.unsyncedSteps ?? 0), (step) =>
+    trials.run({ faults: [{ type: "powerLoss", step }], script }),
+  );
+}
+
+function isDurable<Call>(subject: KillSubject<Call>, element: Script<Call>[number]): boolean {
+  return element !== "restart" && element.every((call) => subject.isDurable?.(call) ?? true);
 }
 
 /** Runs two children at a time, because most of their time is the start of Node. */

@@ -40,6 +40,11 @@ export type Fault =
   | { readonly type: "none" }
   /** The process kills itself at this step, counted from 1. */
   | { readonly type: "kill"; readonly step: number }
+  /**
+   * At this unsynced step, counted from 1, the process undoes its unsynced writes and kills itself.
+   * Without `step`, it only counts those steps.
+   */
+  | { readonly type: "powerLoss"; readonly step?: number }
   /** This call of `node:fs` fails, counted from 1. */
   | { readonly type: "failure"; readonly operation: number }
   /** During this element of the script, the first sync of each file fails. The script then ends. */
@@ -72,6 +77,8 @@ export type Progress = {
   acknowledged: number;
   /** The number of moments so far at which the process could kill itself. */
   steps: number;
+  /** The number of moments so far at which the store may have relied on unsynced writes. */
+  unsyncedSteps: number;
   /** The number of calls of `node:fs` so far. */
   operations: number;
   /** Describes the fault, once it has happened. */

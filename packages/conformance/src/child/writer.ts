@@ -108,6 +108,7 @@ async function makeCalls(
     await store.make(call);
     trial.report({ acknowledged: Math.max(count, progress.acknowledged) });
     trial.step("directly after a call had resolved");
+    trial.unsyncedStep("at the end of a call");
   });
   await Promise.allSettled(pending);
   await Promise.all(pending);
