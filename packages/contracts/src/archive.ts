@@ -46,7 +46,8 @@ export type Archive = {
   get(key: string, options?: ArchiveCallOptions): AsyncIterable<Uint8Array>;
   /**
    * Yields the objects at any depth below `folder`, ascending by key. `folder` is empty, or ends
-   * with `/`. The result reflects every `put` and `delete` that resolved before this call.
+   * with `/`. The result reflects every `put` and `delete` that resolved before this call. It may
+   * include or omit an object that is stored or deleted meanwhile.
    */
   list(folder: string, options?: ArchiveListOptions): AsyncIterable<ArchiveObject>;
   /** Deletes an object. Succeeds if there is no such object. */

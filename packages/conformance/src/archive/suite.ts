@@ -2,6 +2,7 @@
 
 import type { Archive } from "@quorate/contracts";
 import { CHILD_GROUP, declareKillLaws } from "../child/laws.ts";
+import { explained } from "../child/recovery.ts";
 import {
   assertEqual,
   assertRejects,
@@ -12,6 +13,7 @@ import {
   range,
   type TestFramework,
 } from "../harness.ts";
+import { asBuffer } from "../node-buffer.ts";
 import { assertNoLeak, cannotCountFiles } from "../open-files.ts";
 import { archiveScripts, describeArchiveCall, openArchive } from "./kills.ts";
 import {
@@ -125,6 +127,11 @@ function declareObjectLaws({ law, lawUnless }: ArchiveSuite): void {
     assertEqual(await keysOf(archive), ["a"], "the keys");
   });
 
+  law("chunks may be Buffers", async ({ archive, other }) => {
+    await put(archive, "a", asBuffer(contentOf(100)));
+    assertEqual(await read(other, "a"), contentOf(100), "the content");
+  });
+
   law("several puts of one key succeed, even at the same time", async ({ archive, other }) => {
     const content = contentOf(200_000);
     await Promise.all([put(archive, "a/b", content), put(other, "a/b", content)]);
@@ -203,6 +210,20 @@ function declareListLaws({ law, options: { manyObjects = 1003 } }: ArchiveSuite)
         assertEqual(await keysOf(archive, folder, { after }), expected, what);
       }
     }
+  });
+
+  law("a listing continues if objects are deleted meanwhile", async ({ archive, other }) => {
+    const deleted = ["a", "b", "c/1"];
+    for (const key of [...deleted, "d"]) await put(archive, key);
+    const kept: string[] = [];
+    const listAndDelete = async () => {
+      for await (const { key } of archive.list("")) {
+        if (key === "a") await Promise.all(deleted.map((one) => other.delete(one)));
+        if (!deleted.includes(key)) kept.push(key);
+      }
+    };
+    await explained(listAndDelete(), "list yields or omits an object that is deleted meanwhile");
+    assertEqual(kept, ["d"], "the keys that were not deleted");
   });
 
   law("a long listing is complete", async ({ archive }) => {

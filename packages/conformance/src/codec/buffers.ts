@@ -3,6 +3,7 @@
 
 import type { Envelope } from "@quorate/contracts";
 import { assertEqual, assertThat, range, SeededRandom } from "../harness.ts";
+import { asBuffer } from "../node-buffer.ts";
 import { assertRoundTrip } from "./fuzz.ts";
 import { mapBytes, sampleEnvelopes, withData } from "./sample-envelopes.ts";
 import { type CodecSuite, copyOf } from "./session.ts";
@@ -116,12 +117,6 @@ function viewOf(bytes: Uint8Array, offset: number): Uint8Array {
   const larger = new Uint8Array(bytes.length + 20).fill(0x5b);
   larger.set(bytes, offset);
   return larger.subarray(offset, offset + bytes.length);
-}
-
-/** Returns the bytes as a socket of Node passes them. Other runtimes have no `Buffer`. */
-function asBuffer(bytes: Uint8Array): Uint8Array {
-  const runtime: { Buffer?: { from(bytes: Uint8Array): Uint8Array } } = Object(globalThis);
-  return runtime.Buffer?.from(bytes) ?? bytes;
 }
 
 /** `slice` of a `Buffer` does not copy, so a follower could apply it unlike the leader. */

@@ -4,6 +4,7 @@
 
 import type { LogWrite } from "@quorate/contracts";
 import { assertEqual, assertRejects, range } from "../harness.ts";
+import { asBuffer } from "../node-buffer.ts";
 import {
   append,
   compact,
@@ -41,6 +42,9 @@ const writeScripts: Record<string, readonly Step[]> = {
       entry(5, 3, "n1", "configuration"),
     ]),
     compare,
+  ],
+  "data that is a Buffer keeps its bytes": [
+    append([{ index: 1, term: 1, kind: "command", data: asBuffer(Uint8Array.of(1, 2, 255)) }]),
   ],
   "entries of many writes make one log": entries([1, 30], 2).map((one) => append([one])),
   "large indexes, terms and data are kept exactly": [

@@ -11,6 +11,7 @@ import {
   range,
   type TestFramework,
 } from "../harness.ts";
+import { asBuffer } from "../node-buffer.ts";
 import { assertNoLeak, cannotCountFiles } from "../open-files.ts";
 import { trackStores } from "../open-stores.ts";
 import { declareCloseLaws, inTime, withStore } from "../stores.ts";
@@ -79,6 +80,11 @@ function declareContentLaws({ law }: SnapshotSuite): void {
       await assertKept(session, second);
     });
   }
+
+  law("may be written in chunks that are Buffers", async (session) => {
+    await writeSnapshot(session.store, { ...first, content: asBuffer(first.content) });
+    await assertKept(session, first);
+  });
 
   law("may be written in chunks of different sizes", async (session) => {
     const writer = await session.store.create(second.position);
