@@ -10,6 +10,25 @@ export const archiveMistakes: readonly Mistake[] = [
     rule: "wrote to a file, and resolved without a sync",
   },
   {
+    mistake: "syncs before each write instead of after the last",
+    edits: [
+      ["src/index.ts", "await file.sync().catch(fail);", ""],
+      [
+        "src/index.ts",
+        "await file.appendFile(",
+        "await file.sync().catch(fail); await file.appendFile(",
+      ],
+    ],
+    law: SYNC,
+    rule: "undid the unsynced writes to a+1",
+  },
+  {
+    mistake: "ends a listing at a deleted object",
+    edits: [["src/index.ts", ".catch(ignoreAbsence)", ""]],
+    law: "deleted meanwhile",
+    rule: "list yields or omits an object that is deleted meanwhile",
+  },
+  {
     mistake: "takes an unreadable directory for an empty one",
     edits: [
       ["src/index.ts", "readdir(directory).catch(fail)", "readdir(directory).catch(() => [])"],

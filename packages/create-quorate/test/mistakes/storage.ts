@@ -4,6 +4,7 @@ import { DISK, KILL, type Mistake, SYNC } from "./mistake.ts";
 
 const LOG = "src/log-storage.ts";
 const APPEND = "await file.appendFile(lineOf(changes));";
+const REPLACE = "await replaceFile(path, Buffer.concat(lines));";
 const LOG_SYNC = "await sync(file.fd);";
 
 export const storageMistakes: readonly Mistake[] = [
@@ -12,7 +13,8 @@ export const storageMistakes: readonly Mistake[] = [
     edits: [
       [LOG, "let lineCount = 1;", "let lineCount = 1; let waiting = '';"],
       [LOG, APPEND, "waiting += lineOf(changes);"],
-      [LOG, "await file?.close();", "await file?.appendFile(waiting); await file?.close();"],
+      [LOG, REPLACE, `${REPLACE} waiting = "";`],
+      [LOG, "async close() {", "async close() { await file?.appendFile(waiting);"],
     ],
     law: KILL,
     rule: "a call resolves only when its data is durable",
@@ -38,7 +40,7 @@ export const storageMistakes: readonly Mistake[] = [
     mistake: "swallows the error of a write",
     edits: [[LOG, APPEND, "await file.appendFile(lineOf(changes)).catch(() => {});"]],
     law: DISK,
-    rule: "a failure of the disk is reported by the call that meets it",
+    rule: "had resolved, and is lost after a failure of appendFile()",
   },
   {
     mistake: "takes an unreadable file for a missing one",
@@ -53,9 +55,56 @@ export const storageMistakes: readonly Mistake[] = [
     rule: "resolved although its sync had failed",
   },
   {
+    mistake: "replaces its log at a start without a sync",
+    edits: [
+      [LOG, "open, readdir }", "open, readdir, rename, writeFile }"],
+      [LOG, "file = undefined;", "const flush = file !== undefined; file = undefined;"],
+      [
+        LOG,
+        REPLACE,
+        `await writeFile(path + ".new", Buffer.concat(lines), { flush });
+        await rename(path + ".new", path);`,
+      ],
+    ],
+    law: SYNC,
+    rule: "undid the unsynced writes to raft-log.journal",
+  },
+  {
+    mistake: "syncs before its last write",
+    edits: [
+      [LOG, APPEND, "await file.appendFile(lineOf(changes).slice(0, -1));"],
+      [LOG, LOG_SYNC, `${LOG_SYNC} await file.appendFile("\\n");`],
+    ],
+    law: SYNC,
+    rule: "undid the unsynced writes to raft-log.journal",
+  },
+  {
+    mistake: "syncs a snapshot only after its rename",
+    edits: [
+      ["src/disk.ts", "await rename(`${path}.new`, path);", ""],
+      [
+        "src/disk.ts",
+        "await sync(file.fd);",
+        'await rename(path + ".new", path); await sync(file.fd);',
+      ],
+    ],
+    law: `journalSnapshotStore .* ${SYNC}`,
+    rule: "undid the unsynced writes to snapshot",
+  },
+  {
+    mistake: "stores a Buffer as the result of its toJSON",
+    edits: [[LOG, "const original = this[key];", "const original = value;"]],
+    law: "data that is a Buffer",
+    rule: "data: got [object Object], expected [1 2 255]",
+  },
+  {
     mistake: "appends behind an interrupted write",
     edits: [
-      [LOG, "await rewrite(path, content);", ""],
+      [
+        LOG,
+        "await rewrite(content);\n      return content;",
+        'file = await open(path, "a"); return content;',
+      ],
       [LOG, "String(lineCount)", "String(0)"],
     ],
     law: KILL,
@@ -79,16 +128,14 @@ export const storageMistakes: readonly Mistake[] = [
   {
     mistake: "goes on writing to a large file that it has replaced",
     edits: [
-      [LOG, "async store(changes) {", "async store(changes, content) {"],
       [
         LOG,
-        APPEND,
-        `if (changes.some((one) => "compact" in one) && (await file.stat()).size > 2 ** 20) {
-          lineCount = 1;
-          return rewrite(path, content);
-        }
-        ${APPEND}`,
+        "await file?.close();\n    //",
+        `const old = file;
+        const isLarge = old !== undefined && (await old.stat()).size > 2 ** 20;
+        if (!isLarge) await old?.close(); //`,
       ],
+      [LOG, "file = await open(", "file = isLarge ? old : await open("],
     ],
     law: "a log of megabytes",
     rule: "keeps the later writes",
@@ -99,7 +146,7 @@ export const storageMistakes: readonly Mistake[] = [
       [
         LOG,
         "if (lines.length >= minLines)",
-        `const torn = lines.findIndex((line) => !line.startsWith(checksumOf(line.slice(9))));
+        `const torn = lines.map(String).findIndex((l) => !l.startsWith(checksumOf(l.slice(9))));
         if (torn !== -1) lines.length = torn;
         if (lines.length >= minLines)`,
       ],

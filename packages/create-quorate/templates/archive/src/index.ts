@@ -66,8 +66,8 @@ export function flatArchive(directory: string): Archive {
       const keys = names.map((name) => name.replaceAll("+", "/"));
       for (const key of keys.toSorted()) {
         if (key.startsWith(".") || !key.startsWith(folder) || key <= after) continue;
-        const { size } = await stat(pathOf(key)).catch(fail);
-        yield { key, sizeBytes: size };
+        const stats = await stat(pathOf(key)).catch(ignoreAbsence).catch(fail);
+        if (stats !== undefined) yield { key, sizeBytes: stats.size };
       }
     },
     async delete(key, { signal } = {}) {
@@ -81,6 +81,12 @@ export function flatArchive(directory: string): Archive {
   // A node that runs in a worker thread repeats this call there.
   const origin = { meta: import.meta, file: "index", export: "flatArchive", options: directory };
   return portable(archive, origin);
+}
+
+/** An object may be deleted while its directory is listed. */
+function ignoreAbsence(error: unknown): undefined {
+  if (codeOf(error) === "ENOENT") return undefined;
+  throw error;
 }
 
 /** `denied` means that only an operator can end the failure. */

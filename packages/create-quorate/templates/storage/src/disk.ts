@@ -1,8 +1,8 @@
 // Reads and replaces whole files. A crash during a replacement leaves either the old or the new
 // content.
 
-import { fdatasync } from "node:fs";
-import { open, readFile, rename } from "node:fs/promises";
+import { createReadStream, fdatasync } from "node:fs";
+import { open, rename } from "node:fs/promises";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
 import { crc32 } from "@quorate/contracts/adapter-kit";
@@ -30,8 +30,12 @@ export async function replaceFile(path: string, content: string | Uint8Array): P
   }
 }
 
+/** Uses a stream, because `readFile` rejects a file of more than 2 GiB. */
 export function readIfPresent(path: string): Promise<Buffer | undefined> {
-  return readFile(path).catch((error: NodeJS.ErrnoException) => {
+  const content = createReadStream(path)
+    .toArray()
+    .then((chunks) => Buffer.concat(chunks));
+  return content.catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return undefined;
     throw error;
   });

@@ -30,6 +30,19 @@ export function journalLogStorage(directory: string): LogStorage {
   let lock: Lock | undefined;
   let file: FileHandle | undefined;
   let lineCount = 1;
+
+  /** Removes compacted entries from the file, and a last line that a crash has cut off. */
+  async function rewrite(content: LogContent): Promise<void> {
+    // One line for the whole log could exceed the maximum length of a string.
+    const lines = changesOf(content).map((change) => Buffer.from(lineOf([change])));
+    await file?.close();
+    // After a failure below, `close` must not store the count of the old file.
+    file = undefined;
+    await replaceFile(path, Buffer.concat(lines));
+    lineCount = lines.length;
+    file = await open(path, "a", 0o600);
+  }
+
   return createLogStorage({
     async load() {
       await mkdir(directory, { recursive: true, mode: 0o700 });
@@ -39,12 +52,15 @@ export function journalLogStorage(directory: string): LogStorage {
       const content = emptyLog();
       for (const change of await readJournal(path, minLines)) changeLog(content, change);
       await replaceFile(countPath, "0");
-      await rewrite(path, content);
-      file = await open(path, "a", 0o600);
+      await rewrite(content);
       return content;
     },
-    async store(changes) {
+    async store(changes, content) {
       if (file === undefined) return;
+      if (changes.some((change) => "compact" in change)) {
+        await rewrite(content);
+        return;
+      }
       // All changes share one line. If a crash cuts the line off, none of them takes effect.
       await file.appendFile(lineOf(changes));
       await sync(file.fd);
@@ -61,40 +77,46 @@ export function journalLogStorage(directory: string): LogStorage {
   });
 }
 
-/**
- * Rewrites the file at every start. This removes compacted entries, and a last line that a crash
- * has cut off.
- */
-async function rewrite(
-  path: string,
-  { identity, base, hardState, entries, metadata }: LogContent,
-): Promise<void> {
-  const changes: LogChange[] = [{ compact: base }, { write: { hardState, entries } }];
+/** Returns changes that turn an empty log into this content. */
+function changesOf({ identity, base, hardState, entries, metadata }: LogContent): LogChange[] {
+  const changes: LogChange[] = [{ compact: base }, { write: { hardState, entries: [] } }];
+  for (const entry of entries) changes.push({ write: { entries: [entry] } });
   if (identity !== undefined) changes.push({ initialise: identity });
   if (metadata !== undefined) changes.push({ writeMetadata: metadata });
-  await replaceFile(path, lineOf(changes));
+  return changes;
 }
 
 /**
  * Returns one line of the file: a checksum, a space, and the changes as JSON with bytes as base64.
  */
 function lineOf(changes: readonly LogChange[]): string {
-  const json = JSON.stringify(changes, (_, value: unknown) =>
-    value instanceof Uint8Array ? { base64: Buffer.from(value).toString("base64") } : value,
-  );
+  const json = JSON.stringify(changes, writeBytes);
   return `${checksumOf(json)} ${json}\n`;
 }
 
+/** Reads `this[key]`, because `JSON.stringify` has already converted a Buffer with its `toJSON`. */
+function writeBytes(this: Record<string, unknown>, key: string, value: unknown): unknown {
+  const original = this[key];
+  return original instanceof Uint8Array
+    ? { base64: Buffer.from(original).toString("base64") }
+    : value;
+}
+
 async function readJournal(path: string, minLines: number): Promise<readonly LogChange[]> {
-  const text = (await readIfPresent(path))?.toString() ?? "";
-  // Ignore the text after the last line break. It is empty, or part of a write that was never
-  // acknowledged.
-  const lines = text.split("\n").slice(0, -1);
+  // The whole file could exceed the maximum length of a string.
+  let rest = (await readIfPresent(path)) ?? Buffer.alloc(0);
+  const lines: Buffer[] = [];
+  // Ignore the bytes after the last line break. They belong to a write that was never acknowledged.
+  for (let end = rest.indexOf("\n"); end !== -1; end = rest.indexOf("\n")) {
+    lines.push(rest.subarray(0, end));
+    rest = rest.subarray(end + 1);
+  }
   if (lines.length >= minLines) return lines.flatMap(parseLine);
   throw logCorrupt({ file: path, expected: `${minLines} lines`, found: `${lines.length}` });
 }
 
-function parseLine(line: string, position: number): readonly LogChange[] {
+function parseLine(bytes: Buffer, position: number): readonly LogChange[] {
+  const line = bytes.toString();
   const json = line.slice(line.indexOf(" ") + 1);
   if (line !== `${checksumOf(json)} ${json}`) {
     const message = `Line ${position + 1} of the journal does not match its checksum.`;
