@@ -15,6 +15,9 @@ const readmeSection = `
 The packages in \`${VENDOR}\` come from a clone of Quorate. Commit them. Instead of
 \`npm install @quorate/NAME\`, run \`pnpm pack-all THIS_FOLDER @quorate/NAME\` in a clone, and then
 \`npm install\` here. That also updates the other packages to the state of the clone.
+
+Keep \`--save-dev\` where a guide has it, or the users of your package must install those packages
+too: \`pnpm pack-all THIS_FOLDER --save-dev @quorate/cli @quorate/counter\`.
 `;
 
 await runCommand(create).catch(reportError);
