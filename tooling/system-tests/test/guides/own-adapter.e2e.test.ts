@@ -25,7 +25,7 @@ test("a generated storage keeps the counters of a killed service, and is recover
   expect(await countAndKill(cwd)).toMatchObject({ value: 1 });
   expect(await countAndKill(cwd)).toMatchObject({ value: 2 });
   const withFiles = spawnSync(process.execPath, start, { cwd, encoding: "utf8", ...patience });
-  expect(withFiles.stderr).toContain('holds a log of the storage "journal"');
+  expect(withFiles.stderr).toContain('contains the storage "journal", not "file"');
 
   const recover = "--conditions=quorate-source service.mjs recover --into new --id n1 --yes";
   const recovered = spawnSync(process.execPath, recover.split(" "), { cwd, ...patience });
