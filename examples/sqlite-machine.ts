@@ -1,5 +1,5 @@
 // A `DurableStateMachine` that keeps counters in a SQLite file. For your own data, change `SCHEMA`,
-// `apply` and `query`. state-on-disk.ts runs it.
+// `runCommand` and `query`. state-on-disk.ts runs it.
 //
 // All commands since the last `persist` share one open transaction. `persist` commits it together
 // with the position in the log. So after a crash, the file has exactly the state at that position,
@@ -20,7 +20,20 @@ import {
 } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";
 
-const SCHEMA = "create table if not exists counters (name text primary key, value integer)";
+/**
+ * Creates the initial state, so it must never change. Change the schema later with a command.
+ * Use no deferred constraints: they would fail in `persist`, long after their command.
+ */
+const SCHEMA = "create table counters (name text primary key, value integer)";
+
+/** A command is the name of a counter. An exception stops the node, so return expected errors. */
+function runCommand(database: DatabaseSync, command: Uint8Array): number {
+  const name = new TextDecoder().decode(command);
+  const increment = database.prepare(
+    "insert into counters values (?, 1) on conflict do update set value = value + 1 returning *",
+  );
+  return Number(increment.get(name)?.["value"]);
+}
 
 export class SqliteMachine implements DurableStateMachine<string, number, number> {
   readonly snapshots: DatabaseStore;
@@ -29,17 +42,15 @@ export class SqliteMachine implements DurableStateMachine<string, number, number
     this.snapshots = new DatabaseStore(directory);
   }
 
-  /**
-   * A command is the name of a counter. No statement may end the transaction: use savepoints, and
-   * catch only the errors of constraints. Other errors may have rolled back earlier commands.
-   */
   apply(commands: readonly CommittedCommand[]): number[] {
-    const increment = this.snapshots.database.prepare(
-      "insert into counters values (?, 1) on conflict do update set value = value + 1 returning *",
-    );
+    const { database } = this.snapshots;
     return commands.map(({ data }) => {
-      const name = new TextDecoder().decode(data);
-      return Number(increment.get(name)?.["value"]);
+      database.exec("savepoint command");
+      const result = runCommand(database, data);
+      // This throws if the command has ended the transaction, as `on conflict rollback` does. The
+      // node would otherwise continue without the earlier commands.
+      database.exec("release command");
+      return result;
     });
   }
 
@@ -86,6 +97,7 @@ class DatabaseStore implements SnapshotStore {
       const snapshot = snapshotIn(file);
       if (snapshot !== undefined && this.#isNewer(snapshot)) this.#latest = { snapshot, file };
     }
+    if (this.#latest === undefined) this.database.exec(SCHEMA);
     return this.#latest?.snapshot;
   }
 
@@ -182,8 +194,7 @@ class DatabaseStore implements SnapshotStore {
       pragma journal_mode = wal;
       pragma synchronous = full;
       create table if not exists raft (id integer primary key, snapshot text);
-      begin immediate;
-      ${SCHEMA}`);
+      begin immediate`);
   }
 
   /** Discards the open transaction. */

@@ -4,6 +4,7 @@
 import type { SnapshotContent } from "../state-machine.ts";
 import { concatBytes } from "../adapter-kit/bytes.ts";
 import { bytes, check, is, type Schema } from "../adapter-kit/schema.ts";
+import { ignoreRejection } from "./machine-results.ts";
 
 const contentSchema = is(
   "a Uint8Array or an iterable of them",
@@ -18,6 +19,7 @@ const contentSchema = is(
  * twice.
  */
 export function snapshotChunks(content: SnapshotContent): IterableIterator<Uint8Array> {
+  if (content instanceof Promise) ignoreRejection(content);
   checkContent(contentSchema, "the result", content);
   const source = (ArrayBuffer.isView(content) ? [content] : content)[Symbol.iterator]();
   const readNext = (): IteratorResult<Uint8Array> => {

@@ -69,7 +69,9 @@ export function endlessLog(nodeId: string): ConditionEvent {
     detail:
       `${nodeId} keeps its whole log: ` +
       "it grows until the disk is full, and every start applies all of it",
-    hint: "set the option snapshots, for example { store: fileSnapshotStore({ directory }) }",
+    hint:
+      "set the option snapshots, for example { store: fileSnapshotStore({ directory }) }. " +
+      "A state machine of your own must start empty until it has a snapshot",
   };
 }
 

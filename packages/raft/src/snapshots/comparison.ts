@@ -122,8 +122,8 @@ function snapshotsDiffer(index: number, groups: ReadonlyMap<string, readonly Nod
       "Either the states have diverged, or snapshot writes equal states as different bytes",
     hint:
       "Let apply use no clock, random numbers or other input besides its commands, and let " +
-      "snapshot and restore cover the whole state. A state on disk needs a snapshot store. " +
-      "Then give the wrong nodes empty data directories, one at a time, while a right node " +
-      "leads. If only the bytes differ, sort them, or set compareSnapshots to false",
+      "snapshot and restore cover the whole state. Without a snapshot store, the machine must " +
+      'start empty. To repair the nodes, follow "When the states differ" in the guide on state ' +
+      "machines. If only the bytes differ, sort them, or set compareSnapshots to false",
   };
 }

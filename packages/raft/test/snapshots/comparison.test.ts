@@ -197,6 +197,13 @@ describe("snapshot", () => {
     expect(await codesOfLeader(cluster)).toEqual([DIFFER]);
   });
 
+  test("that rejects does not end the process", async () => {
+    const snapshot = () => Promise.reject(new Error("not implemented")) as never;
+    const cluster = await startWith(() => ({ snapshot }), withoutStore);
+    await cluster.clock.run(1100);
+    expect(cluster.eventsWith(NOT_COMPARED)).toHaveLength(3);
+  });
+
   test("that throws is reported once, and stops no node", async () => {
     const snapshot = () => {
       throw new Error("not implemented");
