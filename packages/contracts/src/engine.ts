@@ -146,6 +146,11 @@ export type Engine<Query = never, Result = unknown> = {
     machine: StateMachine<Q, A, R>,
     parts: SnapshotParts,
   ): DurableStateMachine<Q, A, R>;
+  /**
+   * Returns the part of a backup that these files contribute, without using the snapshot store.
+   * The iteration throws if the committed state changes meanwhile.
+   */
+  readOpenFiles?(): Iterable<Uint8Array>;
   /** Describes the files, for the status and the metrics. */
   status?(): DatabaseStatus;
   /** Returns the conditions that need an operator now. */

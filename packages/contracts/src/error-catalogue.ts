@@ -234,8 +234,15 @@ const descriptions = {
   // Storage
   QUORATE_STORAGE_FAILED: permanent("The storage failed", "Check the disk, then restart the node."),
   QUORATE_STORAGE_FULL: rejectionForNow(
-    "The disk is almost full",
-    "Free space on the disk; a restart is not necessary.",
+    "The disk is almost full, or no file descriptor is free",
+    "Free space on the disk, or close unused connections and files; a restart is not necessary.",
+  ),
+  QUORATE_STORAGE_LOST: rejection(
+    "A file of the running node was deleted, moved or replaced",
+    "Do not stop the node yet: it may have the only copy of the data. Save that with " +
+      "quorate snapshot save FILE --stale --endpoints URL, or with node.openSnapshot(). " +
+      "If a majority of the nodes is intact, restart this node with an empty directory. " +
+      "Otherwise save every node, and pass the file with the highest entry to quorate restore.",
   ),
   QUORATE_STORAGE_MISMATCH: {
     ...rejection(

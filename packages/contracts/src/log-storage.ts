@@ -166,6 +166,13 @@ export type LogStorage = {
    */
   compact(base: EntryId): Promise<void>;
   /**
+   * Returns the path of a file of this store that another program has deleted, moved or replaced.
+   * The node then acknowledges nothing more, and reports `QUORATE_STORAGE_LOST`.
+   *
+   * Called once a second, before each vote, and after a failure of the store. Must not throw.
+   */
+  findLostFile?(): string | undefined;
+  /**
    * Waits for all writes in flight, including metadata, and releases all resources. Idempotent.
    * Later calls of other methods reject with `QUORATE_CLOSED`.
    */

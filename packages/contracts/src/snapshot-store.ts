@@ -94,8 +94,8 @@ export type SnapshotReader = {
  *   own snapshot while it receives another from the leader.
  * - After a write has failed, every call rejects with `QUORATE_STORAGE_FAILED` until the store is
  *   opened again.
- * - On a full disk, a store may instead delete the unfinished snapshot, reject with
- *   `QUORATE_STORAGE_FULL`, and stay usable.
+ * - On a full disk, or without a free file descriptor, a store may instead delete the unfinished
+ *   snapshot, reject with `QUORATE_STORAGE_FULL`, and stay usable.
  */
 export type SnapshotStore = {
   /**
@@ -114,6 +114,8 @@ export type SnapshotStore = {
   create(position: SnapshotPosition): Promise<SnapshotWriter>;
   /** Opens the latest snapshot. Resolves to undefined if the store has no snapshot. */
   openLatest(): Promise<SnapshotReader | undefined>;
+  /** See `LogStorage.findLostFile`. */
+  findLostFile?(): string | undefined;
   /**
    * Aborts unfinished snapshots and releases all resources. Idempotent. Later calls reject with
    * `QUORATE_CLOSED`.

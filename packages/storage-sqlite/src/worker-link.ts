@@ -3,10 +3,10 @@
 // Responses arrive in the order of the requests. If the worker ends unexpectedly, all requests
 // reject. The worker keeps the process alive only while requests are pending.
 
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { Channel, storageFailed } from "@quorate/contracts/adapter-kit";
+import { Channel, storageFailed, StoreFiles } from "@quorate/contracts/adapter-kit";
 import type { WorkerMethods, WorkerRequest, WorkerStart } from "./worker.ts";
 
 const nodeTooOld = "Use Node 22.13 or later: earlier versions support SQLite only with a flag.";
@@ -15,6 +15,9 @@ type Method = (...parameters: never[]) => unknown;
 
 /** Calls the methods of an engine that runs in a worker. */
 export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
+  /** The database and its write-ahead log. SQLite keeps both until it closes. */
+  readonly files: StoreFiles = new StoreFiles(statSync);
+  readonly #file: string;
   readonly #worker: Worker;
   readonly #channel: Channel<WorkerMethods>;
   readonly #ended: Promise<unknown>;
@@ -22,6 +25,7 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
 
   constructor(start: WorkerStart) {
     checkPlatform();
+    this.#file = start.file;
     this.#worker = new Worker(workerFile(), { workerData: start, name: `quorate ${start.engine}` });
     this.#worker.unref();
     const onEnd = (cause: unknown): void => {
@@ -46,7 +50,11 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
   /** Opens the database. Ends the worker if the database cannot be opened. */
   async load(): Promise<ReturnType<Engine["load"]>> {
     try {
-      return await this.#request({ method: "load", parameters: [] });
+      const request = { method: "load", parameters: [] };
+      const loaded = await this.#request<ReturnType<Engine["load"]>>(request);
+      this.files.add(this.#file);
+      this.files.add(`${this.#file}-wal`);
+      return loaded;
     } catch (error) {
       await this.close();
       throw error;

@@ -125,7 +125,8 @@ QUORATE_STATE_FULL: the write would make the state larger than maxStateBytes (26
 QUORATE_STATE_INVALID: state is one definition, but must be an object of definitions by name.
 QUORATE_STORAGE_FAILED: >-
   Could not open /var/lib/quorate: EACCES.
-QUORATE_STORAGE_FULL: the disk of n1 has hardly any space left, so it takes no new commands
+QUORATE_STORAGE_FULL: the disk of n1 has hardly any space left, or no file descriptor is free, so it takes no new commands
+QUORATE_STORAGE_LOST: /data/segment-0000000001.log was deleted, moved or replaced, so this node acknowledges nothing
 QUORATE_STORAGE_MISMATCH: data/shop holds the database shop.db, so it cannot hold blog.db too
 QUORATE_STORAGE_REJECTED: The store belongs to node n1 of cluster shop.
 QUORATE_STORE_OUTDATED: n3 ran on an older copy of its store, and has stopped

@@ -32,6 +32,8 @@ export type LogDisk = {
    * later writes modify it. Calls never overlap, and no call follows a call that has rejected.
    */
   store(changes: readonly LogChange[], content: LogContent): Promise<void>;
+  /** See `LogStorage.findLostFile`. */
+  findLostFile?(): string | undefined;
   /** Releases all resources. It is called even if `load` has failed. */
   close?(): Promise<void>;
 };
@@ -92,6 +94,7 @@ export function createLogStorage(
     writeMetadata: (metadata) => submit({ writeMetadata: metadata }),
     compact: (base) => submit({ compact: base }),
     read: async (range) => readLog(lifecycle.use(), range),
+    findLostFile: () => disk.findLostFile?.(),
     close() {
       closing ??= close();
       return closing;

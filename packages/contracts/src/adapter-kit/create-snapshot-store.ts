@@ -35,6 +35,8 @@ export type SnapshotDisk = {
    * content.
    */
   open(): Promise<SnapshotReader | undefined>;
+  /** See `LogStorage.findLostFile`. */
+  findLostFile?(): string | undefined;
   /** Releases all resources. It is called after all drafts and readers have ended. */
   close?(): Promise<void>;
 };
@@ -59,11 +61,12 @@ export type SnapshotDraft = {
  *
  * @param path Names the store in error messages.
  *
- * @param load Opens the disk. The store's `load` calls it once.
+ * @param load Opens the disk. The store's `load` calls it once. `closing` aborts when the store
+ * begins to close.
  */
 export function createSnapshotStore(
   path: string,
-  load: () => Promise<SnapshotDisk>,
+  load: (closing: AbortSignal) => Promise<SnapshotDisk>,
 ): SnapshotStore {
   schema.checkArgument(schema.string, "path", path);
   schema.checkArgument(schema.callback, "load", load);
@@ -75,14 +78,14 @@ const maxIdLength = 256;
 
 class DiskSnapshotStore implements SnapshotStore {
   readonly #path: string;
-  readonly #load: () => Promise<SnapshotDisk>;
+  readonly #load: (closing: AbortSignal) => Promise<SnapshotDisk>;
   readonly #lifecycle: StoreLifecycle<SnapshotDisk>;
   readonly #inTurn = serialQueue();
   /** One function for each open writer and reader, which aborts or closes it. */
   readonly #closers = new Set<() => Promise<void>>();
   #latestIndex = 0;
 
-  constructor(path: string, load: () => Promise<SnapshotDisk>) {
+  constructor(path: string, load: (closing: AbortSignal) => Promise<SnapshotDisk>) {
     this.#path = path;
     this.#load = load;
     this.#lifecycle = new StoreLifecycle(path);
@@ -94,7 +97,7 @@ class DiskSnapshotStore implements SnapshotStore {
   }
 
   async load(): Promise<ChecksummedSnapshot | undefined> {
-    const { found } = await this.#lifecycle.load(this.#load);
+    const { found } = await this.#lifecycle.load(() => this.#load(this.#lifecycle.signal));
     this.#latestIndex = found?.index ?? 0;
     return found;
   }
@@ -114,6 +117,10 @@ class DiskSnapshotStore implements SnapshotStore {
       const source = await this.#orFail(this.#lifecycle.use().open());
       return source && this.#reader(source);
     });
+  }
+
+  findLostFile(): string | undefined {
+    return this.#lifecycle.loaded?.findLostFile?.();
   }
 
   close(): Promise<void> {

@@ -34,6 +34,8 @@ export {
   type SnapshotDisk,
   type SnapshotDraft,
 } from "./create-snapshot-store.ts";
+export { whenDescriptorIsFree } from "./descriptors.ts";
+export { type StatFile, StoreFiles } from "./store-files.ts";
 export { StoreLifecycle } from "./store-lifecycle.ts";
 export {
   alreadyInitialised,

@@ -3,6 +3,7 @@
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "../errors.ts";
 import type { StoreIdentity } from "../log-storage.ts";
+import { descriptorRemedy } from "./descriptors.ts";
 
 /** A failed operation. The message is "Could not `action` `path`: `reason`". */
 export type FailureDetails = {
@@ -52,6 +53,16 @@ const remedies: Readonly<Record<string, string>> = {
     "Start the node without --permission, and remove that flag from NODE_OPTIONS.",
 };
 
+const freeSpace = "Free space on the disk that holds the directory, or raise its quota.";
+
+/** The remedy for each shortage that can pass while the node runs. */
+const shortageRemedies: Readonly<Record<string, string>> = {
+  ENOSPC: freeSpace,
+  EDQUOT: freeSpace,
+  EMFILE: descriptorRemedy,
+  ENFILE: "Close unused connections and files, or raise the system's limit of open files.",
+};
+
 /** Creates `QUORATE_STORAGE_FAILED`: the store rejects all calls until it is opened again. */
 export function storageFailed(details: FailureDetails): QuorateError {
   const { action, path, cause, reason = codeOf(cause) ?? messageOf(cause) } = details;
@@ -74,16 +85,15 @@ export function storageFailed(details: FailureDetails): QuorateError {
 /**
  * Creates the error for a new file that could not be written.
  *
- * A lack of space gives `QUORATE_STORAGE_FULL`, because the existing data is intact and the store
- * stays usable. Any other cause gives `QUORATE_STORAGE_FAILED`.
+ * A lack of space or of file descriptors gives `QUORATE_STORAGE_FULL`, because the existing data is
+ * intact and the store stays usable. Any other cause gives `QUORATE_STORAGE_FAILED`.
  */
 export function creationFailed(creation: FailureDetails): QuorateError {
   const failure = storageFailed(creation);
   const { message, details, cause } = failure;
-  if (details["reason"] !== "ENOSPC" && details["reason"] !== "EDQUOT") return failure;
-  const hint =
-    "Free space on the disk that holds the directory, or raise its quota. " +
-    "Nothing was changed. A restart is not necessary.";
+  const remedy = shortageRemedies[String(details["reason"])];
+  if (remedy === undefined) return failure;
+  const hint = `${remedy} Nothing was changed. A restart is not necessary.`;
   return new QuorateError({ code: "QUORATE_STORAGE_FULL", message, hint, details, cause });
 }
 

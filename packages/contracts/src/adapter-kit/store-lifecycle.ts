@@ -10,6 +10,7 @@ import { asStorageFailure, storageFailed, storeClosed } from "./store-errors.ts"
 /** Tracks whether a store may be used. `Loaded` is the value that loading the store produces. */
 export class StoreLifecycle<Loaded> {
   readonly #path: string;
+  readonly #ending = new AbortController();
   #loading: Promise<Loaded> | undefined;
   #loaded: Loaded | undefined;
   #failure: QuorateError | undefined;
@@ -34,6 +35,11 @@ export class StoreLifecycle<Loaded> {
   /** Whether `close` was called. */
   get isClosed(): boolean {
     return this.#closing !== undefined;
+  }
+
+  /** Aborts when `close` is called. */
+  get signal(): AbortSignal {
+    return this.#ending.signal;
   }
 
   /**
@@ -78,6 +84,7 @@ export class StoreLifecycle<Loaded> {
    * Idempotent.
    */
   close(release: (loaded: Loaded) => Promise<void>): Promise<void> {
+    this.#ending.abort();
     this.#closing ??= this.#loading?.then(release, () => undefined) ?? Promise.resolve();
     return this.#closing;
   }

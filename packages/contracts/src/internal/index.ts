@@ -44,3 +44,4 @@ export { descriptionOf } from "../error-catalogue.ts";
 export { afterPossibleEffect, copyError, type ErrorData, fieldsOf } from "./copy-error.ts";
 export { replaceIds } from "./replace-ids.ts";
 export { rethrowAtCaller } from "./caller-stack.ts";
+export { descriptorRemedy, lacksDescriptor } from "../adapter-kit/descriptors.ts";

@@ -65,7 +65,7 @@ export const storageMistakes: readonly Mistake[] = [
     mistake: "overwrites its snapshot in place",
     edits: [
       ["src/snapshot-store.ts", "{ mkdir, rm }", "{ mkdir, rm, writeFile }"],
-      ["src/snapshot-store.ts", "await replaceFile(", "await writeFile("],
+      ["src/snapshot-store.ts", "=> replaceFile(", "=> writeFile("],
     ],
     law: "journalSnapshotStore .* a kill at any step",
     rule: "the store opens after a kill halfway through writeFile",

@@ -1,12 +1,12 @@
 // The file operations that the log and the snapshots use, and the durable steps built from them.
 // `FileSystem` is an interface so that tests can replace the disk with one that fails and crashes.
 
-import { constants, fdatasync, fsync, write } from "node:fs";
+import { constants, fdatasync, fsync, statSync, write } from "node:fs";
 import { type FileHandle, mkdir, open, readdir, rename, statfs, unlink } from "node:fs/promises";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
 import { codeOf } from "@quorate/contracts";
-import { storageFailed } from "@quorate/contracts/adapter-kit";
+import { type StatFile, storageFailed } from "@quorate/contracts/adapter-kit";
 import { type DirectoryLock, findHolder, lockDirectory, type LockName } from "./lock.ts";
 
 /** An open file. A read or write is never partial: it completes or rejects. */
@@ -54,6 +54,8 @@ export type FileSystem = {
   holder(directory: string, name: LockName): Promise<string | undefined>;
   /** Returns the space that this user may still fill. A simulated disk may omit it. */
   freeBytes?(directory: string): Promise<number>;
+  /** A simulated disk may omit it. */
+  readonly stat?: StatFile;
 };
 
 /** The directory of a store, and the file system that contains it. */
@@ -95,6 +97,7 @@ export const nodeFileSystem: FileSystem = {
   syncDirectory,
   lock: lockDirectory,
   holder: findHolder,
+  stat: statSync,
   async freeBytes(directory) {
     const { bavail, bsize } = await statfs(directory);
     return bavail * bsize;

@@ -7,6 +7,7 @@
 // file system.
 
 import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -17,6 +18,8 @@ import { socketClaims } from "./socket-claims.ts";
 
 /** The lock on a directory. */
 export type DirectoryLock = {
+  /** The file of the lock. A simulated disk has none. */
+  readonly path?: string;
   /** Returns false if the lock's file was removed, for example by hand. */
   isHeld(): Promise<boolean>;
   release(): Promise<void>;
@@ -79,8 +82,9 @@ async function announce(directory: string, lockName: LockName): Promise<Claim> {
   const path = join(directory, name);
   const claim: Claim = {
     name,
+    path,
     state: "announced",
-    isHeld: async () => (await readdir(directory)).includes(name),
+    isHeld: async () => existsSync(path),
     release: () => created.remove(),
   };
   const notCreated = (error: unknown): never => {

@@ -28,6 +28,8 @@ async function create(path: string, state: () => ClaimState) {
     socket.on("error", () => socket.destroy());
     socket.unref().end(state());
   });
+  // A connection that cannot be accepted must not end the process.
+  server.on("error", () => {});
   // The file of a socket exists before the socket listens. Under its final name, it would look dead
   // for that moment.
   const temporary = path.replace(/sock$/, "tmp");

@@ -33,6 +33,8 @@ import {
   numbersIn,
   overwrite,
 } from "../disk/file-system.ts";
+import { type TrackedFileSystem, trackingFiles } from "../disk/tracked-files.ts";
+import { waitingForDescriptors } from "../disk/waiting-for-descriptors.ts";
 import { hexOf } from "../bytes.ts";
 import { LOG_ID_BYTES } from "./format.ts";
 import { HardStateSlots, readHardStateSlots, checkLogAgainstSlot } from "./hard-state-slots.ts";
@@ -88,7 +90,7 @@ type LoadedLog = {
 class FileLogStorage implements LogStorage {
   readonly supports = { durable: true, reservesSpace: true };
   readonly #settings: LogSettings;
-  readonly #fileSystem: FileSystem;
+  readonly #fileSystem: TrackedFileSystem;
   readonly #lifecycle: StoreLifecycle<LoadedLog>;
   // The reads in progress. A segment is not deleted while a read may still open it.
   readonly #reads = new Set<Promise<unknown>>();
@@ -104,8 +106,8 @@ class FileLogStorage implements LogStorage {
 
   constructor(settings: LogSettings, fileSystem: FileSystem) {
     this.#settings = settings;
-    this.#fileSystem = fileSystem;
     this.#lifecycle = new StoreLifecycle(settings.directory);
+    this.#fileSystem = trackingFiles(waitingForDescriptors(fileSystem, this.#lifecycle.signal));
   }
 
   /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
@@ -189,11 +191,15 @@ class FileLogStorage implements LogStorage {
     }
   }
 
+  findLostFile(): string | undefined {
+    return this.#fileSystem.findLostFile();
+  }
+
   close(): Promise<void> {
     return this.#lifecycle.close(async ({ writer, metadata, place }) => {
       await this.#initialising?.catch(() => undefined);
       await writer.close();
-      await metadata.settled();
+      await metadata.close();
       await this.#removal.catch(() => undefined);
       await place.lock.release();
     });
@@ -219,15 +225,21 @@ class FileLogStorage implements LogStorage {
     const parts = { place, settings: this.#settings, index, slots, onFailure, onCompacted };
     const writer = new LogWriter(parts, hardState, log);
     const metadata = new MetadataFile(place, writer.supply);
-    const storedMetadata = await metadata.read(names);
-    // Make the recovered state durable before it is reported. The slot may lack the last vote, if
-    // the process crashed between writing the log and writing the slot.
-    await slots.persistAgain();
+    let storedMetadata: string | undefined;
+    try {
+      storedMetadata = await metadata.read(names);
+      // Make the recovered state durable before it is reported. The slot may lack the last vote, if
+      // the process crashed between writing the log and writing the slot.
+      await slots.persistAgain();
+    } catch (error) {
+      await Promise.all([metadata.close(), slots.close()]);
+      throw error;
+    }
     try {
       await writer.seal();
       await slots.record(hardState, hardStateSequence);
     } catch (error) {
-      await writer.close();
+      await Promise.all([metadata.close(), writer.close()]);
       throw error;
     }
     this.#identity = identity?.identity;

@@ -1,7 +1,7 @@
 // Creates the files that an open log needs: its segments and its metadata.
 //
 // A full disk does not fail the log. The supply reports the shortage and retries, and the calls
-// that need the file wait until there is space.
+// that need the file wait until there is space. A lack of file descriptors is treated alike.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { codeOf } from "@quorate/contracts";

@@ -14,7 +14,8 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { EntryId, HardState } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, maxVotedForBytes } from "@quorate/contracts/adapter-kit";
-import { createFile, failedTo, overwrite, type Place, readFile } from "../disk/file-system.ts";
+import { createFile, failedTo, type Place, readFile } from "../disk/file-system.ts";
+import { KeptFile } from "../disk/kept-file.ts";
 import { beginsWith, getUint53, hexOf, setUint53, viewOf } from "../bytes.ts";
 import { LOG_ID_BYTES } from "./format.ts";
 import type { RecoveredLog } from "./recovery.ts";
@@ -48,6 +49,7 @@ export type HardStateSlot = {
 /** Writes the slots of an open log. */
 export class HardStateSlots {
   readonly #place: Place;
+  readonly #file: KeptFile;
   readonly #logId: Uint8Array;
   #newest: HardStateSlot | undefined;
   /** The index up to which both slots are known to record a compaction. */
@@ -56,6 +58,7 @@ export class HardStateSlots {
   /** `newest` is the result of `readHardStateSlots`. */
   constructor(place: Place, logId: Uint8Array, newest: HardStateSlot | undefined) {
     this.#place = place;
+    this.#file = new KeptFile(place.fileSystem, join(place.directory, hardStateFileName));
     this.#logId = logId;
     this.#newest = newest;
   }
@@ -100,6 +103,10 @@ export class HardStateSlots {
     if (this.#newest !== undefined) await this.#store(this.#newest);
   }
 
+  close(): Promise<void> {
+    return this.#file.close();
+  }
+
   #write(content: Pick<HardStateSlot, "hardState" | "sequence" | "base">): Promise<void> {
     const newest = this.#newest;
     const position = newest === undefined ? 0 : 1 - newest.position;
@@ -108,16 +115,21 @@ export class HardStateSlots {
   }
 
   async #store(slot: HardStateSlot): Promise<void> {
-    const { fileSystem, directory } = this.#place;
-    const path = join(directory, hardStateFileName);
+    const { path } = this.#file;
     const bytes = encodeSlot(slot);
-    // The file has its full size from the start, so that a vote needs no space.
     const storing =
       this.#newest === undefined
-        ? createFile(fileSystem, path, [Buffer.concat([bytes], 2 * pageBytes)])
-        : overwrite(fileSystem, { path, position: slot.position * pageBytes, bytes });
+        ? this.#create(bytes)
+        : this.#file.overwrite(bytes, slot.position * pageBytes);
     await storing.catch(failedTo({ action: "write term and vote to", path }));
     this.#newest = slot;
+  }
+
+  /** The file has its full size from the start, so that a vote needs no space. */
+  async #create(firstSlot: Uint8Array): Promise<void> {
+    const content = Buffer.concat([firstSlot], 2 * pageBytes);
+    await createFile(this.#place.fileSystem, this.#file.path, [content]);
+    await this.#file.open();
   }
 }
 

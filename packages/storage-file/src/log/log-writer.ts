@@ -199,6 +199,7 @@ export class LogWriter {
     clearTimeout(this.#sealTimer);
     await Promise.allSettled([this.#end.segment.creating, this.#next?.creating]);
     await this.#open?.file.close().catch(() => undefined);
+    await this.#parts.slots.close();
   }
 
   /** Resolves when everything in the queue is durable. */
@@ -301,9 +302,12 @@ export class LogWriter {
   #warn(error: unknown): void {
     const { path, reason } = isQuorateError(error) ? error.details : { path: "", reason: error };
     const remainingBytes = Math.max(0, this.#end.segment.sizeBytes - this.#end.offset);
+    const remedy =
+      reason === "EMFILE" || reason === "ENFILE"
+        ? "Close unused connections and files"
+        : "Free space on the disk that holds the directory";
     const hint =
-      "Free space on the disk that holds the directory: " +
-      `${remainingBytes} bytes can still be written. ` +
+      `${remedy}: ${remainingBytes} bytes can still be written. ` +
       "Until then a leader accepts no commands. A restart is not necessary.";
     const details = { file: String(path), reason: String(reason), remainingBytes, hint };
     this.#parts.settings.onEvent({ type: "nextSegmentFailed", ...details });

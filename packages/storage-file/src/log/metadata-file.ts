@@ -13,7 +13,8 @@ import {
   writeRejected,
 } from "@quorate/contracts/adapter-kit";
 import type { FileSupply } from "./file-supply.ts";
-import { createFile, failedTo, overwrite, type Place, readFile } from "../disk/file-system.ts";
+import { createFile, failedTo, type Place, readFile } from "../disk/file-system.ts";
+import { KeptFile } from "../disk/kept-file.ts";
 import { beginsWith, viewOf } from "../bytes.ts";
 
 const metadataFileName = "metadata.bin";
@@ -26,7 +27,7 @@ const copyBytes = 64 * 1024;
 /** Reads and writes the metadata of a locked directory. */
 export class MetadataFile {
   readonly #place: Place;
-  readonly #path: string;
+  readonly #file: KeptFile;
   readonly #supply: FileSupply;
   #exists = false;
   /**
@@ -38,7 +39,7 @@ export class MetadataFile {
   constructor(place: Place, supply: FileSupply) {
     this.#supply = supply;
     this.#place = place;
-    this.#path = join(place.directory, metadataFileName);
+    this.#file = new KeptFile(place.fileSystem, join(place.directory, metadataFileName));
   }
 
   /**
@@ -68,21 +69,22 @@ export class MetadataFile {
     return this.#latest;
   }
 
-  /** Resolves when no write is in progress. */
-  settled(): Promise<void> {
-    return this.#latest.catch(() => undefined);
+  /** Waits for the writes in progress. Never rejects. */
+  async close(): Promise<void> {
+    await this.#latest.catch(() => undefined);
+    await this.#file.close();
   }
 
   async #replace(bytes: Uint8Array): Promise<void> {
-    const path = this.#path;
+    const { path } = this.#file;
     const failed = failedTo({ action: "write", path });
     for (const position of [0, copyBytes]) {
-      await overwrite(this.#place.fileSystem, { path, position, bytes }).catch(failed);
+      await this.#file.overwrite(bytes, position).catch(failed);
     }
   }
 
   async #create(bytes: Uint8Array): Promise<void> {
-    const path = this.#path;
+    const { path } = this.#file;
     const copy = Buffer.concat([bytes], copyBytes);
     const failed = (cause: unknown) =>
       Promise.reject(creationFailed({ action: "write", path, cause }));
@@ -90,6 +92,7 @@ export class MetadataFile {
       path,
       create: () => createFile(this.#place.fileSystem, path, [copy, copy]).catch(failed),
     });
+    await this.#file.open();
     this.#exists = true;
   }
 }

@@ -20,6 +20,8 @@ import {
   nodeFileSystem,
   numbersIn,
 } from "../disk/file-system.ts";
+import { trackingFiles } from "../disk/tracked-files.ts";
+import { waitingForDescriptors } from "../disk/waiting-for-descriptors.ts";
 import { directoryOf } from "../options.ts";
 import {
   BLOCK_BYTES,
@@ -70,9 +72,11 @@ export function openFileSnapshotStore(
   fileSystem: FileSystem,
 ): SnapshotStore {
   const directory = directoryOf(options);
-  return createSnapshotStore(directory, () =>
-    loadLocked({ fileSystem, directory }, "snapshot-lock", loadDisk),
-  );
+  return createSnapshotStore(directory, async (closing) => {
+    const tracked = trackingFiles(waitingForDescriptors(fileSystem, closing));
+    const disk = await loadLocked({ fileSystem: tracked, directory }, "snapshot-lock", loadDisk);
+    return { ...disk, findLostFile: tracked.findLostFile };
+  });
 }
 
 async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {

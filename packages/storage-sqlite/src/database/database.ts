@@ -30,6 +30,8 @@ const settings = [
   // With memory mapping, an IO error would kill the process instead of being reported.
   { pragma: "mmap_size", value: "0", found: 0 },
   { pragma: "cell_size_check", value: "ON", found: 1 },
+  // A large statement would otherwise open a temporary file, and fail without a free descriptor.
+  { pragma: "temp_store", value: "MEMORY", found: 2 },
 ];
 
 /** An open, verified database. */

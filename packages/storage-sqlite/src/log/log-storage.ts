@@ -208,6 +208,10 @@ class SqliteLogStorage implements LogStorage {
     else await this.#enqueue({ type: "compact", base, keepsEntries: outline.compact(base) });
   }
 
+  findLostFile(): string | undefined {
+    return this.#lifecycle.loaded?.link.files.findLost();
+  }
+
   close(): Promise<void> {
     clearTimeout(this.#sealTimer);
     return this.#lifecycle.close(async ({ link }) => {

@@ -118,6 +118,7 @@ async function loadDisk(link: WorkerLink<SnapshotEngine>): Promise<SnapshotDisk>
         close: async () => release(used),
       };
     },
+    findLostFile: () => link.files.findLost(),
     close: () => link.close(),
   };
 }

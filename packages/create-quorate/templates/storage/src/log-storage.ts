@@ -4,6 +4,7 @@
 // This file only reads and writes the disk. `createLogStorage` keeps the log in memory, orders the
 // calls, validates them and creates the errors.
 
+import { statSync } from "node:fs";
 import { type FileHandle, mkdir, open, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { type LogStorage, QuorateError } from "@quorate/contracts";
@@ -14,6 +15,7 @@ import {
   emptyLog,
   logCorrupt,
   markerFileName,
+  StoreFiles,
 } from "@quorate/contracts/adapter-kit";
 import type { LogChange, LogContent } from "@quorate/contracts/adapter-kit";
 import { checksumOf, readIfPresent, replaceFile, sync } from "./disk.ts";
@@ -27,6 +29,7 @@ export function journalLogStorage(directory: string): LogStorage {
   const path = join(directory, markerFileName(kind));
   // Without this count, a file that was cut off later would look like an interrupted write.
   const countPath = join(directory, "lines-at-close");
+  const files = new StoreFiles(statSync);
   let lock: Lock | undefined;
   let file: FileHandle | undefined;
   let lineCount = 1;
@@ -41,6 +44,7 @@ export function journalLogStorage(directory: string): LogStorage {
       await replaceFile(countPath, "0");
       await rewrite(path, content);
       file = await open(path, "a", 0o600);
+      files.add(path);
       return content;
     },
     async store(changes) {
@@ -50,6 +54,8 @@ export function journalLogStorage(directory: string): LogStorage {
       await sync(file.fd);
       lineCount += 1;
     },
+    // Writes to a deleted file succeed, so the node must ask.
+    findLostFile: () => files.findLost(),
     async close() {
       try {
         await file?.close();

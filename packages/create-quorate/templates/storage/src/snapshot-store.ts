@@ -4,6 +4,7 @@
 // This file only reads and writes the disk. `createSnapshotStore` orders the calls, validates them
 // and creates the errors.
 
+import { statSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import {
@@ -12,7 +13,12 @@ import {
   type SnapshotReader,
   type SnapshotStore,
 } from "@quorate/contracts";
-import { createSnapshotStore, type SnapshotDraft } from "@quorate/contracts/adapter-kit";
+import {
+  createSnapshotStore,
+  type SnapshotDraft,
+  StoreFiles,
+  whenDescriptorIsFree,
+} from "@quorate/contracts/adapter-kit";
 import { checksumOf, readIfPresent, replaceFile } from "./disk.ts";
 import { lockFile } from "./lock.ts";
 
@@ -22,20 +28,23 @@ const CHECKSUM_BYTES = 8;
 
 /** Keeps one node's latest snapshot in the file at `path`. */
 export function journalSnapshotStore(path: string): SnapshotStore {
-  return createSnapshotStore(path, async () => {
+  return createSnapshotStore(path, async (closing) => {
     await mkdir(dirname(path), { recursive: true, mode: 0o700 });
     const lock = lockFile(`${path}.lock`);
     try {
       // A crash may have left an unfinished snapshot.
       await rm(`${path}.new`, { force: true });
       const found = await readSnapshot(path);
+      const files = new StoreFiles(statSync);
+      if (found !== undefined) files.add(path);
       return {
         found: found?.stored,
-        begin: async () => draftOf(path),
+        begin: async () => draftOf(path, files, closing),
         async open() {
-          const latest = await readSnapshot(path);
+          const latest = await whenDescriptorIsFree(() => readSnapshot(path), closing);
           return latest && readerOf(latest);
         },
+        findLostFile: () => files.findLost(),
         close: async () => lock.close(),
       };
     } catch (error) {
@@ -45,13 +54,16 @@ export function journalSnapshotStore(path: string): SnapshotStore {
   });
 }
 
-function draftOf(path: string): SnapshotDraft {
+function draftOf(path: string, files: StoreFiles, closing: AbortSignal): SnapshotDraft {
   const blocks: Uint8Array[] = [];
   return {
     append: async (block) => void blocks.push(block),
     async install(stored) {
       const body = Buffer.concat([Buffer.from(`${JSON.stringify(stored)}\n`), ...blocks]);
-      await replaceFile(path, Buffer.concat([Buffer.from(checksumOf(body)), body]));
+      const content = Buffer.concat([Buffer.from(checksumOf(body)), body]);
+      files.forget(path);
+      await whenDescriptorIsFree(() => replaceFile(path, content), closing);
+      files.add(path);
     },
     discard: async () => void blocks.splice(0),
   };
