@@ -4,6 +4,7 @@
 
 import {
   type ChecksummedSnapshot,
+  codeOf,
   type ConditionEvent,
   type Incident,
   isQuorateError,
@@ -70,6 +71,7 @@ import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
 import { DivergenceCheck } from "./state/divergence.ts";
 import type { NodeParts } from "./state/node-parts.ts";
 import type { ReplicatedState } from "./state/replicated-state.ts";
+import { rescueSnapshot } from "./state/rescue-snapshot.ts";
 import type { StateRaft } from "./state/state-raft.ts";
 import { queryWatcher } from "./state/watch.ts";
 
@@ -412,9 +414,16 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /**
    * Like `takeSnapshot`, but also opens the snapshot for reading. The caller must iterate over its
    * `chunks`, because the snapshot is closed only when that iteration ends.
+   *
+   * It also works after `QUORATE_STORAGE_LOST`, with the state that this node has applied.
    */
   async openSnapshot(): Promise<SnapshotSource<ChecksummedSnapshot> | undefined> {
-    await this.raft.takeSnapshot();
+    try {
+      await this.raft.takeSnapshot();
+    } catch (error) {
+      if (codeOf(error) === "QUORATE_STORAGE_LOST") return rescueSnapshot(this.#parts);
+      throw error;
+    }
     const reader = await this.#parts.snapshots?.openLatest();
     if (reader === undefined) return undefined;
     try {

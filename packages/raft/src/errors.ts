@@ -95,11 +95,19 @@ export function commandTooLarge(
 export function storageFull(nodeId: NodeId): QuorateError {
   return new QuorateError({
     code: "QUORATE_STORAGE_FULL",
-    message: `the disk of ${nodeId} has hardly any space left, so it takes no new commands`,
+    message:
+      `the disk of ${nodeId} has hardly any space left, or no file descriptor is free, ` +
+      "so it takes no new commands",
     hint:
-      "free space on that disk, and the node continues by itself. Until then it serves reads, " +
+      "free space on that disk, or close unused connections and files. " +
+      "The node continues by itself. Until then it serves reads, " +
       "and hands its leadership to a node that may have more space",
   });
+}
+
+export function storageLost(file: string): QuorateError {
+  const message = `${file} was deleted, moved or replaced, so this node acknowledges nothing`;
+  return new QuorateError({ code: "QUORATE_STORAGE_LOST", message, details: { file } });
 }
 
 /** Returns the error for a state that is older than a stale read allows. */

@@ -33,6 +33,7 @@ export {
   outcomeUnknown,
   readTimeout,
   stopped,
+  storageLost,
   tooOld,
 } from "./errors.ts";
 export { isInPlace, untilInPlace } from "./members/changes/readiness.ts";

@@ -4,10 +4,17 @@ import { randomUUID } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
 import { realpath, rename, rm } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { isQuorateError, messageOf, QuorateError, type SnapshotReader } from "@quorate/contracts";
+import {
+  codeOf,
+  isQuorateError,
+  messageOf,
+  QuorateError,
+  type SnapshotReader,
+} from "@quorate/contracts";
 import { nodeFileSystem, type OpenFile } from "@quorate/storage-file/internal";
 import { PAGE_BYTES, setJournalMode } from "./pages/page.ts";
 import { decodeHeader, decodeRecord, HEADER_BYTES, RECORD_BYTES } from "./pages/page-stream.ts";
+import { committedRecords } from "./replication/committed-pages.ts";
 import { checkFits, spaceIn } from "./space/disk.ts";
 import type { DatabaseEngine } from "./start/database-engine.ts";
 
@@ -26,7 +33,7 @@ export async function writeBackup(
     checkSpace(dirname(path), engine);
     const file = await nodeFileSystem.open(unfinished, "create");
     try {
-      await copySnapshot(engine, file, signal);
+      await copyPages(engine, file, signal);
     } finally {
       await file.close();
     }
@@ -40,7 +47,7 @@ export async function writeBackup(
 
 async function checkTarget(path: string, ownDirectory: string): Promise<void> {
   const directory = await realpath(dirname(resolve(path)));
-  if (directory === (await realpath(ownDirectory))) {
+  if (existsSync(ownDirectory) && directory === (await realpath(ownDirectory))) {
     throw invalidPath(`${path} is among the files of the running database`);
   }
   // SQLite would apply the old journal to the new file, and corrupt it.
@@ -51,34 +58,46 @@ async function checkTarget(path: string, ownDirectory: string): Promise<void> {
 /** A backup that filled the node's own disk would stop its writes. */
 function checkSpace(directory: string, engine: DatabaseEngine): void {
   const own = engine.directory;
-  const isOwnDisk = statSync(directory).dev === statSync(own).dev;
+  const isOwnDisk = existsSync(own) && statSync(directory).dev === statSync(own).dev;
   const keptBytes = isOwnDisk ? spaceIn(own).reserveBytes + engine.owedFrames * PAGE_BYTES : 0;
   const sizeBytes = engine.summary.pageCount * PAGE_BYTES + keptBytes;
   checkFits({ work: "the backup", directory, sizeBytes });
 }
 
-async function copySnapshot(engine: DatabaseEngine, file: OpenFile, signal?: AbortSignal) {
-  const reader = await engine.openSnapshot();
-  try {
-    await copyPages(reader, file, signal);
-  } finally {
-    await reader.close();
-  }
-  await file.sync();
-}
-
-async function copyPages(reader: SnapshotReader, file: OpenFile, signal?: AbortSignal) {
-  const { pageCount = 0 } = decodeHeader(await reader.read(0, HEADER_BYTES)) ?? {};
-  for (let done = 0; done < pageCount; done += PAGES_PER_READ) {
+async function copyPages(engine: DatabaseEngine, file: OpenFile, signal?: AbortSignal) {
+  let done = 0;
+  for await (const records of recordsOf(engine)) {
     signal?.throwIfAborted();
-    const count = Math.min(PAGES_PER_READ, pageCount - done);
-    const records = await reader.read(HEADER_BYTES + done * RECORD_BYTES, count * RECORD_BYTES);
+    const count = records.length / RECORD_BYTES;
     const pageAt = (at: number) => decodeRecord(records.subarray(at * RECORD_BYTES)).page;
     const pages = Buffer.concat(Array.from({ length: count }, (_, at) => pageAt(at)));
     // A database in WAL mode cannot be opened in a read-only directory.
     if (done === 0) setJournalMode(pages, "rollback");
     await file.write(pages, done * PAGE_BYTES);
     if (done > 0 && done % PAGES_PER_SYNC === 0) await file.datasync();
+    done += count;
+  }
+  await file.sync();
+}
+
+/** Yields the records of all pages, in batches. */
+async function* recordsOf(engine: DatabaseEngine): AsyncGenerator<Uint8Array> {
+  let reader: SnapshotReader;
+  try {
+    reader = await engine.openSnapshot();
+  } catch (error) {
+    if (codeOf(error) !== "QUORATE_STORAGE_LOST") throw error;
+    yield* committedRecords(engine.pages.versions);
+    return;
+  }
+  try {
+    const { pageCount = 0 } = decodeHeader(await reader.read(0, HEADER_BYTES)) ?? {};
+    for (let done = 0; done < pageCount; done += PAGES_PER_READ) {
+      const count = Math.min(PAGES_PER_READ, pageCount - done);
+      yield await reader.read(HEADER_BYTES + done * RECORD_BYTES, count * RECORD_BYTES);
+    }
+  } finally {
+    await reader.close();
   }
 }
 

@@ -152,7 +152,8 @@ function waitsForArchive({ code, rejectsWrites }: Condition): boolean {
 
 function preventsVote({ code }: Condition, { broker }: NodeStatus): boolean {
   const isAboutBroker = broker?.connected === false && code === broker.lastError?.code;
-  return isAboutBroker || code === "QUORATE_CLOSED" || code === "QUORATE_STORAGE_FULL";
+  const isAboutStorage = code === "QUORATE_STORAGE_FULL" || code === "QUORATE_STORAGE_LOST";
+  return isAboutBroker || isAboutStorage || code === "QUORATE_CLOSED";
 }
 
 /** Returns a node's own explanation with its remedy. It has none in the first seconds. */

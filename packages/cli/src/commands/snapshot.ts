@@ -41,8 +41,9 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
 
   addClusterOptions(snapshot.command("save <file>"))
     .description("save the whole state to a file, with every acknowledged write")
-    .action(async (file: string) => {
-      const saved = await save(cli, file);
+    .option("--stale", "save what one node has, even without a leader; writes may be missing")
+    .action(async (file: string, { stale }: { readonly stale?: true }) => {
+      const saved = await save(cli, file, stale ? "consistency=stale" : undefined);
       const text = `${describeSaved({ file, ...saved })}, from ${saved.from}\n`;
       cli.report({ file, ...saved }, text, isStandardOutput(file) ? "stderr" : "stdout");
     });
@@ -81,10 +82,11 @@ function describeSaved({ file, clusterId, index }: Pick<Backup, "file" | "cluste
 async function save(
   cli: Cli,
   file: string,
+  query = "forward=true",
 ): Promise<{ clusterId: string; index: number; from: string }> {
   // With `forward`, a follower responds too, which spares the leader.
   const request = {
-    path: `${SNAPSHOT_PATH}?forward=true`,
+    path: `${SNAPSHOT_PATH}?${query}`,
     timeoutMs: cli.timeoutMs(DEFAULT_TIMEOUT_MS),
   };
   const problems: QuorateError[] = [];
@@ -106,7 +108,9 @@ async function save(
   const message = `No node returned a snapshot. ${reasons.join(" ")}`;
   // The error of a node, such as a missing leader, explains more than an endpoint that is down.
   const reported = problems.find(({ code }) => code !== "QUORATE_UNREACHABLE");
-  const hint = "Check that the nodes are running and that there is a leader.";
+  const hint =
+    "Check that the nodes are running and that there is a leader. " +
+    "Without a leader, quorate snapshot save FILE --stale saves what one node has.";
   throw new QuorateError({
     code: reported?.code ?? "QUORATE_UNREACHABLE",
     reason: reasonOf(reported),

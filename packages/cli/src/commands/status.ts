@@ -34,6 +34,7 @@ const conditionNames: Readonly<Record<string, string>> = {
   QUORATE_NO_LEADER: "no leader",
   QUORATE_NOT_BOOTSTRAPPED: "no cluster",
   QUORATE_STORAGE_FULL: "disk full",
+  QUORATE_STORAGE_LOST: "files lost",
   QUORATE_PLAIN_TEXT: "not encrypted",
   QUORATE_STATE_FULL: "state full",
   QUORATE_STATE_DIVERGED: "state differs",

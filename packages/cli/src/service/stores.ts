@@ -102,6 +102,7 @@ function withRecord(
     writeMetadata: (metadata) => storage.writeMetadata(metadata),
     read: (range) => storage.read(range),
     compact: (base) => storage.compact(base),
+    findLostFile: () => storage.findLostFile?.(),
     close: () => storage.close(),
   };
 }

@@ -139,6 +139,11 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     return this.#effects;
   }
 
+  /** True while a snapshot or a slow `apply` is in progress. */
+  get isPartlyApplied(): boolean {
+    return this.#hashesBefore !== undefined;
+  }
+
   /** Returns the machine that the Raft node drives. */
   makeDurable(parts: SnapshotParts): DurableStateMachine<Call, unknown, undefined> {
     const durable = this.database?.makeDurable?.(this, parts) ?? withSnapshots(this, parts);

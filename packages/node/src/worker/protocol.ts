@@ -102,6 +102,7 @@ export type WorkerMethods = StoreMethods & {
   readonly callPeer: Call<{ to: NodeId; data: Uint8Array }, api.CallOptions, Uint8Array>;
   readonly takeSnapshot: () => Promise<EntryId | undefined>;
   readonly leave: (step: Leaving) => Promise<void>;
+  readonly reportLostFile: (file: string) => void;
   readonly reportSpace: (space: { readonly isDiskLow: boolean }) => void;
   readonly pong: (state: { readonly isRead: boolean }) => void;
   readonly fail: (error: EncodedError) => void;

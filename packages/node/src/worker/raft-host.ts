@@ -97,6 +97,7 @@ export class RaftHost {
         this.#running?.watchdog.onPong();
         this.#running?.reporter.onPong();
       },
+      reportLostFile: (file) => this.#raft.reportLostFile(file),
       reportSpace: (space) => this.#raft.reportSpace(space),
       fail: (error) => this.#fail(decodeError(error)),
       close: (timeoutMs) => this.#raft.close({ timeoutMs }).finally(() => this.#stopTimers()),

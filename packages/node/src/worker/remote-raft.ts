@@ -204,6 +204,10 @@ export class RemoteRaft implements StateRaft {
     if (this.#mirror.state === "running") this.#channel.notify("reportSpace", space);
   }
 
+  reportLostFile(file: string): void {
+    if (this.#mirror.state === "running") this.#channel.notify("reportLostFile", file);
+  }
+
   currentStatus(): api.NodeStatus {
     return this.#mirror.status();
   }

@@ -4,6 +4,7 @@
 import { codeOf } from "@quorate/contracts";
 import type { Entry, Ready } from "@quorate/core";
 import type { Loop } from "./loop.ts";
+import type { LostFiles } from "./lost-files.ts";
 
 /**
  * The pause between two leadership transfers of a node that is short of space. If all nodes are
@@ -16,12 +17,14 @@ export class LogWork {
   /** True while the files of the state machine have no space. */
   isMachineDiskLow = false;
   readonly #loop: Loop;
+  readonly #lostFiles: LostFiles;
   #writesInFlight = 0;
   #wasDiskLow = false;
   #nextTransferMs = Number.NEGATIVE_INFINITY;
 
-  constructor(loop: Loop) {
+  constructor(loop: Loop, lostFiles: LostFiles) {
     this.#loop = loop;
+    this.#lostFiles = lostFiles;
   }
 
   get isWriting(): boolean {
@@ -38,6 +41,10 @@ export class LogWork {
   /** Starts the operations that the core requests, without waiting for any of them. */
   perform({ compactTo, write, logReads }: Ready): void {
     const { storage, input, onStorageFailed: onError } = this.#loop;
+    // Votes are rare, so each of them can afford a check.
+    if (write?.hardState !== undefined) this.#lostFiles.check();
+    // The core holds back every vote and acknowledgement whose write does not complete.
+    if (this.#lostFiles.error !== undefined) return;
     if (compactTo !== undefined) {
       storage.compact({ index: compactTo.index, term: compactTo.term }).catch(onError);
     }

@@ -48,7 +48,7 @@ export type Loop = {
   readonly send: (message: RaftMessage) => void;
   /** Handles an input, unless the node has stopped. */
   readonly input: (input: Input) => void;
-  /** Reports the error of a store as an input, which stops the node. */
+  /** Reports the error of a store as an input, which stops the node unless its files are lost. */
   readonly onStorageFailed: (error: unknown) => void;
   /** Requests a turn, in which the outputs of the core are performed. */
   readonly scheduleTurn: () => void;

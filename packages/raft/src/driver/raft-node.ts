@@ -57,6 +57,7 @@ import { ForwardedChanges } from "./forwarded-changes.ts";
 import { ForwardedProposals } from "./forwarded-proposals.ts";
 import { LogWork } from "./log-work.ts";
 import type { Input, Loop } from "./loop.ts";
+import { LostFiles } from "./lost-files.ts";
 import { durableMachineOf } from "./machine.ts";
 import {
   DEFAULT_CLOSE_TIMEOUT_MS,
@@ -96,6 +97,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   readonly #loop: Loop;
   readonly #turns: Turns;
   readonly #log: LogWork;
+  readonly #lostFiles: LostFiles;
   readonly #members: Members;
   readonly #replica: Replica<Query, QueryResult, Result>;
   readonly #snapshots: SnapshotWork | undefined;
@@ -153,6 +155,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
         this.#members.onTransportEvent(input.event, this.#loop.clock.now());
         break;
       case "storageFailed":
+        if (this.#lostFiles.explains(input.error)) break;
         this.fail(failureOf(input.error, "QUORATE_STORAGE_FAILED"));
         break;
     }
@@ -161,6 +164,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   /** Runs after inputs and at each deadline. An election begins here, with `tick`. */
   #turn(): void {
     const now = this.#loop.clock.now();
+    this.#lostFiles.tick(now);
     // Messages go before timeouts. After a pause of this process the leader's heartbeats wait
     // here, and the other order would start a needless election.
     for (const message of this.#members.takeAdmitted(now)) {
@@ -315,7 +319,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    *
    * - The command has no effect after `QUORATE_NOT_LEADER` (see `details.leaderId`),
    *   `QUORATE_NO_LEADER`, `QUORATE_BUSY`, `QUORATE_STORAGE_FULL`, `QUORATE_TOO_LARGE`,
-   *   `QUORATE_PROPOSAL_DROPPED` and `QUORATE_ARGUMENT_INVALID`.
+   *   `QUORATE_STORAGE_LOST`, `QUORATE_PROPOSAL_DROPPED` and `QUORATE_ARGUMENT_INVALID`.
    * - The command may still take effect after an error with `outcome: "unknown"`:
    *   `QUORATE_PROPOSAL_TIMEOUT`, `QUORATE_ABORTED`, `QUORATE_CLOSED`, or a failure of the node.
    */
@@ -386,7 +390,9 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    */
   async takeSnapshot(): Promise<EntryId | undefined> {
     this.#beginCall();
-    const stored = await this.#snapshots?.take().catch(rethrowAtCaller);
+    const stored = await this.#lostFiles
+      .guard(() => this.#snapshots?.take())
+      .catch(rethrowAtCaller);
     return stored && { index: stored.index, term: stored.term };
   }
 
@@ -503,6 +509,15 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     });
   }
 
+  /**
+   * Reports that one of the state machine's own files is gone. See `LogStorage.findLostFile`.
+   *
+   * @internal
+   */
+  reportLostFile(file: string): void {
+    this.#resume(() => this.#lostFiles.report(file));
+  }
+
   /** Returns the status of this moment, even after the node has failed or was closed. */
   currentStatus(): NodeStatus {
     const ofCore = this.#raft.status(this.#loop.clock.now());
@@ -556,7 +571,9 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   /** Passes a proposal of this node or of a follower to the core. */
   #proposeHere(proposal: Proposal<Result>): void {
     const { isLeader } = this.#raft;
-    if (isLeader && this.#log.isDiskLow) {
+    if (isLeader && this.#lostFiles.error !== undefined) {
+      proposal.caller.reject(this.#lostFiles.error);
+    } else if (isLeader && this.#log.isDiskLow) {
       proposal.caller.reject(storageFull(this.#identity.nodeId));
     } else if (isLeader && this.#log.isWriting) {
       // Group commit: the proposals that arrive during a disk write share the next write. Batches
@@ -664,7 +681,9 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       prepare: () => this.#run(),
       turn: () => this.#run(() => this.#turn()),
     });
-    this.#log = new LogWork(loop);
+    const onLost = (loss: QuorateError) => this.#members.onFilesLost(loss);
+    this.#lostFiles = new LostFiles([options.storage, machine.snapshots], onLost);
+    this.#log = new LogWork(loop, this.#lostFiles);
     this.#proposals = new Proposals(loop, () => this.#members.conditions);
     this.#readyCalls = new ReadyCalls(loop, this);
     this.#reads = new PendingReads(loop, replica, () => this.#members.conditions);
@@ -804,6 +823,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#state = state;
     this.#shareLease();
     this.#turns.stop();
+    this.#lostFiles.stop();
     this.#members.onStopped();
     this.#replica.stop(this.#stoppedError("none"));
     this.#statuses.close();

@@ -29,6 +29,7 @@ import type {
   PeerCallRequest,
   PeerCallResponse,
   Message,
+  QuorateError,
   TransportEvent,
 } from "@quorate/contracts";
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
@@ -320,6 +321,11 @@ export class Members {
     this.#continueDeparture(nowMs);
     this.#reviewSoon();
     return complete;
+  }
+
+  onFilesLost(loss: QuorateError): void {
+    this.#suspension.onFilesLost(loss);
+    this.#reviewSoon();
   }
 
   onStopped(): void {

@@ -174,7 +174,10 @@ const kinds: {
   spaceChanged: {
     level: "warn",
     sampling: "always",
-    describe: (event) => (event.isDiskLow ? "the disk is full" : "the disk has space again"),
+    describe: (event) =>
+      event.isDiskLow
+        ? "the disk is full, or no file descriptor is free"
+        : "the disk takes writes again",
   },
   loopStalled: {
     level: "debug",

@@ -179,7 +179,10 @@ function* nodeConditions(monitor: NodeMonitor, status: NodeStatus): Generator<Co
   }
   yield* status.conditions;
   yield* status.archive?.conditions ?? [];
-  if (status.isDiskLow) yield rejecting("QUORATE_STORAGE_FULL", `the disk of ${id} is full`);
+  if (status.isDiskLow) {
+    const detail = `the disk of ${id} is full, or no file descriptor is free`;
+    yield rejecting("QUORATE_STORAGE_FULL", detail);
+  }
   if (status.role === "leader" && monitor.commitWaitMs > MAX_COMMIT_WAIT_MS) {
     const detail = `no entry was committed for ${monitor.commitWaitMs} ms`;
     yield rejecting("QUORATE_COMMIT_STALLED", detail);

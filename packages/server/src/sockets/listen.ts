@@ -11,7 +11,8 @@ export async function listenAt(
   option: string,
 ): Promise<HostPort> {
   await new Promise<void>((resolve, reject) => {
-    server.once("error", (cause) => reject(listenError(cause, { host, port }, option)));
+    // The listener stays, so that a connection that cannot be accepted does not end the process.
+    server.on("error", (cause) => reject(listenError(cause, { host, port }, option)));
     // Without `exclusive`, all workers of node:cluster would share the port.
     server.listen({ host, port, exclusive: true }, resolve);
   });

@@ -49,7 +49,7 @@ test.each<Moment>([
   {
     when: "its disk is full",
     status: { isDiskLow: true },
-    reason: "the disk has hardly any space left, so the node takes no writes; free some",
+    reason: "disk space or file descriptors are used up, so the node takes no writes; free some",
   },
   {
     when: "the log still records its previous disk",

@@ -4,7 +4,7 @@
 import { type Clock, type Condition, QuorateError } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
 import { decodePart, type Part } from "../replication/effects.ts";
-import { isDiskFull } from "../wal/open-file.ts";
+import { isShortage } from "../wal/open-file.ts";
 import type { OpenReplica } from "./open-replica.ts";
 
 export type ApplierSettings = {
@@ -76,7 +76,7 @@ export class Applier {
       this.#parts.replica().pages.apply(part).next();
       return true;
     } catch (error) {
-      if (isDiskFull(error)) return false;
+      if (isShortage(error)) return false;
       throw error;
     }
   }
@@ -98,7 +98,7 @@ export class Applier {
       }
       return true;
     } catch (error) {
-      if (isDiskFull(error)) return false;
+      if (isShortage(error)) return false;
       throw error;
     } finally {
       this.isInProgress = false;
@@ -116,6 +116,8 @@ export class Applier {
 }
 
 export function diskFull(directory: string): QuorateError {
-  const message = `the disk of ${directory} is full, so this node cannot apply further writes`;
+  const message =
+    `the disk of ${directory} is full, or no file descriptor is free, ` +
+    "so this node cannot apply further writes";
   return new QuorateError({ code: "QUORATE_STORAGE_FULL", message });
 }

@@ -9,7 +9,7 @@ import type {
   StateMachine,
 } from "@quorate/contracts";
 import { snapshotChunks } from "@quorate/contracts/internal";
-import { withSnapshots } from "@quorate/raft/internal";
+import { storageLost, withSnapshots } from "@quorate/raft/internal";
 import { decodeHeader, endOfRecords, HEADER_BYTES } from "../pages/page-stream.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
 import { concatenated } from "../replication/chunks.ts";
@@ -46,6 +46,10 @@ export function withDatabase<Query, QueryResult, Result>(
         const stored = await durable.persist(position);
         isStored = true;
         return stored;
+      } catch (error) {
+        // Any other error would stop the node, and close the last descriptor of the lost file.
+        const lost = engine.findLostFile();
+        throw lost === undefined ? error : storageLost(lost);
       } finally {
         checkpoint?.end(isStored);
         checkpoint = undefined;

@@ -15,8 +15,10 @@ export type ReplicaSettings = RunnerSettings & {
   readonly limits: PageLimits;
   /** Called for the first corrupted page, or without a page if all pages need a check. */
   readonly onCorruption: (pageNumber?: number) => void;
-  /** Called if another program has removed or replaced a file. It must stop the node. */
-  readonly onFileLost: (error: QuorateError) => void;
+  /** Called if another program has removed or replaced a file. */
+  readonly onFileLost: (file: string) => void;
+  /** Called if another connection has written to the database. It must stop the node. */
+  readonly onForeignWriter: (error: QuorateError) => void;
 };
 
 export class OpenReplica {
@@ -30,13 +32,13 @@ export class OpenReplica {
   hasUnsealedCalls = false;
   /** True until the next undo, if pending writes or results may rest on a corrupted page. */
   isTainted = false;
-  readonly #onFileLost: ReplicaSettings["onFileLost"];
+  readonly #onForeignWriter: ReplicaSettings["onForeignWriter"];
 
   /** `summary` describes the database file. */
   constructor(name: FilesName, summary: Summary, settings: ReplicaSettings) {
     const { limits } = settings;
     const onCorruption = (pageNumber: number): void => this.corruption.report(pageNumber);
-    this.#onFileLost = settings.onFileLost;
+    this.#onForeignWriter = settings.onForeignWriter;
     protectFromWrites(name);
     this.files = new DatabaseFiles(name, settings.onFileLost);
     this.pages = new ReplicatedPages({ files: this.files, limits, onCorruption }, summary);
@@ -55,7 +57,7 @@ export class OpenReplica {
   noticeOutsideWrites(): void {
     if (this.corruption.isSuspended) return;
     const error = findForeignWriter(this.files.pathOf(undefined));
-    if (error !== undefined) this.#onFileLost(error);
+    if (error !== undefined) this.#onForeignWriter(error);
     if (error !== undefined || this.corruption.outsideWrites.take()) this.corruption.suspect();
   }
 

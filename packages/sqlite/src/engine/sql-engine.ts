@@ -21,12 +21,14 @@ import {
   QuorateError,
 } from "@quorate/contracts";
 import type { LongWork } from "@quorate/node/internal";
+import { encodeHeader } from "../pages/page-stream.ts";
 import type { Corruption } from "../repair/corruption.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
+import { committedRecords } from "../replication/committed-pages.ts";
 import { emptySummary, type Summary, summaryOfSnapshot } from "../replication/summary.ts";
 import { sqlErrorOf } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
-import { isDiskFull } from "../wal/open-file.ts";
+import { isShortage } from "../wal/open-file.ts";
 import type { SharedView } from "../wal/shared-view.ts";
 import { Applier, type ApplierSettings, diskFull } from "./applier.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
@@ -329,6 +331,19 @@ export class SqlEngine implements Engine {
     return this.isUnused ? [] : this.#open.pages.snapshot();
   }
 
+  *readOpenFiles(): Generator<Uint8Array> {
+    if (this.isUnused) return;
+    const { generation } = this;
+    const { pageCount } = this.summary;
+    yield encodeHeader({ kind: "whole", pageCount, recordCount: pageCount, generation });
+    yield* committedRecords(this.pages.versions);
+  }
+
+  /** Returns the path of a file that another program has deleted, moved or replaced. */
+  findLostFile(): string | undefined {
+    return this.#replica?.files.findLost();
+  }
+
   /** Switches to the files of `generation`, which the store has made equal to this snapshot. */
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     this.isRestoring = true;
@@ -428,7 +443,10 @@ export class SqlEngine implements Engine {
       };
       return replica;
     } catch (error) {
-      throw sqlErrorOf(error).code === "SQLITE_FULL" ? diskFull(name.directory) : error;
+      const { code } = sqlErrorOf(error);
+      // Another thread may have freed a descriptor before the cause of SQLITE_CANTOPEN was found.
+      const mayPass = code === "SQLITE_FULL" || (this.#hasStarted && code === "SQLITE_CANTOPEN");
+      throw mayPass ? diskFull(name.directory) : error;
     }
   }
 
@@ -447,6 +465,6 @@ function withFullError<Value>(read: () => Value): Value {
   try {
     return read();
   } catch (error) {
-    throw isDiskFull(error) ? sqlErrorOf(error) : error;
+    throw isShortage(error) ? sqlErrorOf(error) : error;
   }
 }

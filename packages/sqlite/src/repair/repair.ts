@@ -15,7 +15,7 @@ import { stopped } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { isCorruptionReport } from "../sql/errors.ts";
-import { isDiskFull } from "../wal/open-file.ts";
+import { isShortage } from "../wal/open-file.ts";
 import {
   checkFailed,
   corruptedAlone,
@@ -187,7 +187,7 @@ export class Repair {
     try {
       return await fetchPages(this.#parts, pageNumbers);
     } catch (error) {
-      if (isDiskFull(error)) return "obstructed";
+      if (isShortage(error)) return "obstructed";
       throw error;
     }
   }

@@ -3,7 +3,7 @@
 
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { isDiskFull, OpenFile } from "../wal/open-file.ts";
+import { isShortage, OpenFile } from "../wal/open-file.ts";
 
 type InFile = { readonly file: OpenFile; readonly position: number; readonly length: number };
 
@@ -30,7 +30,7 @@ export class Spool {
       this.#parts.push({ file, position: this.#sizeBytes, length: effects.length });
       this.#sizeBytes += effects.length;
     } catch (error) {
-      if (!isDiskFull(error)) throw error;
+      if (!isShortage(error)) throw error;
       this.#parts.push(Uint8Array.from(effects));
     }
   }

@@ -8,7 +8,7 @@ import { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock } from "@quorate/contracts";
-import { isDiskFull, OpenFile } from "../wal/open-file.ts";
+import { isShortage, OpenFile } from "../wal/open-file.ts";
 
 type Parts = {
   readonly directory: string;
@@ -66,7 +66,7 @@ export class FullDisk {
       return false;
     } catch (error) {
       // The next write of the engine reports any other error of the disk.
-      return isDiskFull(error);
+      return isShortage(error);
     }
   }
 }

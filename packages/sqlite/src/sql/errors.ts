@@ -1,8 +1,8 @@
 // The errors of statements. An error of SQLite keeps its extended result code, by name.
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
-import { copyError } from "@quorate/contracts/internal";
-import { isDiskFull } from "../wal/open-file.ts";
+import { copyError, descriptorRemedy, lacksDescriptor } from "@quorate/contracts/internal";
+import { isShortage } from "../wal/open-file.ts";
 import { nameOfResultCode } from "./result-codes.ts";
 
 /** `SQLITE_IOERR_SHMSIZE`: the index of the WAL could not grow. */
@@ -61,7 +61,7 @@ export function sqlErrorOf(cause: unknown): QuorateError {
   if (cause instanceof QuorateError || isQuorateError(cause)) return cause;
   const { errcode = 1 }: { readonly errcode?: number } = Object(cause);
   const isOfSqlite = codeOf(cause) === "ERR_SQLITE_ERROR";
-  if (isDiskFull(cause) || errcode === INDEX_CANNOT_GROW) return diskFull(cause);
+  if (isShortage(cause) || errcode === INDEX_CANNOT_GROW) return diskFull(cause);
   const code = nameOfResultCode(isOfSqlite ? errcode : 1);
   const message = messageOf(cause);
   return new QuorateError({
@@ -101,14 +101,16 @@ function hintOf(code: string, message: string): string {
   return hints[primaryCodeOf(code)] ?? "correct the statement or its values";
 }
 
-/** Gives every full disk the error that SQLite reports for a full WAL. */
+/** Gives every shortage the error that SQLite reports for a full WAL. */
 function diskFull(cause: unknown): QuorateError {
   const code = "SQLITE_FULL";
-  const message = "database or disk is full";
+  const { message, hint } = lacksDescriptor(cause)
+    ? { message: `no file descriptor is free: ${codeOf(cause)}`, hint: descriptorRemedy }
+    : { message: "database or disk is full", hint: fullHint };
   return new QuorateError({
     code,
     message,
-    hint: fullHint,
+    hint,
     details: { errcode: 13 },
     cause,
     outcome: "none",

@@ -64,6 +64,7 @@ const MIN_CHECKPOINT_FRAMES = 256;
 const MAX_RESULT_BYTES = 16 * 2 ** 20;
 /** The pause before the next checkpoint, after the disk had no space for one. */
 const RETRY_WHEN_FULL_MS = 10_000;
+const CHECK_FILES_EVERY_MS = 1000;
 
 export class DatabaseEngine extends SqlEngine {
   readonly monitor: DatabaseMonitor;
@@ -83,6 +84,7 @@ export class DatabaseEngine extends SqlEngine {
   #store: SnapshotStore | undefined;
   #isCheckpointRequested = false;
   #cancelRetry = (): void => {};
+  #cancelFileCheck = (): void => {};
 
   constructor(settings: DatabaseSettings) {
     const longWork = new LongWork(settings.clock);
@@ -106,7 +108,9 @@ export class DatabaseEngine extends SqlEngine {
       onCorruption: (pageNumber) => {
         void this.#started.promise.then(() => this.repair.onCorruption(pageNumber));
       },
-      onFileLost: (loss) => void this.#started.promise.then((node) => node.raft.fail(loss)),
+      onFileLost: (file) =>
+        void this.#started.promise.then((node) => node.raft.reportLostFile(file)),
+      onForeignWriter: (cause) => void this.#started.promise.then((node) => node.raft.fail(cause)),
       onWaitingForSpace: () => this.#fullDisk.onWriteFailed(),
       onSqlError: (code) => {
         if (mayBeForLackOfSpace(code)) this.#fullDisk.onWriteFailed();
@@ -186,6 +190,7 @@ export class DatabaseEngine extends SqlEngine {
       unsubscribe();
       holderWatch.close();
       this.#cancelRetry();
+      this.#cancelFileCheck();
       this.#fullDisk.close();
       this.close();
     };
@@ -194,6 +199,7 @@ export class DatabaseEngine extends SqlEngine {
     this.start();
     this.#node = node;
     this.#space.start(node);
+    if (!node.signal.aborted) this.#watchFiles(node);
     const checkpoint = () => void this.#checkpoint("now");
     this.#repair = new Repair({ ...this.#settings, node, engine: this, checkpoint });
     node.beforeClose(() => checkpointBeforeLeaving(node, this));
@@ -214,6 +220,17 @@ export class DatabaseEngine extends SqlEngine {
     return reader;
   }
 
+  #watchFiles(node: DatabaseNode): void {
+    const lost = this.findLostFile();
+    if (lost !== undefined) {
+      node.raft.reportLostFile(lost);
+      return;
+    }
+    const { clock } = this.#settings;
+    const dueMs = clock.now() + CHECK_FILES_EVERY_MS;
+    this.#cancelFileCheck = clock.schedule(dueMs, () => this.#watchFiles(node));
+  }
+
   async #checkpoint(when: "now" | "ifDue" = "ifDue"): Promise<void> {
     if (this.#isCheckpointRequested) return;
     this.#isCheckpointRequested = true;
@@ -232,6 +249,8 @@ export class DatabaseEngine extends SqlEngine {
 
   /** A full disk only postpones the checkpoint. Every other error of the store stops the node. */
   #onCheckpointFailed(node: DatabaseNode, cause: unknown): void {
+    // The node reports lost files itself, and must keep running.
+    if (codeOf(cause) === "QUORATE_STORAGE_LOST") return;
     const { clock } = this.#settings;
     const message = `the checkpoint of the database has failed: ${messageOf(cause)}`;
     if (codeOf(cause) !== "QUORATE_STORAGE_FULL") {

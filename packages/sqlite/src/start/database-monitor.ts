@@ -62,12 +62,16 @@ export class DatabaseMonitor {
     }
     const code = "QUORATE_STORAGE_FULL";
     if (this.#engine.isWaitingForSpace) {
-      const detail = "the disk of the database is full, so this node applies no further writes";
+      const detail =
+        "the disk of the database is full, or no file descriptor is free, " +
+        "so this node applies no further writes";
       yield { code, detail, rejectsWrites: true };
     }
     // A checkpoint that is not due is not repeated, so its failure would be reported forever.
     if (this.#isCheckpointPostponed && this.#engine.isCheckpointDue) {
-      const detail = "the disk has no space for a checkpoint, so the log and the WAL grow";
+      const detail =
+        "the disk has no space for a checkpoint, or no file descriptor is free, " +
+        "so the log and the WAL grow";
       yield { code, detail };
     }
     if (this.notCreated !== undefined && !this.#engine.summary.catalog.isCreated) {

@@ -1,7 +1,7 @@
 // Completes the database file when a node closes. People copy or open that file after a stop, and
 // would silently miss the writes that are only in the log.
 
-import { messageOf, QuorateError } from "@quorate/contracts";
+import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
@@ -39,6 +39,8 @@ async function checkpoint(node: DatabaseNode, engine: SqlEngine): Promise<boolea
     if (engine.isSuspended) throw new Error("it may be corrupted");
     return (await node.raft.takeSnapshot()) !== undefined;
   } catch (cause) {
+    // The advice to keep the directory would contradict the remedy for lost files.
+    if (codeOf(cause) === "QUORATE_STORAGE_LOST") return false;
     node.reportIncident(conditionOf(incomplete(cause)));
     return false;
   }

@@ -23,7 +23,11 @@ import {
   writeRejected,
 } from "@quorate/contracts/adapter-kit";
 import { isInUse, serialQueue } from "@quorate/contracts/internal";
-import { type FileSystem, nodeFileSystem } from "@quorate/storage-file/internal";
+import {
+  type FileSystem,
+  nodeFileSystem,
+  waitingForDescriptors,
+} from "@quorate/storage-file/internal";
 import type { StreamHeader } from "../pages/page-stream.ts";
 import { beginCheckpoint } from "./checkpoint.ts";
 import type { StoreDirectory } from "./directory.ts";
@@ -78,9 +82,10 @@ class DatabaseStore implements SnapshotStore {
   #checkpointId: number | undefined;
 
   constructor(place: StoreDirectory, wrapped: SnapshotStore) {
-    this.#place = place;
     this.#wrapped = wrapped;
     this.#lifecycle = new StoreLifecycle(place.directory);
+    const fileSystem = waitingForDescriptors(place.fileSystem, this.#lifecycle.signal);
+    this.#place = { ...place, fileSystem };
   }
 
   async load(): Promise<StoredSnapshot | undefined> {
@@ -119,6 +124,11 @@ class DatabaseStore implements SnapshotStore {
       this.#streams.add(stream);
       return this.#reader(stream, () => this.#streams.delete(stream));
     });
+  }
+
+  /** The engine checks the files of the database, because it also removes them. */
+  findLostFile(): string | undefined {
+    return this.#wrapped.findLostFile?.();
   }
 
   async close(): Promise<void> {

@@ -7,10 +7,14 @@
 // So SQLite opens the file through a hard link, which is removed at once. It makes no checkpoint of
 // a file that has moved, and other programs do not find a WAL that is named after the link.
 
-import { linkSync, rmSync } from "node:fs";
+import { closeSync, linkSync, openSync, rmSync, statSync } from "node:fs";
+import { devNull } from "node:os";
 import { join } from "node:path";
 import type { DatabaseSync, DatabaseSyncOptions } from "node:sqlite";
 import { QuorateError } from "@quorate/contracts";
+import { StoreFiles } from "@quorate/contracts/adapter-kit";
+import { lacksDescriptor } from "@quorate/contracts/internal";
+import { storageLost } from "@quorate/raft/internal";
 import { checksumsPath, databasePath, type FilesName } from "../pages/file-names.ts";
 import { CHECKSUM_BYTES, PAGE_BYTES } from "../pages/page.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
@@ -38,14 +42,15 @@ export class DatabaseFiles {
   #wal: OpenFile;
   readonly #checksum = Buffer.alloc(CHECKSUM_BYTES);
   readonly #opened: { close(): void }[] = [];
-  readonly #onLost: ((error: QuorateError) => void) | undefined;
+  readonly #inPlace = new StoreFiles(statSync);
+  readonly #onLost: ((file: string) => void) | undefined;
 
   /**
    * Begins with an empty WAL. The log of Raft has everything after the last checkpoint. `onLost`
-   * receives the error of `checkInPlace`, and must stop the node. Another process needs another
+   * receives the path of a file that `checkInPlace` misses. Another process needs another
    * `linkName`, because the WAL is named after it.
    */
-  constructor(name: FilesName, onLost?: (error: QuorateError) => void, linkName = "open") {
+  constructor(name: FilesName, onLost?: (file: string) => void, linkName = "open") {
     this.name = name;
     this.#onLost = onLost;
     this.#link = join(name.directory, linkName);
@@ -64,6 +69,8 @@ export class DatabaseFiles {
       this.index = this.#own(new WalIndex(`${this.#link}-shm`));
       // SQLite has used the index of an older connection, which no header of this node would reach.
       if (this.index.file.stats.size === 0) throw stillOpen(databasePath(name));
+      const files = [this.#database, this.#checksums, this.#wal, this.index.file];
+      for (const { path } of files) this.#inPlace.add(path);
     } catch (error) {
       this.close();
       throw error;
@@ -84,9 +91,11 @@ export class DatabaseFiles {
    * private. Those connections must be read-only, and the caller must add no frames.
    */
   borrowWal(path: string): void {
+    this.#inPlace.forget(this.#wal.path);
     rmSync(this.#wal.path);
     linkSync(path, this.#wal.path);
     this.#wal = this.#own(new OpenFile(this.#wal.path, "existing"));
+    this.#inPlace.add(this.#wal.path);
   }
 
   /** Opens a connection. The caller closes it before these files. */
@@ -96,19 +105,22 @@ export class DatabaseFiles {
   }
 
   /**
-   * Throws `QUORATE_STORAGE_FAILED` if another program has removed or replaced one of the files.
+   * Throws `QUORATE_STORAGE_LOST` if another program has removed or replaced one of the files.
    *
    * A new connection opens the files by name. So it would write to another WAL than the engine
    * reads, and a leader would replicate wrong pages with matching checksums. A checkpoint would go
    * to a file that the next start does not find.
    */
   checkInPlace(): void {
-    const files = [this.#database, this.#checksums, this.#wal, this.index.file];
-    const lost = files.find((file) => !file.isAtPath);
+    const lost = this.findLost();
     if (lost === undefined) return;
-    const error = fileLost(lost.path);
-    this.#onLost?.(error);
-    throw error;
+    this.#onLost?.(lost);
+    throw storageLost(lost);
+  }
+
+  /** Returns the path of an open file that another program has removed or replaced. */
+  findLost(): string | undefined {
+    return this.#opened.length === 0 ? undefined : this.#inPlace.findLost();
   }
 
   #connect(options: DatabaseSyncOptions, prepare: typeof openWal): DatabaseSync {
@@ -214,9 +226,10 @@ export function connectThrough(
     prepare(connection);
     return connection;
   } catch (error) {
+    const cause = withRealCause(error);
     rmSync(link);
     connection?.close();
-    throw error;
+    throw cause;
   } finally {
     rmSync(link, { force: true });
   }
@@ -258,13 +271,15 @@ function openWalDespiteCorruption(connection: DatabaseSync): void {
   }
 }
 
-function fileLost(file: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_STORAGE_FAILED",
-    message: `${file} was removed or replaced while this node was running`,
-    hint: "keep other programs away from the data directory, and start this node again",
-    details: { file },
-  });
+/** SQLite reports a lack of file descriptors as SQLITE_CANTOPEN, like any other cause. */
+function withRealCause(error: unknown): unknown {
+  if (sqlErrorOf(error).code !== "SQLITE_CANTOPEN") return error;
+  try {
+    closeSync(openSync(devNull, "r"));
+  } catch (cause) {
+    if (lacksDescriptor(cause)) return cause;
+  }
+  return error;
 }
 
 function stillOpen(file: string): QuorateError {

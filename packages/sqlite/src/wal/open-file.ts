@@ -8,10 +8,10 @@ import {
   openSync,
   readSync,
   type Stats,
-  statSync,
   writeSync,
 } from "node:fs";
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { lacksDescriptor } from "@quorate/contracts/internal";
 
 /** Other users of the machine must not read the data of a cluster. */
 const PRIVATE_PERMISSIONS = 0o600;
@@ -24,12 +24,6 @@ export class OpenFile {
   constructor(path: string, mode: "existing" | "create") {
     this.path = path;
     this.#descriptor = openSync(path, mode === "create" ? "w+" : "r+", PRIVATE_PERMISSIONS);
-  }
-
-  /** False if the file was removed, moved or replaced since it was opened. */
-  get isAtPath(): boolean {
-    const found = statSync(this.path, { bigint: true, throwIfNoEntry: false });
-    return found?.ino === fstatSync(this.#open, { bigint: true }).ino;
   }
 
   get stats(): Stats {
@@ -71,7 +65,7 @@ export class OpenFile {
   }
 }
 
-/** Returns true for the error of a write to a full disk. */
-export function isDiskFull(error: unknown): boolean {
-  return codeOf(error) === "ENOSPC" || codeOf(error) === "EDQUOT";
+/** Returns true for the error of a full disk, or of a lack of file descriptors. */
+export function isShortage(error: unknown): boolean {
+  return codeOf(error) === "ENOSPC" || codeOf(error) === "EDQUOT" || lacksDescriptor(error);
 }

@@ -18,14 +18,14 @@ function replaceByCopy(path: string): void {
   renameSync(`${path}.copy`, path);
 }
 
-function failureOf({ node }: Database, name: string) {
-  const detail = expect.stringContaining(`${name} was removed or replaced`);
-  return { type: "failed", member: node.id, code: "QUORATE_STORAGE_FAILED", detail };
+function lossOf({ node }: Database, name: string) {
+  const detail = expect.stringContaining(`${name} was deleted, moved or replaced`);
+  return { type: "condition", member: node.id, code: "QUORATE_STORAGE_LOST", detail };
 }
 
 describe("a running node", () => {
   it.each(["open-wal", "open-shm", "database-0.sqlite"])(
-    "stops before it writes as the leader without its file %s",
+    "hands over before it writes as the leader without its file %s",
     async (name) => {
       const cluster = await VirtualCluster.start(steps);
       await cluster.settle(cluster.leader.node.raft.transferLeadership());
@@ -34,7 +34,7 @@ describe("a running node", () => {
 
       await cluster.settle(follower.sql`insert into orders values ('milk')`);
 
-      expect(cluster.problems.splice(0)).toMatchObject([failureOf(leader, name)]);
+      expect(cluster.problems.splice(0)).toMatchObject([lossOf(leader, name)]);
       await cluster.crash(leader.node.id);
       const rows = await cluster.settle(follower.sql`select item from orders`);
       expect(rows).toEqual([{ item: "tea" }, { item: "milk" }]);
@@ -43,15 +43,16 @@ describe("a running node", () => {
   );
 
   it.each(["database-0.sqlite", "database-0.checksums"])(
-    "stops before it writes a checkpoint that the replaced file %s would lack",
+    "writes no checkpoint that the replaced file %s would lack",
     async (name) => {
       const cluster = await VirtualCluster.start(steps);
       const { follower } = cluster;
       replaceByCopy(pathOf(follower, name));
 
       await expect(cluster.settle(follower.node.takeSnapshot())).rejects.toThrow(name);
+      await cluster.clock.run(10);
 
-      expect(cluster.problems.splice(0)).toMatchObject([failureOf(follower, name)]);
+      expect(cluster.problems.splice(0)).toMatchObject([lossOf(follower, name)]);
       await cluster.crash(follower.node.id);
       await cluster.settle(cluster.start(follower.node.id));
       await expectEqualFiles(cluster);

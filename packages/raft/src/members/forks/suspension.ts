@@ -1,9 +1,12 @@
 // Keeps a node from serving while a second history could be served beside its own: by a copy of its
-// store (copies.ts), or by another cluster (rivals.ts).
+// store (copies.ts), or by another cluster (rivals.ts). A node whose files are lost
+// (driver/lost-files.ts) is suspended too, until it stops.
 //
 // A suspended node neither leads nor follows. So every entrance rejects writes, locks expire, and
 // the readiness probe fails. Its data does not change, and it continues when the danger has ended.
 
+import type { QuorateError } from "@quorate/contracts";
+import { conditionOf } from "@quorate/contracts/internal";
 import { votersOf } from "@quorate/core/internal";
 import type { Condition } from "../../api.ts";
 import { copyOfMember } from "../../errors.ts";
@@ -27,6 +30,7 @@ export class Suspension {
   readonly #dependencies: Dependencies;
   readonly #copies: Copies;
   #rivals: readonly Contact[] = [];
+  #loss: Condition | undefined;
   #isSuspended = false;
   #isMuted: boolean;
   /** True once this process may have sent an announcement. */
@@ -67,7 +71,12 @@ export class Suspension {
     if (addresses.length > 0) {
       conditions.push(copies({ id, isSuspended: this.#isMuted }, addresses));
     }
+    if (this.#loss !== undefined) conditions.push(this.#loss);
     return conditions;
+  }
+
+  onFilesLost(loss: QuorateError): void {
+    this.#loss = { ...conditionOf(loss), rejectsWrites: true };
   }
 
   onListening(): void {
@@ -87,7 +96,7 @@ export class Suspension {
 
     this.#rivals = this.#findRivals(nowMs);
     const mayHaveRival = this.#rivals.length > 0 || (isStarting && this.#awaitsReplies());
-    const isSuspended = this.#isMuted || mayHaveRival;
+    const isSuspended = this.#isMuted || mayHaveRival || this.#yieldsAfterLoss();
     if (!isSuspended) this.#firstLookMs = 0;
     if (isSuspended !== this.#isSuspended) this.#change(isSuspended, nowMs);
   }
@@ -104,6 +113,13 @@ export class Suspension {
     if (originalAt === undefined || this.#hasSpoken) return;
     notebook.changeAtOnce({ ...notebook.latest, originalAt });
     throw copyOfMember(originalAt);
+  }
+
+  /** No node can take over from the only voter, so it continues to serve reads and backups. */
+  #yieldsAfterLoss(): boolean {
+    if (this.#loss === undefined) return false;
+    const { raft } = this.#dependencies.loop;
+    return !raft.isLeader || votersOf(raft.latestConfiguration.configuration).length > 1;
   }
 
   #findRivals(nowMs: number): readonly Contact[] {

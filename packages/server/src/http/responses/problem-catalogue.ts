@@ -49,6 +49,7 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_TOO_LARGE: known(413, "Split the value: bodies are limited to 1 MiB."),
   QUORATE_STORAGE_FAILED: known(503),
   QUORATE_STORAGE_FULL: known(503),
+  QUORATE_STORAGE_LOST: known(503),
   QUORATE_CLOSED: known(503),
   QUORATE_CLUSTER_MISMATCH: known(503),
   QUORATE_STORE_OUTDATED: known(503),

@@ -97,7 +97,7 @@ function writeReasons(
   { node: { raft } }: Service,
   leaderRejections: readonly string[],
 ): readonly string[] {
-  const own = "the disk has hardly any space left, so the node takes no writes; free some";
+  const own = "disk space or file descriptors are used up, so the node takes no writes; free some";
   return raft.currentStatus().isDiskLow
     ? [own]
     : leaderRejections.map((cause) => `writes are rejected: ${cause}`);

@@ -1,0 +1,34 @@
+// Reads the whole committed version through the open files, without a checkpoint. This still works
+// after those files were deleted, and is then the only way to save the database.
+
+import { QuorateError } from "@quorate/contracts";
+import { checksumOf, PAGE_BYTES } from "../pages/page.ts";
+import { encodeRecord } from "../pages/page-stream.ts";
+import type { Versions } from "./versions.ts";
+
+const PAGES_PER_BATCH = 256;
+
+/** Yields the records of all pages, in batches. Throws `QUORATE_BUSY` if the version changes. */
+export function* committedRecords(versions: Versions): Generator<Uint8Array> {
+  const { pageCount, hash } = versions.committed.summary;
+  for (let done = 0; done < pageCount; done += PAGES_PER_BATCH) {
+    if (versions.committed.summary.hash !== hash) {
+      const message = "this node is still applying its last entries";
+      throw new QuorateError({ code: "QUORATE_BUSY", message, hint: "retry after a moment" });
+    }
+    const length = Math.min(PAGES_PER_BATCH, pageCount - done);
+    yield Buffer.concat(Array.from({ length }, (_, at) => readRecord(versions, done + at + 1)));
+  }
+}
+
+function readRecord(versions: Versions, pageNumber: number): Uint8Array {
+  const version = versions.findCommitted(pageNumber);
+  const page = new Uint8Array(PAGE_BYTES);
+  if (version !== undefined) versions.files.read(version, page);
+  if (version?.checksum === checksumOf(page)) return encodeRecord({ ...version, page });
+  throw new QuorateError({
+    code: "QUORATE_SNAPSHOT_CORRUPT",
+    message: `page ${pageNumber} of the database does not match its checksum`,
+    hint: "save the data of another node, or restore a backup",
+  });
+}
