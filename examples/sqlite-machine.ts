@@ -18,7 +18,7 @@ import {
   type SnapshotWriter,
   type StoredSnapshot,
 } from "@quorate/contracts";
-import { crc32 } from "@quorate/contracts/adapter-kit";
+import { crc32, StoreFiles } from "@quorate/contracts/adapter-kit";
 
 /**
  * Creates the initial state, so it must never change. Change the schema later with a command.
@@ -74,6 +74,7 @@ class DatabaseStore implements SnapshotStore {
   /** A complete database of the leader that is not installed yet. */
   readonly #receivedFile: string;
   readonly #temporaryDirectory: string;
+  readonly #files = new StoreFiles(fs.statSync);
   #database: DatabaseSync | undefined;
   #latest: { readonly snapshot: StoredSnapshot; readonly file: string } | undefined;
 
@@ -172,6 +173,10 @@ class DatabaseStore implements SnapshotStore {
     };
   }
 
+  findLostFile(): string | undefined {
+    return this.#files.findLost();
+  }
+
   async close(): Promise<void> {
     this.#closeDatabase();
   }
@@ -195,10 +200,12 @@ class DatabaseStore implements SnapshotStore {
       pragma synchronous = full;
       create table if not exists raft (id integer primary key, snapshot text);
       begin immediate`);
+    this.#files.add(this.#liveFile);
   }
 
   /** Discards the open transaction. */
   #closeDatabase(): void {
+    this.#files.forget(this.#liveFile);
     this.#database?.close();
     this.#database = undefined;
   }

@@ -34,6 +34,7 @@ export {
   outcomeUnknown,
   readTimeout,
   stopped,
+  storageLost,
   tooOld,
 } from "./errors.ts";
 export { isInPlace, untilInPlace } from "./members/changes/readiness.ts";

@@ -50,9 +50,13 @@ export async function* takeSnapshots(cli: Cli): AsyncIterable<TakenSnapshot> {
 }
 
 /** Writes the snapshot of the first node that returns a complete snapshot. */
-export async function saveSnapshot(cli: Cli, file: string): Promise<Saved> {
+export async function saveSnapshot(
+  cli: Cli,
+  file: string,
+  { isStale = false }: { readonly isStale?: boolean } = {},
+): Promise<Saved> {
   // With `forward`, a follower responds too, which spares the leader.
-  const path = `${SNAPSHOT_PATH}?forward=true`;
+  const path = `${SNAPSHOT_PATH}?${isStale ? "consistency=stale" : "forward=true"}`;
   const problems: QuorateError[] = [];
   for (const endpoint of await skipHungEndpoints(cli)) {
     let response: Response | undefined;
@@ -73,7 +77,9 @@ export async function saveSnapshot(cli: Cli, file: string): Promise<Saved> {
   const message = `No node returned a snapshot. ${reasons.join(" ")}`;
   // The error of a node, such as a missing leader, explains more than an endpoint that is down.
   const reported = problems.find(({ code }) => code !== "QUORATE_UNREACHABLE");
-  const hint = "Check that the nodes are running and that there is a leader.";
+  const hint =
+    "Check that the nodes are running and that there is a leader. " +
+    "Without a leader, quorate snapshot save FILE --stale saves what one node has.";
   throw new QuorateError({
     code: reported?.code ?? "QUORATE_UNREACHABLE",
     reason: reasonOf(reported),

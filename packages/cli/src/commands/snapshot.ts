@@ -23,8 +23,9 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
 
   addClusterOptions(snapshot.command("save <file>"))
     .description("save the whole state to a file, with every acknowledged write")
-    .action(async (file: string) => {
-      const saved = await saveSnapshot(cli, file);
+    .option("--stale", "save what one node has, even without a leader; writes may be missing")
+    .action(async (file: string, { stale }: { readonly stale?: true }) => {
+      const saved = await saveSnapshot(cli, file, { isStale: stale === true });
       const text = `${describeSaved({ file, ...saved })}, from ${saved.from}\n`;
       cli.report({ file, ...saved }, text, isStandardOutput(file) ? "stderr" : "stdout");
     });

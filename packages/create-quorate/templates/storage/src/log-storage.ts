@@ -4,6 +4,7 @@
 // This file only reads and writes the disk. `createLogStorage` keeps the log in memory, orders the
 // calls, validates them and creates the errors.
 
+import { statSync } from "node:fs";
 import { type FileHandle, mkdir, open, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { type LogStorage, QuorateError } from "@quorate/contracts";
@@ -14,6 +15,8 @@ import {
   emptyLog,
   logCorrupt,
   markerFileName,
+  StoreFiles,
+  whenDescriptorIsFree,
 } from "@quorate/contracts/adapter-kit";
 import type { LogChange, LogContent } from "@quorate/contracts/adapter-kit";
 import { checksumOf, readIfPresent, replaceFile, sync } from "./disk.ts";
@@ -27,6 +30,9 @@ export function journalLogStorage(directory: string): LogStorage {
   const path = join(directory, markerFileName(kind));
   // Without this count, a file that was cut off later would look like an interrupted write.
   const countPath = join(directory, "lines-at-close");
+  const files = new StoreFiles(statSync);
+  // Even `close` waits for a write that lacks a file descriptor.
+  const neverAborted = new AbortController().signal;
   let lock: Lock | undefined;
   let file: FileHandle | undefined;
   let lineCount = 1;
@@ -38,9 +44,11 @@ export function journalLogStorage(directory: string): LogStorage {
     await file?.close();
     // After a failure below, `close` must not store the count of the old file.
     file = undefined;
-    await replaceFile(path, Buffer.concat(lines));
+    files.forget(path);
+    await whenDescriptorIsFree(() => replaceFile(path, Buffer.concat(lines)), neverAborted);
+    files.add(path);
     lineCount = lines.length;
-    file = await open(path, "a", 0o600);
+    file = await whenDescriptorIsFree(() => open(path, "a", 0o600), neverAborted);
   }
 
   return createLogStorage({
@@ -57,7 +65,8 @@ export function journalLogStorage(directory: string): LogStorage {
     },
     async store(changes, content) {
       if (file === undefined) return;
-      if (changes.some((change) => "compact" in change)) {
+      // A rewrite would hide that the file is lost.
+      if (changes.some((change) => "compact" in change) && files.findLost() === undefined) {
         await rewrite(content);
         return;
       }
@@ -66,6 +75,8 @@ export function journalLogStorage(directory: string): LogStorage {
       await sync(file.fd);
       lineCount += 1;
     },
+    // Writes to a deleted file succeed, so the node must ask.
+    findLostFile: () => files.findLost(),
     async close() {
       try {
         await file?.close();
