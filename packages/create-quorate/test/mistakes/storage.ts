@@ -4,7 +4,8 @@ import { DISK, KILL, type Mistake, SYNC } from "./mistake.ts";
 
 const LOG = "src/log-storage.ts";
 const APPEND = "await file.appendFile(lineOf(changes));";
-const REPLACE = "await replaceFile(path, Buffer.concat(lines));";
+const REPLACE =
+  "await whenDescriptorIsFree(() => replaceFile(path, Buffer.concat(lines)), neverAborted);";
 const LOG_SYNC = "await sync(file.fd);";
 
 export const storageMistakes: readonly Mistake[] = [
@@ -135,7 +136,7 @@ export const storageMistakes: readonly Mistake[] = [
         const isLarge = old !== undefined && (await old.stat()).size > 2 ** 20;
         if (!isLarge) await old?.close(); //`,
       ],
-      [LOG, "file = await open(", "file = isLarge ? old : await open("],
+      [LOG, "file = await when", "file = isLarge ? old : await when"],
     ],
     law: "a log of megabytes",
     rule: "keeps the later writes",
