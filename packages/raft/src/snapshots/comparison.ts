@@ -123,7 +123,7 @@ function snapshotsDiffer(index: number, groups: ReadonlyMap<string, readonly Nod
     hint:
       "Let apply use no clock, random numbers or other input besides its commands, and let " +
       "snapshot and restore cover the whole state. Without a snapshot store, the machine must " +
-      'start empty. To repair the nodes, follow "When the states differ" in the guide on state ' +
+      'start empty. Before any restart, read "When the states differ" in the guide on state ' +
       "machines. If only the bytes differ, sort them, or set compareSnapshots to false",
   };
 }
