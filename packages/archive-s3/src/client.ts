@@ -4,6 +4,9 @@
 import type { S3 } from "@aws-sdk/client-s3";
 import type { S3ArchiveOptions } from "./options.ts";
 
+/** The SDK would remember a failed read of its credentials file until the process ends. */
+const credentialFileOptions = { ignoreCache: true };
+
 export async function createClient(options: S3ArchiveOptions): Promise<S3> {
   const sdk = await import("@aws-sdk/client-s3");
   const { env } = process;
@@ -13,6 +16,7 @@ export async function createClient(options: S3ArchiveOptions): Promise<S3> {
   const defaultRegion = (): string => env["AWS_DEFAULT_REGION"] || "us-east-1";
   const region = options.region ?? (await new sdk.S3().config.region().catch(defaultRegion));
   return new sdk.S3({
+    ...credentialFileOptions,
     region,
     ...(endpoint !== undefined && { endpoint }),
     // The SDK changes this object, so it gets a copy. It treats an empty token as none.

@@ -2,11 +2,14 @@
 // S3 that no local server produces.
 
 import { once } from "node:events";
+import { writeFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
+import { join } from "node:path";
 import { Readable } from "node:stream";
 import { inspect } from "node:util";
-import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { type S3ArchiveOptions, s3Archive } from "../src/index.ts";
 
 const MiB = 2 ** 20;
@@ -55,6 +58,21 @@ test.each([
     .catch((thrown: unknown) => thrown);
   expect(error).toMatchObject({ details: { reason }, hint: expect.stringContaining(remedy) });
   expect(inspect(error, { depth: 9 })).not.toContain("hunter2");
+});
+
+test("a credentials file that could not be read is read again", async () => {
+  const file = join(temporaryDirectory(), "credentials");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv("AWS_SHARED_CREDENTIALS_FILE", file);
+  vi.stubEnv("AWS_PROFILE", "shop");
+  vi.stubEnv("AWS_EC2_METADATA_DISABLED", "true");
+  const { archive, requests } = await serve(succeed, { credentials: undefined });
+  await expect(archive.delete("a")).rejects.toThrow("credentials");
+
+  writeFileSync(file, "[shop]\naws_access_key_id=late\naws_secret_access_key=hunter2\n");
+  await archive.delete("a");
+
+  expect(requests[0]?.headers.authorization).toContain("Credential=late/");
 });
 
 test("a download that breaks off is an error", async () => {
