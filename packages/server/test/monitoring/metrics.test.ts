@@ -1,7 +1,7 @@
 // The values that `GET /metrics` reports for real nodes.
 
 import { metricsOf } from "@quorate/raft";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { loadCertificate, scrape } from "../support/metrics.ts";
 import { dropped, VirtualCluster } from "../support/virtual-cluster.ts";
 
@@ -53,4 +53,17 @@ test("the leader counts the runs and the effect bytes of each command", async ()
   expect(valuesOf("n1", "quorate_command_runs_total")).toMatchObject([{ labels, value: 2 }]);
   expect(valuesOf("n1", "quorate_effect_bytes_total")).toMatchObject([{ labels, value }]);
   expect(valuesOf("n2", "quorate_effect_bytes_total")).toEqual([]);
+});
+
+test("without a free file descriptor, only the resident memory is missing", async () => {
+  await using cluster = await VirtualCluster.start();
+  using memoryUsage = vi.spyOn(process, "memoryUsage").mockImplementation(() => {
+    throw Object.assign(new Error("too many open files"), { code: "EMFILE" });
+  });
+  Object.assign(memoryUsage, { rss: memoryUsage });
+
+  const { text } = await cluster.get("n1", "/metrics");
+
+  expect(text).toMatch(/^nodejs_heap_size_used_bytes/m);
+  expect(text).not.toMatch(/^process_resident_memory_bytes/m);
 });

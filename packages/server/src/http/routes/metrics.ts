@@ -2,6 +2,7 @@
 //
 // The library of Prometheus is not used: it is CommonJS, and fails in a bundle of ES modules.
 
+import { getHeapStatistics } from "node:v8";
 import { type MetricTable, metricsOf, type MetricValues, type MonitoredNode } from "@quorate/raft";
 import { Hono } from "hono";
 import { operation } from "../operation.ts";
@@ -11,14 +12,14 @@ const processMetrics: MetricTable = {
     "CPU time, user and system",
     () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6,
   ],
-  process_resident_memory_bytes: ["Resident memory", () => process.memoryUsage.rss()],
+  process_resident_memory_bytes: ["Resident memory", residentBytes],
   process_start_time_seconds: [
     "Start of the process since 1970",
     () => performance.timeOrigin / 1000,
   ],
   nodejs_heap_size_used_bytes: [
     "Memory of JavaScript objects",
-    () => process.memoryUsage().heapUsed,
+    () => getHeapStatistics().used_heap_size,
   ],
 };
 
@@ -61,4 +62,13 @@ function quoted(text: string): string {
 
 function escaped(text: string): string {
   return text.replaceAll("\\", "\\\\").replaceAll("\n", "\\n");
+}
+
+/** On Linux this opens a file. A lack of file descriptors must not hide the other metrics. */
+function residentBytes(): number | undefined {
+  try {
+    return process.memoryUsage.rss();
+  } catch {
+    return undefined;
+  }
 }
