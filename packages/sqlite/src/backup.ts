@@ -11,6 +11,7 @@ import {
   QuorateError,
   type SnapshotReader,
 } from "@quorate/contracts";
+import type { NodeStatus } from "@quorate/raft";
 import { nodeFileSystem, type OpenFile } from "@quorate/storage-file/internal";
 import { PAGE_BYTES, setJournalMode } from "./pages/page.ts";
 import { decodeHeader, decodeRecord, HEADER_BYTES, RECORD_BYTES } from "./pages/page-stream.ts";
@@ -43,6 +44,13 @@ export async function writeBackup(
     await rm(unfinished, { force: true }).catch(() => {});
     throw isQuorateError(cause) ? cause : backupFailed(path, cause, signal);
   }
+}
+
+/** Such a node has every acknowledged write. It may never lead again, so it cannot catch up. */
+export function isAloneWithLostFiles({ id, configuration, conditions }: NodeStatus): boolean {
+  const { voters, outgoing = [] } = configuration;
+  const isAlone = voters.includes(id) && new Set([...voters, ...outgoing]).size === 1;
+  return isAlone && conditions.some(({ code }) => code === "QUORATE_STORAGE_LOST");
 }
 
 async function checkTarget(path: string, ownDirectory: string): Promise<void> {

@@ -10,7 +10,7 @@ import type { CallOptions } from "@quorate/raft";
 import { stopped } from "@quorate/raft/internal";
 import type { State, WatchOptions } from "@quorate/state";
 import { keySchema } from "@quorate/state/protocol";
-import { writeBackup } from "./backup.ts";
+import { isAloneWithLostFiles, writeBackup } from "./backup.ts";
 import type { Driver, ReadOptions } from "./calls/driver.ts";
 import { checkNotWithdrawn } from "./calls/nested-calls.ts";
 import type { OpenTransaction } from "./calls/open-transaction.ts";
@@ -273,7 +273,9 @@ export class Database<S extends State = State>
   async backup(path: string, options?: CallOptions): Promise<void> {
     checkArgument(schema.text, "path", path);
     checkArgument(bounds, "options", options);
-    await this.driver.catchUp(options).catch(rethrowAtCaller);
+    if (!isAloneWithLostFiles(this.node.raft.currentStatus())) {
+      await this.driver.catchUp(options).catch(rethrowAtCaller);
+    }
     const write = () => writeBackup(this.engine, path, options?.signal);
     const limits = this.driver.link.boundsOf(options ?? {});
     await this.engine.repair.whenIntact(write, limits).catch(rethrowAtCaller);

@@ -116,3 +116,21 @@ test.each<[string, (data: string) => void]>([
   },
   120_000,
 );
+
+test("a lone database is saved after a write in flight has cost it the leadership", async () => {
+  const data = temporaryDirectory();
+  const copy = join(temporaryDirectory(), "plain.sqlite");
+  await using db = await openDatabase({ data, storage: files(data, { segmentBytes: 8192 }) });
+  await db.migrate(["create table orders (picture)"]);
+  await db.sql`insert into orders values ('tea')`;
+
+  rmSync(data, { recursive: true, maxRetries: 5 });
+  // This write needs a new segment, so it never completes. It is rejected if the check comes first.
+  let isRejected = false;
+  db.sql`insert into orders values (randomblob(100000))`.catch(() => (isRejected = true));
+  await until(() => isRejected || db.node.raft.currentStatus().role !== "leader");
+
+  await db.backup(copy);
+  using plain = new DatabaseSync(copy);
+  expect(plain.prepare("select picture from orders").all()).toEqual([{ picture: "tea" }]);
+}, 120_000);
