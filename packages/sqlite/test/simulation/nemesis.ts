@@ -134,6 +134,8 @@ export class Nemesis {
     const world = this.#world;
     const { process, callers, consistency } = life;
     if (!process.isAlive || callers === undefined) return;
+    // An earlier suspension may still last. No code runs on a machine while its clocks stand still.
+    process.wake();
     await callers.run("read");
     if (!process.isAlive || !world.isFaulty) return;
     process.suspend({ isHidden: consistency === "linearizable" });
