@@ -206,9 +206,11 @@ test("RaftNode.start takes the same names and the same adapters", async () => {
     snapshot: () => new Uint8Array(0),
     restore: async () => {},
   };
-  const shared = { stateMachine, members: { a, b }, transport: tcp({ codec: jsonCodec() }) };
-  await using first = await RaftNode.start({ ...shared, id: "a", storage: files("a") });
-  await using _ = await RaftNode.start({ ...shared, id: "b", storage: files("b") });
-  await expect.poll(() => first.currentStatus().lastApplied).toBeGreaterThan(0);
-  expect(await first.takeSnapshot()).toBeDefined();
+  const shared = { members: { a, b }, transport: tcp({ codec: jsonCodec() }) };
+  const startAs = (id: string) =>
+    RaftNode.start({ ...shared, id, storage: files(id), stateMachine: { ...stateMachine } });
+  await using first = await startAs("a");
+  await using _ = await startAs("b");
+  // Only a stored snapshot lets the node compact its first entry.
+  await expect.poll(() => first.currentStatus().firstIndex).toBe(2);
 });
