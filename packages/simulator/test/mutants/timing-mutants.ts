@@ -4,7 +4,7 @@ import type { Mutant } from "./mutant.ts";
 export const timingMutants: readonly Mutant[] = [
   {
     name: "forgets its promise to a leader when its role or term changes",
-    faults: { hold: 600, transfer: 120, oneWay: 30, isolate: 30 },
+    faults: { transfer: 600, pause: 200, loss: 0.2, slowFlush: 0.3 },
     edits: [
       {
         file: "rules/election.ts",
