@@ -169,7 +169,7 @@ export type LogStorage = {
    * Returns the path of a file of this store that another program has deleted, moved or replaced.
    * The node then acknowledges nothing more, and reports `QUORATE_STORAGE_LOST`.
    *
-   * Called once a second, before each vote, and after a failure of the store. Must not throw.
+   * Called every 1 to 3 s, before each vote, and after a failure of the store. Must not throw.
    */
   findLostFile?(): string | undefined;
   /**

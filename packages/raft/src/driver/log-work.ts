@@ -40,7 +40,8 @@ export class LogWork {
 
   /** Starts the operations that the core requests, without waiting for any of them. */
   perform({ compactTo, write, logReads }: Ready): void {
-    const { storage, input, onStorageFailed: onError } = this.#loop;
+    const { clock, storage, input, onStorageFailed: onError } = this.#loop;
+    if (write !== undefined) this.#lostFiles.checkIfDue(clock.now(), "writing");
     // Votes are rare, so each of them can afford a check.
     if (write?.hardState !== undefined) this.#lostFiles.check();
     // The core holds back every vote and acknowledgement whose write does not complete.

@@ -9,23 +9,24 @@ import { storageLost } from "../errors.ts";
 
 type Store = Pick<LogStorage, "findLostFile">;
 
-const CHECK_EVERY_MS = 1000;
+/** An idle node acknowledges nothing, and frequent checks would be a tenth of its work. */
+const checkEveryMs = { writing: 1000, idle: 3000 };
 
 export class LostFiles {
   /** `QUORATE_STORAGE_LOST`. It stays even if the file returns, because writes were dropped. */
   error: QuorateError | undefined;
   #stores: readonly (Store | undefined)[];
   readonly #onLost: (error: QuorateError) => void;
-  #nextCheckMs = Number.NEGATIVE_INFINITY;
+  #checkedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(stores: readonly (Store | undefined)[], onLost: (error: QuorateError) => void) {
     this.#stores = stores;
     this.#onLost = onLost;
   }
 
-  tick(nowMs: number): void {
-    if (nowMs < this.#nextCheckMs) return;
-    this.#nextCheckMs = nowMs + CHECK_EVERY_MS;
+  checkIfDue(nowMs: number, activity: keyof typeof checkEveryMs): void {
+    if (nowMs < this.#checkedAtMs + checkEveryMs[activity]) return;
+    this.#checkedAtMs = nowMs;
     this.check();
   }
 

@@ -171,7 +171,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   /** Runs after inputs and at each deadline. An election begins here, with `tick`. */
   #turn(): void {
     const now = this.#loop.clock.now();
-    this.#lostFiles.tick(now);
+    this.#lostFiles.checkIfDue(now, "idle");
     // Messages go before timeouts. After a pause of this process the leader's heartbeats wait
     // here, and the other order would start a needless election.
     for (const message of this.#members.takeAdmitted(now)) {
@@ -342,7 +342,10 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       this.#writes?.failed(error);
       return Promise.reject(error);
     }
-    const caller = new Waiting<Proposed<Result>>(this.#loop.clock.now(), options, "unknown");
+    const now = this.#loop.clock.now();
+    // If only the disk write found the loss, this call would time out without its cause.
+    this.#lostFiles.checkIfDue(now, "writing");
+    const caller = new Waiting<Proposed<Result>>(now, options, "unknown");
     caller.operation = this.#writes;
     if (options?.forward === true && !this.#raft.isLeader) {
       this.#turns.scheduleTurn();

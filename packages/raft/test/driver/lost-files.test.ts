@@ -36,7 +36,7 @@ async function startCluster(size: number) {
 test("an idle lone node reports the loss, rejects commands, and serves reads", async () => {
   const { cluster, disks, leaderId, leader } = await startCluster(1);
   disks.lost.add(leaderId);
-  await cluster.clock.run(1500);
+  await cluster.clock.run(3500);
 
   expect(leader.currentStatus().conditions).toMatchObject([loss]);
   const rejection = await rejectionOf(leader.propose(word("late")));
@@ -46,10 +46,19 @@ test("an idle lone node reports the loss, rejects commands, and serves reads", a
   expect(await read).toMatchObject({ result: [], consistency: "linearizable" });
 });
 
+test("the first command after an idle second is rejected with the cause", async () => {
+  const { cluster, disks, leaderId, leader } = await startCluster(1);
+  disks.lost.add(leaderId);
+  await cluster.clock.run(1000);
+
+  const rejection = await cluster.clock.settle(rejectionOf(leader.propose(word("late"))));
+  expect(rejection).toMatchObject({ code: loss.code, outcome: "none" });
+});
+
 test("a leader leaves the leadership to its peers, and names the cause", async () => {
   const { cluster, disks, leaderId, followerId, leader } = await startCluster(3);
   disks.lost.add(leaderId);
-  await cluster.clock.run(3000);
+  await cluster.clock.run(5000);
 
   const write = cluster.node(followerId).propose(word("tea"), { forward: true });
   await cluster.clock.run(200);
