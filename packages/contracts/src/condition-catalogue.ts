@@ -58,6 +58,10 @@ export const conditionCatalogue: Readonly<Record<string, ErrorDescription>> = {
       "Make apply deterministic, and then replace the data of the wrong nodes. " +
       "If only the bytes differ, make snapshot deterministic, or set compareSnapshots to false.",
   },
+  QUORATE_SNAPSHOT_SLOW: {
+    title: "A snapshot of the state machine blocks its node for longer than an election timeout",
+    hint: "Give the machine the property zeroCopy, and let it make its chunks on demand.",
+  },
   QUORATE_PAGE_CORRUPT: {
     title: "A page of the database is corrupted, and is being repaired",
     hint: "Check the disk of this node.",

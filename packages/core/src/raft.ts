@@ -421,6 +421,11 @@ export class Raft {
     return this.#server.options;
   }
 
+  /** The latest term that this server knows. */
+  get term(): number {
+    return this.#server.term;
+  }
+
   /** True while this server is the leader of its term. A later term may have another leader. */
   get isLeader(): boolean {
     return this.#server.role.name === "leader";

@@ -7,6 +7,7 @@ export {
   storageSchema,
   transportSchema,
 } from "./driver/arguments.ts";
+export { decodeBundle } from "./driver/bundle-format.ts";
 export { checkCoreOptions } from "./driver/core-options.ts";
 export { Broadcast } from "./driver/events.ts";
 export { decodeJson, encodeJson } from "./driver/json.ts";

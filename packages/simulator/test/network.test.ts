@@ -3,7 +3,7 @@ import type { Message } from "@quorate/contracts";
 import { describe, expect, test } from "vitest";
 import { Network } from "../src/ports/network.ts";
 import { Process } from "../src/ports/process.ts";
-import { ChunkCounter, received } from "../src/ports/wire.ts";
+import { FaultCounter, received } from "../src/ports/wire.ts";
 import { nothingReached } from "../src/world/reached.ts";
 import { SeededRandom } from "../src/world/random.ts";
 import { World } from "../src/world/world.ts";
@@ -81,7 +81,7 @@ describe("the address book", () => {
 describe("snapshot chunks are counted", () => {
   test("when they are lost, and other messages are not", () => {
     const counters = { ...nothingReached };
-    const chunks = new ChunkCounter(counters);
+    const chunks = new FaultCounter(counters);
     chunks.lost(chunk(5, 0));
     chunks.lost({ type: "timeoutNow", from: "n1", to: "n2", term: 1 });
     expect(counters).toEqual({ ...nothingReached, chunksLost: 1 });
@@ -89,14 +89,14 @@ describe("snapshot chunks are counted", () => {
 
   test("when they come again", () => {
     const counters = { ...nothingReached };
-    const chunks = new ChunkCounter(counters);
+    const chunks = new FaultCounter(counters);
     for (const offset of [0, 10, 0]) chunks.arrived(chunk(5, offset));
     expect(counters.chunksDuplicated).toBe(1);
   });
 
   test("when a chunk of another snapshot interrupts a transfer, but not after its end", () => {
     const counters = { ...nothingReached };
-    const chunks = new ChunkCounter(counters);
+    const chunks = new FaultCounter(counters);
     for (const [index, offset] of [
       [5, 0],
       [6, 0],

@@ -119,6 +119,9 @@ QUORATE_SNAPSHOTS_NOT_COMPARED: >-
 QUORATE_SNAPSHOT_CORRUPT: the latest snapshot is incomplete
 QUORATE_SNAPSHOT_FAILED: >-
   the state machine could not make its snapshot: Invalid string length
+QUORATE_SNAPSHOT_SLOW: >-
+  a snapshot of the state machine has held up the calls of n1 for 420 ms. Only a machine with
+  zeroCopy can write its state in pieces
 QUORATE_SNAPSHOT_STALE: The latest snapshot, at index 9200, already includes index 4100.
 QUORATE_SQL_REJECTED: >-
   table() is not supported, because node:sqlite has no virtual tables in JavaScript

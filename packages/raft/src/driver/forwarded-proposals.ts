@@ -1,67 +1,66 @@
 // Lets a follower take a proposal, by sending its command to the leader. Thesis 6.2.
 //
-// The leader responds with the index at which it has committed the command. The result comes from
-// the follower's own `apply` of that index, so results need no encoding.
+// The commands of one turn share a call, as a bundle. The leader responds with the index at which
+// it has committed each command, or with its error: see bundle-server.ts. The result comes from the
+// follower's own `apply` of that index, so results need no encoding.
 //
-// A request is sent once, and is valid only in the term of its leader. A command has no identity by
+// A bundle is sent once, and is valid only in the term of its leader. A command has no identity by
 // which a leader could recognise a retry, so a second request could apply it twice.
 
-import type { CommittedCommand, QuorateError } from "@quorate/contracts";
-import { schema } from "@quorate/contracts/adapter-kit";
+import { type CommittedCommand, type Outcome, QuorateError } from "@quorate/contracts";
 import type { Entry, EntryId, NodeId, Ready } from "@quorate/core";
 import type { Condition, Proposed } from "../api.ts";
-import { busy, commandTooLarge, mayHaveRun, notLeader, outcomeUnknown } from "../errors.ts";
-import { respondWith, resultOf } from "./leader-response.ts";
+import { busy, commandTooLarge, notLeader, outcomeUnknown } from "../errors.ts";
+import {
+  bundledSize,
+  type CommandOutcome,
+  cutIntoBundles,
+  encodeBundle,
+  outcomesSchema,
+} from "./bundle-format.ts";
+import { resultOf } from "./leader-response.ts";
 import type { Loop } from "./loop.ts";
 import type { PeerCalls } from "./peer-calls.ts";
-import type { Proposal, Proposals } from "./proposals.ts";
+import type { Proposal } from "./proposal-queue.ts";
+import type { Proposals } from "./proposals.ts";
 import { deliver } from "./results.ts";
 import { SentCommands } from "./sent-commands.ts";
-import { Waiting } from "./waiting.ts";
+import type { Waiting } from "./waiting.ts";
 
 /** The node, as its forwarded proposals use it. */
 type Host<Result> = {
   readonly peerCalls: PeerCalls;
   readonly proposals: Proposals<Result>;
-  readonly propose: (proposal: Proposal<Result>) => void;
   readonly lastApplied: () => number;
-  readonly lastLedTerm: () => number | undefined;
   readonly conditions: () => readonly Condition[];
 };
 
-/** A proposal that waits for the leader's response. */
-type Sent<Result> = {
-  readonly caller: Waiting<Proposed<Result>>;
+/** Proposals for the leader of one term. */
+type Bundle<Result> = {
+  readonly proposals: Proposal<Result>[];
   readonly leaderId: NodeId;
   readonly term: number;
-  /** The entry will have a higher index than this. */
+  /** The entries will have higher indexes than this. */
   readonly afterIndex: number;
-  readonly checksum: number;
-  readonly cancellation: AbortController;
 };
 
-type Request = { readonly term: number; readonly timeoutMs: number; readonly data: Uint8Array };
-
-/** See `peer-calls.ts`. */
-const CALL_TYPE = 0x82;
-/** The type, and the term and the timeout as 64-bit floats. The command follows. */
-const HEADER_BYTES = 17;
 /** Half of a transport's usual queue. A full queue drops requests, with an unknown outcome. */
-const MAX_SENT_BYTES = 8 * 2 ** 20;
+const MAX_PENDING_BYTES = 8 * 2 ** 20;
+const MAX_PENDING = 10_000;
 /** Limits the results that one lost response can keep in memory. */
 const MAX_KEPT_RESULTS = 100_000;
-/** The most proposals of all followers that a leader has in progress. */
-const MAX_SERVING = 10_000;
 
-/** Both ends of the forwarding on one node: it sends as a follower, and responds as the leader. */
+/** The proposals of one follower, until the leader has responded to them. */
 export class ForwardedProposals<Result> {
   readonly #loop: Loop;
   readonly #host: Host<Result>;
-  /** The oldest comes first. */
-  readonly #sent = new Set<Sent<Result>>();
+  /** The proposals since the last turn. */
+  #unsent: Bundle<Result> | undefined;
+  /** The bundles without a response, oldest first, and the cancellations of their calls. */
+  readonly #sent = new Map<Bundle<Result>, AbortController>();
   readonly #sentCommands = new SentCommands();
-  #sentBytes = 0;
-  #serving = 0;
+  #size = 0;
+  #sizeBytes = 0;
   /**
    * The results of recent commands, by index. This node may apply a command before the leader's
    * response has told it whose command that is.
@@ -71,33 +70,37 @@ export class ForwardedProposals<Result> {
   constructor(loop: Loop, host: Host<Result>) {
     this.#loop = loop;
     this.#host = host;
-    host.peerCalls.handle(CALL_TYPE, (bytes) => respondWith(() => this.#serve(decode(bytes))));
   }
 
   get size(): number {
-    return this.#sent.size;
+    return this.#size;
   }
 
-  /** Sends a command to the leader. `data` is copied at once. */
-  send(data: Uint8Array, caller: Waiting<Proposed<Result>>): void {
-    const status = this.#loop.raft.status();
-    const { leaderId, term, commitIndex: afterIndex } = status;
-    // An empty node may still join another cluster, which has other entries at the same indexes.
-    // A removed node would never receive the entry.
-    if (leaderId === undefined || status.lastIndex === 0 || status.isRemoved) {
-      const conditions = this.#host.conditions();
-      caller.reject(notLeader({ ...status, leaderId: undefined, conditions }));
+  /** Keeps a proposal for {@link flush}, or rejects it. */
+  add(proposal: Proposal<Result>): void {
+    this.#loop.scheduleTurn();
+    try {
+      this.#unsent ??= this.#newBundle();
+      this.#checkSize(proposal.data.byteLength);
+    } catch (error) {
+      proposal.caller.reject(error);
       return;
     }
-    const rejection = this.#rejectionOfSize(data.byteLength);
-    if (rejection !== undefined) {
-      caller.reject(rejection);
-      return;
+    this.#unsent.proposals.push(proposal);
+    this.#size += 1;
+    this.#sizeBytes += bundledSize(proposal.data);
+  }
+
+  /** Sends the proposals since the last turn, except those that were aborted meanwhile. */
+  flush(): void {
+    const unsent = this.#unsent;
+    if (unsent === undefined) return;
+    this.#unsent = undefined;
+    this.#release(unsent.proposals.filter(({ caller }) => caller.isSettled));
+    const waiting = unsent.proposals.filter(({ caller }) => !caller.isSettled);
+    for (const proposals of cutIntoBundles(waiting, this.#loop.capacity)) {
+      void this.#exchange({ ...unsent, proposals });
     }
-    const checksum = this.#sentCommands.add(data, afterIndex);
-    const cancellation = new AbortController();
-    const sent = { caller, leaderId, term, afterIndex, checksum, cancellation };
-    void this.#exchange(sent, encode({ term, timeoutMs: caller.timeoutMs, data }));
   }
 
   /** True if the command may belong to a proposal whose index the leader has not reported yet. */
@@ -116,21 +119,23 @@ export class ForwardedProposals<Result> {
     for (const event of events) {
       if (event.type !== "leaderChanged") continue;
       const deadlineMs = nowMs + this.#loop.raft.status().contactTimeoutMs;
-      for (const { term, caller } of this.#sent) {
-        if (term < event.term) caller.deadlineMs = Math.min(caller.deadlineMs, deadlineMs);
+      const outdated = [...this.#sent.keys()].filter(({ term }) => term < event.term);
+      for (const { caller } of outdated.flatMap(({ proposals }) => proposals)) {
+        caller.deadlineMs = Math.min(caller.deadlineMs, deadlineMs);
       }
     }
   }
 
   /** Rejects the proposals whose deadline has passed, and drops the results that none can need. */
   expire(nowMs: number): void {
-    for (const { caller, leaderId, cancellation } of this.#sent) {
-      if (nowMs >= caller.deadlineMs) {
+    for (const [{ proposals, leaderId }, cancellation] of this.#sent) {
+      for (const { caller } of proposals) {
+        if (caller.isSettled || nowMs < caller.deadlineMs) continue;
         caller.reject(outcomeUnknown(`${leaderId} did not respond to a forwarded proposal`));
       }
-      if (caller.isSettled) cancellation.abort();
+      if (proposals.every(({ caller }) => caller.isSettled)) cancellation.abort();
     }
-    const [oldest] = this.#sent;
+    const [oldest] = this.#sent.keys();
     for (const index of this.#kept.keys()) {
       const mayBeNeeded = oldest !== undefined && index > oldest.afterIndex;
       if (mayBeNeeded && this.#kept.size <= MAX_KEPT_RESULTS) break;
@@ -138,35 +143,67 @@ export class ForwardedProposals<Result> {
     }
   }
 
-  rejectAll(error: () => Error): void {
-    for (const { caller } of this.#sent) caller.reject(error());
+  rejectAll(error: (outcome: Outcome) => Error): void {
+    for (const { caller } of this.#unsent?.proposals ?? []) caller.reject(error("none"));
+    for (const { proposals } of this.#sent.keys()) {
+      for (const { caller } of proposals) caller.reject(error("unknown"));
+    }
     this.#kept.clear();
   }
 
-  #rejectionOfSize(sizeBytes: number): QuorateError | undefined {
+  /** Throws if this node has no leader to which it may send commands. */
+  #newBundle(): Bundle<Result> {
+    const status = this.#loop.raft.status();
+    const { leaderId, term, commitIndex: afterIndex } = status;
+    // An empty node may still join another cluster, which has other entries at the same indexes.
+    // A removed node would never receive the entry.
+    if (leaderId === undefined || status.lastIndex === 0 || status.isRemoved) {
+      throw notLeader({ ...status, leaderId: undefined, conditions: this.#host.conditions() });
+    }
+    return { proposals: [], leaderId, term, afterIndex };
+  }
+
+  #checkSize(sizeBytes: number): void {
     const { raft, capacity } = this.#loop;
     const limitBytes = raft.options.limits.maxCommandBytes;
     if (sizeBytes > limitBytes) {
-      return commandTooLarge("command", { sizeBytes, limitBytes }, capacity.commandLimitCause);
+      throw commandTooLarge("command", { sizeBytes, limitBytes }, capacity.commandLimitCause);
     }
-    return this.#sentBytes >= MAX_SENT_BYTES ? busy("forwarded proposals") : undefined;
+    const isFull = this.#size >= MAX_PENDING || this.#sizeBytes >= MAX_PENDING_BYTES;
+    if (isFull) throw busy("forwarded proposals");
   }
 
-  async #exchange(sent: Sent<Result>, request: Uint8Array): Promise<void> {
-    const { caller, leaderId, term, cancellation } = sent;
-    this.#sent.add(sent);
-    this.#sentBytes += request.byteLength;
+  async #exchange(bundle: Bundle<Result>): Promise<void> {
+    const { proposals, leaderId, term, afterIndex } = bundle;
+    const commands = proposals.map(({ data, caller }) => ({ data, timeoutMs: caller.timeoutMs }));
+    const request = encodeBundle({ term, commands });
+    const checksums = commands.map(({ data }) => this.#sentCommands.add(data, afterIndex));
+    const cancellation = new AbortController();
+    this.#sent.set(bundle, cancellation);
     try {
-      const options = { timeoutMs: caller.timeoutMs, signal: cancellation.signal };
+      const timeoutMs = Math.max(...commands.map((command) => command.timeoutMs));
+      const options = { timeoutMs, signal: cancellation.signal };
       const response = await this.#host.peerCalls.call(leaderId, request, options);
-      const index = Number(resultOf(response, schema.count, leaderId));
-      this.#onCommitted({ index, term }, caller);
+      this.#onResponse(bundle, response);
     } catch (error) {
-      caller.reject(error);
+      for (const { caller } of proposals) caller.reject(error);
     }
-    this.#sentCommands.delete(sent.checksum);
-    this.#sent.delete(sent);
-    this.#sentBytes -= request.byteLength;
+    for (const checksum of checksums) this.#sentCommands.delete(checksum);
+    this.#sent.delete(bundle);
+    this.#release(proposals);
+  }
+
+  /** Throws if the leader has rejected the whole bundle, or if its response is invalid. */
+  #onResponse(bundle: Bundle<Result>, response: Uint8Array): void {
+    const { proposals, leaderId, term, afterIndex } = bundle;
+    const expected = outcomesSchema(proposals.length, afterIndex);
+    // The schema confirms the type, and an outcome for each proposal.
+    const outcomes = resultOf(response, expected, leaderId) as readonly CommandOutcome[];
+    for (const [position, { caller }] of proposals.entries()) {
+      const outcome = outcomes[position];
+      if (typeof outcome === "number") this.#onCommitted({ index: outcome, term }, caller);
+      if (typeof outcome === "object") caller.reject(new QuorateError(outcome));
+    }
   }
 
   #onCommitted(entry: EntryId, caller: Waiting<Proposed<Result>>): void {
@@ -183,39 +220,8 @@ export class ForwardedProposals<Result> {
     }
   }
 
-  /** Proposes the command of another node, and resolves with its index when it is committed. */
-  async #serve({ term, timeoutMs, data }: Request): Promise<number> {
-    const { raft, clock } = this.#loop;
-    if (term !== this.#host.lastLedTerm()) throw mayHaveRun(raft.options.id, term);
-    if (this.#serving >= MAX_SERVING) throw busy("forwarded proposals at the leader");
-    const caller = new Waiting<Proposed<Result>>(clock.now(), { timeoutMs }, "unknown");
-    this.#host.propose({ type: "proposal", data, caller, term });
-    this.#serving += 1;
-    try {
-      const { index } = await caller.promise;
-      return index;
-    } finally {
-      this.#serving -= 1;
-    }
+  #release(proposals: readonly Proposal<Result>[]): void {
+    this.#size -= proposals.length;
+    for (const { data } of proposals) this.#sizeBytes -= bundledSize(data);
   }
-}
-
-function encode({ term, timeoutMs, data }: Request): Uint8Array {
-  const bytes = new Uint8Array(HEADER_BYTES + data.byteLength);
-  const header = new DataView(bytes.buffer);
-  header.setUint8(0, CALL_TYPE);
-  header.setFloat64(1, term);
-  header.setFloat64(9, timeoutMs);
-  bytes.set(data, HEADER_BYTES);
-  return bytes;
-}
-
-/** Throws if the bytes are shorter than a header. */
-function decode(bytes: Uint8Array): Request {
-  const header = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  return {
-    term: header.getFloat64(1),
-    timeoutMs: header.getFloat64(9),
-    data: bytes.subarray(HEADER_BYTES),
-  };
 }

@@ -10,7 +10,7 @@ import { decodeJson, encodeJson } from "./json.ts";
 type Response = { readonly result?: unknown; readonly failure?: ErrorData };
 
 const { anyObject, flag, object, oneOf, optional, text } = schema;
-const failureSchema = object<ErrorData>({
+export const failureSchema: schema.Schema = object<ErrorData>({
   code: text,
   message: text,
   hint: text,

@@ -25,6 +25,7 @@ type PeerCallsParts = {
 
 /** Returns the response to a call. It receives the whole call, including the type. */
 type CallHandler = (data: Uint8Array) => Uint8Array | void | Promise<Uint8Array>;
+type OwnHandler = (data: Uint8Array, from: NodeId) => ReturnType<CallHandler>;
 
 /** The most outgoing calls that wait for a response, and the most calls in `onCall`. */
 const MAX_CALLS = 10_000;
@@ -35,7 +36,7 @@ const BUSY_RESPONSE = new TextEncoder().encode("QUORATE_BUSY");
 export class PeerCalls {
   readonly #parts: PeerCallsParts;
   readonly #waiting = new RecentMap<Waiting<Uint8Array>>();
-  readonly #handlers: Record<number, CallHandler> = {};
+  readonly #handlers = new Map<number | undefined, OwnHandler>();
   readonly #received = new ReceivedCalls();
   #nextId: number;
   #serving = 0;
@@ -74,8 +75,8 @@ export class PeerCalls {
   }
 
   /** The handler limits its own calls in progress: only it can prove that a call has no effect. */
-  handle(type: number, handler: CallHandler): void {
-    this.#handlers[type] = handler;
+  handle(type: number, handler: OwnHandler): void {
+    this.#handlers.set(type, handler);
   }
 
   /** Serves a request, or resolves the call to which a response belongs. The node calls it. */
@@ -102,7 +103,8 @@ export class PeerCalls {
     const { nodeId, raft, send } = this.#parts;
     // A call that is rejected is recorded too, so that its duplicate cannot run later.
     if (!this.#received.add(from, requestId)) return;
-    const data = await dispatchCall(request, this.#handlers, (call) => this.#passToOnCall(call));
+    const handler = this.#handlers.get(request[0]) ?? ((call) => this.#passToOnCall(call));
+    const data = await responseOf(() => handler(request, from));
     const { index: commitIndex, term: commitTerm } = raft.lastCommitted;
     const header = { from: nodeId, to: from, term: 0 };
     send({ type: "callResponse", ...header, requestId, commitIndex, commitTerm, data });
@@ -111,7 +113,7 @@ export class PeerCalls {
   async #passToOnCall(request: Uint8Array): Promise<Uint8Array> {
     if (this.#serving >= MAX_CALLS) return BUSY_RESPONSE;
     this.#serving += 1;
-    const response = await dispatchCall(request, {}, this.#parts.onCall);
+    const response = await responseOf(() => this.#parts.onCall?.(request));
     this.#serving -= 1;
     return response;
   }
@@ -129,18 +131,18 @@ function peerBusy(peer: NodeId): Error {
   });
 }
 
-/**
- * Passes a call to the handler of its type. The response is empty if the type is unknown or the
- * handler throws, so that a malformed call cannot stop this node.
- */
-export async function dispatchCall(
+/** Passes a call to the handler of its type. The response is empty if the type is unknown. */
+export function dispatchCall(
   data: Uint8Array,
   handlers: { readonly [type: number]: CallHandler | undefined },
-  fallback?: CallHandler,
 ): Promise<Uint8Array> {
-  const handler = handlers[data[0] ?? 0] ?? fallback;
+  return responseOf(() => handlers[data[0] ?? 0]?.(data));
+}
+
+/** The response is empty if the handler throws, so that a malformed call cannot stop this node. */
+async function responseOf(handle: () => ReturnType<CallHandler>): Promise<Uint8Array> {
   try {
-    return (await handler?.(data)) ?? new Uint8Array(0);
+    return (await handle()) ?? new Uint8Array(0);
   } catch {
     return new Uint8Array(0);
   }

@@ -7,18 +7,12 @@ import { RecentMap } from "@quorate/contracts/internal";
 import type { Entry, EntryId, Raft, Ready } from "@quorate/core";
 import type { Condition, Proposed } from "../api.ts";
 import { busy, commandTooLarge, notLeader, outcomeUnknown, transferring } from "../errors.ts";
+import type { LogWork } from "./log-work.ts";
 import type { Loop } from "./loop.ts";
+import { type Proposal, ProposalQueue } from "./proposal-queue.ts";
 import { deliver } from "./results.ts";
+import { MAX_TIMEOUTS } from "./turn-limits.ts";
 import type { Waiting } from "./waiting.ts";
-
-/** A command that the core has not received yet. */
-export type Proposal<Result> = {
-  readonly type: "proposal";
-  readonly data: Uint8Array;
-  readonly caller: Waiting<Proposed<Result>>;
-  /** The only term in which a forwarded proposal may be appended. */
-  readonly term?: number;
-};
 
 /** The caller of a proposal that is in the log, and the term of its entry. */
 type Appended<Result> = {
@@ -30,12 +24,10 @@ type Appended<Result> = {
 
 /** The proposals of one node that have not ended. */
 export class Proposals<Result> {
+  readonly queue: ProposalQueue<Result>;
   readonly #raft: Raft;
   readonly #commandLimitCause: string | undefined;
   readonly #conditions: () => readonly Condition[];
-  /** The proposals that wait for the end of a disk write. They share the next write. */
-  #queued: Proposal<Result>[] = [];
-  #queuedBytes = 0;
   /**
    * The proposals in the log. An index can have several: this node may lose an entry, lead again,
    * and reuse the index while the first caller still waits.
@@ -44,36 +36,18 @@ export class Proposals<Result> {
   /** The size of the commands that this node appended in its latest term, and has not applied. */
   #unapplied = { term: 0, sizeBytes: 0 };
 
-  constructor({ raft, capacity }: Loop, conditions: () => readonly Condition[]) {
-    this.#raft = raft;
-    this.#commandLimitCause = capacity.commandLimitCause;
+  constructor(loop: Loop, log: LogWork, conditions: () => readonly Condition[]) {
+    this.queue = new ProposalQueue(loop, {
+      isWriting: () => log.isWriting,
+      submit: (proposal) => this.#submit(proposal),
+    });
+    this.#raft = loop.raft;
+    this.#commandLimitCause = loop.capacity.commandLimitCause;
     this.#conditions = conditions;
   }
 
   get size(): number {
-    return this.#queued.length + this.#byIndex.size;
-  }
-
-  /** Passes a proposal to the core, which appends it to the log or rejects it. */
-  submit({ data, caller, term: requiredTerm }: Proposal<Result>): void {
-    if (requiredTerm !== undefined && requiredTerm !== this.#raft.status().term) {
-      caller.reject(notLeader({ ...this.#raft.status(), leaderId: undefined }));
-      return;
-    }
-    if (this.#isMachineBehind) {
-      caller.reject(busy("unapplied proposals"));
-      return;
-    }
-    const result = this.#raft.propose(data);
-    if (!result.accepted) {
-      caller.reject(this.#rejection(result.reason, data.byteLength));
-      return;
-    }
-    const { term } = result;
-    if (term > this.#unapplied.term) this.#unapplied = { term, sizeBytes: 0 };
-    this.#unapplied.sizeBytes += data.byteLength;
-    const needsResult = requiredTerm === undefined;
-    this.follow(result, caller, needsResult);
+    return this.queue.size + this.#byIndex.size;
   }
 
   /** Ends a call when this node applies the index of its entry. */
@@ -90,17 +64,6 @@ export class Proposals<Result> {
   awaits({ index }: EntryId): boolean {
     const waiting = this.#byIndex.get(index) ?? [];
     return waiting.some(({ caller, needsResult }) => needsResult && !caller.isSettled);
-  }
-
-  /** Keeps a proposal for {@link submitQueued}, or rejects it if the queue is full. */
-  enqueue(proposal: Proposal<Result>): void {
-    const bytes = this.#queuedBytes + proposal.data.byteLength;
-    if (bytes <= this.#raft.options.limits.maxUncommittedBytes) this.#keep(proposal);
-    else proposal.caller.reject(busy("proposals"));
-  }
-
-  submitQueued(): void {
-    for (const proposal of this.#takeQueued()) this.submit(proposal);
   }
 
   /** Ends the proposals at the index of an applied entry. Only a command has a `result`. */
@@ -144,26 +107,48 @@ export class Proposals<Result> {
 
   /** Rejects the proposals whose deadline has passed, and forgets the aborted proposals. */
   expire(nowMs: number): void {
-    for (const proposal of this.#takeQueued()) {
-      if (nowMs < proposal.caller.deadlineMs) this.#keep(proposal);
-      else proposal.caller.reject(busy("proposals"));
-    }
+    this.queue.expire(nowMs);
+    let timeouts = 0;
     for (const [index, waiting] of this.#byIndex.entries()) {
       for (const { term, caller } of waiting) {
         if (caller.isSettled || nowMs < caller.deadlineMs) continue;
         const message = `index ${index} (term ${term}) was not committed in time`;
         caller.reject(outcomeUnknown(message, { index, term }));
+        timeouts += 1;
       }
       if (waiting.every(({ caller }) => caller.isSettled)) this.#byIndex.delete(index);
+      if (timeouts >= MAX_TIMEOUTS) return;
     }
   }
 
   rejectAll(error: (outcome: Outcome) => Error): void {
-    for (const { caller } of this.#takeQueued()) caller.reject(error("none"));
+    this.queue.rejectAll(() => error("none"));
     for (const waiting of this.#byIndex.values()) {
       for (const { caller } of waiting) caller.reject(error("unknown"));
     }
     this.#byIndex.clear();
+  }
+
+  /** Passes a proposal to the core, which appends it to the log or rejects it. */
+  #submit({ data, caller, term: requiredTerm }: Proposal<Result>): void {
+    if (requiredTerm !== undefined && requiredTerm !== this.#raft.term) {
+      caller.reject(notLeader({ ...this.#raft.status(), leaderId: undefined }));
+      return;
+    }
+    if (this.#isMachineBehind) {
+      caller.reject(busy("unapplied proposals"));
+      return;
+    }
+    const result = this.#raft.propose(data);
+    if (!result.accepted) {
+      caller.reject(this.#rejection(result.reason, data.byteLength));
+      return;
+    }
+    const { term } = result;
+    if (term > this.#unapplied.term) this.#unapplied = { term, sizeBytes: 0 };
+    this.#unapplied.sizeBytes += data.byteLength;
+    const needsResult = requiredTerm === undefined;
+    this.follow(result, caller, needsResult);
   }
 
   #shortenDeadlines(deadlineMs: number): void {
@@ -199,18 +184,6 @@ export class Proposals<Result> {
     if (reason === "busy") return busy("uncommitted proposals");
     const limitBytes = this.#raft.options.limits.maxCommandBytes;
     return commandTooLarge("command", { sizeBytes, limitBytes }, this.#commandLimitCause);
-  }
-
-  #keep(proposal: Proposal<Result>): void {
-    this.#queuedBytes += proposal.data.byteLength;
-    this.#queued.push(proposal);
-  }
-
-  #takeQueued(): readonly Proposal<Result>[] {
-    const queued = this.#queued;
-    this.#queued = [];
-    this.#queuedBytes = 0;
-    return queued.filter(({ caller }) => !caller.isSettled);
   }
 }
 

@@ -52,6 +52,7 @@ import { reportConditions } from "../monitor/condition-events.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
 import { restoreIfEmpty } from "../restore/restore-if-empty.ts";
 import { checkCall, checkConstruction, isDurable, optionsOf } from "./arguments.ts";
+import { serveBundles } from "./bundle-server.ts";
 import { PendingChanges } from "./changes.ts";
 import { Broadcast, endlessLog } from "./events.ts";
 import { ForwardedChanges } from "./forwarded-changes.ts";
@@ -69,14 +70,17 @@ import {
 } from "./options.ts";
 import { type Capacity, capacityOf } from "./capacity.ts";
 import { coreOptions, type NodeLimits } from "./core-options.ts";
+import { Pauses } from "./pauses.ts";
 import { PeerCalls } from "./peer-calls.ts";
-import { ownBytes, type Proposal, Proposals } from "./proposals.ts";
+import type { Proposal } from "./proposal-queue.ts";
+import { ownBytes, Proposals } from "./proposals.ts";
 import { isRaftMessage } from "./raft-message.ts";
 import { PendingReads } from "./reads.ts";
 import { ReadyCalls } from "./ready-calls.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";
 import { copyIfAwaited } from "./results.ts";
+import { Blocking } from "../snapshots/blocking.ts";
 import { Comparison } from "../snapshots/comparison.ts";
 import { FirstSnapshot } from "../snapshots/first-snapshot.ts";
 import { SnapshotWork } from "../snapshots/snapshots.ts";
@@ -106,6 +110,8 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   readonly #members: Members;
   readonly #replica: Replica<Query, QueryResult, Result>;
   readonly #snapshots: SnapshotWork | undefined;
+  readonly #pauses: Pauses;
+  readonly #blocking: Blocking | undefined;
   readonly #comparison: Comparison | undefined;
   readonly #archive: ArchiveWork | undefined;
   readonly #proposals: Proposals<Result>;
@@ -137,14 +143,13 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     if (input.type !== "proposal") this.#options.monitor?.onInput(input);
     switch (input.type) {
       case "proposal":
-        this.#proposals.submit(input);
+        this.#proposals.queue.add(input);
         break;
       case "message":
         this.#step(input.message, input.now);
         break;
       case "persisted":
         this.#log.onPersisted(input.sequence);
-        if (!this.#log.isWriting) this.#proposals.submitQueued();
         break;
       case "logRead":
         this.#raft.logRead(input.logReadId, input.entries);
@@ -172,6 +177,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   #turn(): void {
     const now = this.#loop.clock.now();
     this.#lostFiles.checkIfDue(now, "idle");
+    this.#forwardedProposals.flush();
     // Messages go before timeouts. After a pause of this process the leader's heartbeats wait
     // here, and the other order would start a needless election.
     for (const message of this.#members.takeAdmitted(now)) {
@@ -185,6 +191,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     if (now >= this.#raft.nextDeadline()) this.#raft.tick(now);
     this.#log.checkSpace(now);
     this.#snapshots?.first?.compact(this.#snapshots.latestIndex);
+    this.#proposals.queue.flush();
 
     this.#perform(this.#raft.ready(now), now);
 
@@ -230,6 +237,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#snapshots?.perform(ready);
     this.#reads.perform(ready);
     this.#readyCalls.perform(ready);
+    this.#pauses.perform(ready, now);
     this.#statuses.afterTurn(ready, this.#replica.last.index, this.#raft.isLeader);
     this.#statuses.onAwaitingVoters(this.#members.isAwaitingVoters);
   }
@@ -251,6 +259,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   /** Reports applied entries to the core, so that it hands over the next committed entries. */
   #onApplied(entries: readonly Entry[]): void {
     this.#raft.applied(this.#replica.last.index);
+    this.#blocking?.afterApply(entries);
     this.#comparison?.digests.onStateChanged();
     this.#snapshots?.afterApply(entries);
     this.#turns.scheduleTurn();
@@ -347,12 +356,9 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#lostFiles.checkIfDue(now, "writing");
     const caller = new Waiting<Proposed<Result>>(now, options, "unknown");
     caller.operation = this.#writes;
-    if (options?.forward === true && !this.#raft.isLeader) {
-      this.#turns.scheduleTurn();
-      this.#forwardedProposals.send(data, caller);
-    } else {
-      this.#proposeHere({ type: "proposal", data: ownBytes(data, this.#zeroCopy), caller });
-    }
+    const proposal = { type: "proposal", data: ownBytes(data, this.#zeroCopy), caller } as const;
+    if (options?.forward === true && !this.#raft.isLeader) this.#forwardedProposals.add(proposal);
+    else this.#proposeHere(proposal);
     return caller.promise.catch(this.#rethrow);
   }
 
@@ -509,7 +515,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    * @internal
    */
   expectPause(ms: number): void {
-    this.#resume(() => this.#raft.expectPause(ms, this.#loop.clock.now()));
+    this.#resume(() => this.#pauses.setStanding(ms));
   }
 
   /**
@@ -541,7 +547,9 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       lastApplied: this.#replica.last.index,
       clusterName: this.#identity.clusterName,
       clusterId: this.#members.clusterId,
-      conditions: [...this.#members.conditions, ...(this.#comparison?.conditions ?? [])],
+      conditions: [this.#members, this.#comparison, this.#blocking].flatMap(
+        (part) => part?.conditions ?? [],
+      ),
       isWaitingToBeAdded: this.#members.isWaitingToBeAdded,
       address: this.#members.ownAddress,
       desiredVoters: this.#members.desiredVoters,
@@ -601,10 +609,6 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       proposal.caller.reject(this.#lostFiles.error);
     } else if (isLeader && this.#log.isDiskLow) {
       proposal.caller.reject(storageFull(this.#identity.nodeId));
-    } else if (isLeader && this.#log.isWriting) {
-      // Group commit: the proposals that arrive during a disk write share the next write. Batches
-      // therefore grow with the load, and a single proposal is not delayed.
-      this.#proposals.enqueue(proposal);
     } else {
       this.#input(proposal);
     }
@@ -638,8 +642,9 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       checkDiscovery(options, options.transport);
       const capacity = capacityOf(options.transport, options.limits);
       const recovered = await recover(options, machine, restoreIfEmpty);
-      if (recovered.lastApplied.index === 0) await restoreInitialState(options);
-      node = new RaftNode(options, recovered, machine, capacity);
+      const isInitial = recovered.lastApplied.index === 0;
+      const initialMs = isInitial ? await restoreInitialState(options) : undefined;
+      node = new RaftNode(options, { ...recovered, initialMs }, machine, capacity);
       await node.#join();
       return node;
     } catch (error) {
@@ -691,20 +696,25 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   /** Use {@link RaftNode.start}. */
   private constructor(
     options: RaftNodeOptions<Query, QueryResult, Result>,
-    recovered: Recovered,
+    recovered: Recovered & { readonly initialMs: number | undefined },
     machine: DurableStateMachine<Query, QueryResult, Result>,
     capacity: Capacity,
   ) {
     checkConstruction(options, recovered);
-    const { snapshots = {}, monitor, random = secureRandom } = options;
+    const { monitor, random = secureRandom } = options;
     const { identity, restored, lastApplied, snapshotBytes, metadata } = recovered;
     this.#options = options;
     this.#identity = identity;
     this.#zeroCopy = options.stateMachine.zeroCopy === true;
     this.#raft = new Raft(coreOptions(options, identity, capacity), restored);
     const loop = this.#newLoop(capacity);
-    const replica = this.#newReplica(machine, lastApplied);
     this.#loop = loop;
+    this.peerCalls = this.#newPeerCalls(random);
+    this.#pauses = new Pauses(loop, this.peerCalls);
+    // A durable machine with `zeroCopy` has promised to persist while the node works.
+    const mayBlock = !isDurable(options.stateMachine) || !this.#zeroCopy;
+    this.#blocking = mayBlock ? new Blocking(loop, this.#pauses, recovered.initialMs) : undefined;
+    const replica = this.#newReplica(machine, lastApplied);
     this.#replica = replica;
     this.#turns = new Turns(loop, {
       prepare: () => this.#run(),
@@ -713,7 +723,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     const onLost = (loss: QuorateError) => this.#members.onFilesLost(loss);
     this.#lostFiles = new LostFiles([options.storage, machine.snapshots], onLost);
     this.#log = new LogWork(loop, this.#lostFiles);
-    this.#proposals = new Proposals(loop, () => this.#members.conditions);
+    this.#proposals = new Proposals(loop, this.#log, () => this.#members.conditions);
     this.#readyCalls = new ReadyCalls(loop, this);
     this.#reads = new PendingReads(loop, replica, () => this.#members.conditions);
     this.#changes = new PendingChanges(loop);
@@ -728,17 +738,11 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       wallClock: options.wallClock ?? (() => loop.clock.wallTime()),
       random,
     });
-    this.peerCalls = this.#newPeerCalls(random);
     this.#forwardedProposals = this.#newForwardedProposals();
     if (options.forwardsChanges === true) {
       this.#forwardedChanges = new ForwardedChanges(this.#raft, this.#changes, this.peerCalls);
     }
-    const store = machine.snapshots;
-    if (store !== undefined) {
-      const first = isDurable(options.stateMachine) ? undefined : new FirstSnapshot(loop);
-      const parts = { ...loop, store, options: snapshots, replica, first };
-      this.#snapshots = new SnapshotWork(parts, snapshotBytes);
-    }
+    this.#snapshots = this.#newSnapshotWork(snapshotBytes);
     this.#comparison = this.#newComparison();
     if (options.archive !== undefined) {
       const parts = { loop, options, peerCalls: this.peerCalls, snapshots: this.#snapshots };
@@ -778,7 +782,9 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
 
   #newReplica(machine: DurableStateMachine<Query, QueryResult, Result>, lastApplied: EntryId) {
     return new Replica(machine, lastApplied, {
-      now: () => this.#loop.clock.now(),
+      loop: this.#loop,
+      zeroCopy: this.#zeroCopy,
+      blocking: this.#blocking,
       resume: (work) => this.#resume(work),
       applyLimit: () =>
         Math.min(
@@ -798,20 +804,33 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     });
   }
 
+  #newSnapshotWork(snapshotBytes: number): SnapshotWork | undefined {
+    const { stateMachine, snapshots: options = {} } = this.#options;
+    const store = this.#replica.machine.snapshots;
+    if (store === undefined) return undefined;
+    const first = isDurable(stateMachine) ? undefined : new FirstSnapshot(this.#loop);
+    const parts = { store, options, first, replica: this.#replica, blocking: this.#blocking };
+    return new SnapshotWork({ ...this.#loop, ...parts }, snapshotBytes);
+  }
+
   #newComparison(): Comparison | undefined {
     const { stateMachine: machine, compareSnapshots = true } = this.#options;
-    if (!compareSnapshots || isDurable(machine)) return undefined;
-    const parts = { machine, replica: this.#replica, snapshots: this.#snapshots };
+    const blocking = this.#blocking;
+    if (!compareSnapshots || isDurable(machine) || blocking === undefined) return undefined;
+    const parts = { machine, replica: this.#replica, snapshots: this.#snapshots, blocking };
     return new Comparison(this.#loop, this.peerCalls, parts);
   }
 
   #newForwardedProposals(): ForwardedProposals<Result> {
+    serveBundles<Result>(this.#loop, {
+      peerCalls: this.peerCalls,
+      propose: (proposal) => this.#proposeHere(proposal),
+      lastLedTerm: () => this.#changes.lastLedTerm,
+    });
     return new ForwardedProposals(this.#loop, {
       peerCalls: this.peerCalls,
       proposals: this.#proposals,
-      propose: (proposal) => this.#proposeHere(proposal),
       lastApplied: () => this.#replica.last.index,
-      lastLedTerm: () => this.#changes.lastLedTerm,
       conditions: () => this.#members.conditions,
     });
   }
@@ -870,6 +889,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#state = state;
     this.#shareLease();
     this.#turns.stop();
+    this.#pauses.stop();
     this.#lostFiles.stop();
     this.#members.onStopped();
     this.#replica.stop(this.#stoppedError("none"));
@@ -877,7 +897,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.peerCalls.rejectAll();
     this.#reads.rejectAll(() => this.#stoppedError("none"));
     this.#proposals.rejectAll((outcome) => this.#stoppedError(outcome));
-    this.#forwardedProposals.rejectAll(() => this.#stoppedError("unknown"));
+    this.#forwardedProposals.rejectAll((outcome) => this.#stoppedError(outcome));
     this.#readyCalls.rejectAll(() => this.#stoppedError("none"));
     this.#changes.rejectAll(() => this.#stoppedError("unknown"));
   }

@@ -14,6 +14,7 @@ import { LeaseClock } from "./lease-clock.ts";
 import type { Loop } from "./loop.ts";
 import { ReadBudget } from "./read-budget.ts";
 import type { Replica } from "./replica.ts";
+import { MAX_MACHINE_MS } from "./turn-limits.ts";
 import { Waiting } from "./waiting.ts";
 
 type PendingRead<Query, Result> = {
@@ -109,7 +110,16 @@ export class PendingReads<Query, Result> {
     const lastApplied = this.#replica.last.index;
     const due = this.#confirmed.filter(({ index }) => index <= lastApplied);
     this.#confirmed = this.#confirmed.filter(({ index }) => index > lastApplied);
-    for (const { read } of due) this.#serve(read);
+    const { clock, scheduleTurn } = this.#loop;
+    const endMs = clock.now() + MAX_MACHINE_MS;
+    for (const [position, { read }] of due.entries()) {
+      if (position > 0 && clock.now() >= endMs) {
+        this.#confirmed = due.slice(position).concat(this.#confirmed);
+        scheduleTurn();
+        return;
+      }
+      this.#serve(read);
+    }
   }
 
   /** Rejects the reads whose deadline has passed, and forgets the aborted reads. */

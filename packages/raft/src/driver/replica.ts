@@ -8,10 +8,16 @@ import { inEmptyContext, applyCommands } from "@quorate/contracts/internal";
 import type { Entry, EntryId } from "@quorate/core";
 import type { Consistency, Queried } from "../api.ts";
 import { failureOf } from "../errors.ts";
+import type { Blocking } from "../snapshots/blocking.ts";
+import { CommittedEntries } from "./committed-entries.ts";
+import type { Loop } from "./loop.ts";
 
 /** The node, as its replica uses it. */
 type Host<Result> = {
-  readonly now: () => number;
+  readonly loop: Pick<Loop, "clock" | "scheduleTurn">;
+  /** That of the user's machine. */
+  readonly zeroCopy: boolean;
+  readonly blocking: Blocking | undefined;
   /** Runs `work` as an input, unless the node has stopped. An exception stops the node. */
   readonly resume: (work: () => void) => void;
   /** Returns the last index that may be applied now. Later entries wait. */
@@ -36,13 +42,14 @@ export class Replica<Query, QueryResult, Result> {
   isBusy = false;
   readonly #host: Host<Result>;
   /** The next entries. The core hands over no further entries until these are applied. */
-  #committed: readonly Entry[] = [];
+  readonly #committed: CommittedEntries;
   /** At most one install, and after it at most one `persist`. */
   #tasks: Task[] = [];
   #applying: Promise<void> | undefined;
   #applyingSinceMs: number | undefined;
   /** True while a machine without `zeroCopy` persists. It serves queries, but must not change. */
   #isFrozen = false;
+  #isInApply = false;
   #stopError: Error | undefined;
 
   constructor(
@@ -53,34 +60,34 @@ export class Replica<Query, QueryResult, Result> {
     this.machine = machine;
     this.last = last;
     this.#host = host;
+    this.#committed = new CommittedEntries(host.loop, host);
+  }
+
+  get isStopped(): boolean {
+    return this.#stopError !== undefined;
   }
 
   /** Keeps committed entries for {@link apply}. */
   enqueue(entries: readonly Entry[]): void {
-    if (entries.length > 0 && this.#stopError === undefined) this.#committed = entries;
+    if (entries.length > 0 && !this.isStopped) this.#committed.replace(entries);
   }
 
   /**
    * Applies the waiting entries, unless the machine is busy. An asynchronous machine ends later.
    */
   apply(): void {
-    if (this.#isFrozen) return;
-    const next = this.#committed[0];
-    if (next === undefined || this.isBusy) return;
-    // If the machine calls its node, this method runs again before `last` has moved. A count from
-    // `last` would then apply the rest of a cut batch too early.
-    const count = this.#host.applyLimit() - next.index + 1;
-    if (count <= 0) return;
-    const entries = this.#committed.slice(0, count);
-    this.#committed = this.#committed.slice(count);
-    const commands = entries.filter(({ kind }) => kind === "command");
-    const results = commands.length === 0 ? [] : applyCommands(this.machine, commands);
-    if (results instanceof Promise) {
-      this.#applyingSinceMs = this.#host.now();
-      this.#applying = this.#stayBusy(results, (settled) => this.#finishApply(entries, settled));
-      return;
+    // If the machine calls its node, this method runs again. The next entries would then overtake.
+    if (this.#isInApply) return;
+    this.#isInApply = true;
+    try {
+      while (!this.isBusy && !this.#isFrozen && !this.#committed.isEmpty) {
+        const entries = this.#committed.take(this.#host.applyLimit());
+        if (entries.length === 0) return;
+        this.#applyEntries(entries);
+      }
+    } finally {
+      this.#isInApply = false;
     }
-    this.#finishApply(entries, results);
   }
 
   /**
@@ -88,7 +95,7 @@ export class Replica<Query, QueryResult, Result> {
    */
   install(snapshot: StoredSnapshot, onDone: () => void): void {
     // The snapshot contains every entry that the core has handed over so far.
-    this.#committed = [];
+    this.#committed.replace([]);
     const finish = (): void => {
       this.last = { index: snapshot.index, term: snapshot.term };
       this.#host.onInstalled(snapshot.index);
@@ -106,10 +113,20 @@ export class Replica<Query, QueryResult, Result> {
    * restart. So they wait, unless the machine has `zeroCopy`.
    */
   persist(position: SnapshotPosition): Promise<StoredSnapshot> {
+    const { loop, blocking } = this.#host;
+    const startMs = loop.clock.now();
+    const onUnblocked = (): void => {
+      blocking?.record("persist", loop.clock.now() - startMs);
+      blocking?.end("persist");
+    };
     const persisting = inEmptyContext(() => this.machine.persist(position));
-    if (this.machine.zeroCopy === true) return persisting;
+    if (this.machine.zeroCopy === true) {
+      onUnblocked();
+      return persisting;
+    }
     this.#isFrozen = true;
     const unfreeze = (): void => {
+      onUnblocked();
       this.#isFrozen = false;
       this.#runTasks();
     };
@@ -127,7 +144,8 @@ export class Replica<Query, QueryResult, Result> {
 
   /** The duration of the asynchronous `apply` in progress, or 0. */
   get applyingMs(): number {
-    return this.#applyingSinceMs === undefined ? 0 : this.#host.now() - this.#applyingSinceMs;
+    if (this.#applyingSinceMs === undefined) return 0;
+    return this.#host.loop.clock.now() - this.#applyingSinceMs;
   }
 
   /** Responds from the present state. Throws the error that the state machine throws. */
@@ -140,7 +158,7 @@ export class Replica<Query, QueryResult, Result> {
   /** Begins no more work, and rejects the work that waits. */
   stop(error: Error): void {
     this.#stopError = error;
-    this.#committed = [];
+    this.#committed.replace([]);
     for (const task of this.#tasks.splice(0)) task.onStop?.(error);
   }
 
@@ -150,6 +168,17 @@ export class Replica<Query, QueryResult, Result> {
   async close(): Promise<void> {
     if (this.isBusy) await this.#applying;
     await this.machine.snapshots?.close();
+  }
+
+  #applyEntries(entries: readonly Entry[]): void {
+    const commands = entries.filter(({ kind }) => kind === "command");
+    const results = commands.length === 0 ? [] : applyCommands(this.machine, commands);
+    if (results instanceof Promise) {
+      this.#applyingSinceMs = this.#host.loop.clock.now();
+      this.#applying = this.#stayBusy(results, (settled) => this.#finishApply(entries, settled));
+      return;
+    }
+    this.#finishApply(entries, results);
   }
 
   #finishApply(entries: readonly Entry[], results: readonly Result[]): void {
@@ -163,11 +192,15 @@ export class Replica<Query, QueryResult, Result> {
   }
 
   async #install(snapshot: StoredSnapshot): Promise<void> {
+    const announcing = this.#host.blocking?.announce("install", snapshot.sizeBytes);
+    if (announcing !== undefined) await announcing;
+    if (this.isStopped) return;
     try {
       await inEmptyContext(() => this.machine.install(snapshot));
     } catch (error) {
       throw failureOf(error, "QUORATE_SNAPSHOT_FAILED");
     }
+    this.#host.blocking?.end("install");
   }
 
   /** Keeps other work from the machine until `work` has ended. If it fails, the node stops. */

@@ -49,6 +49,9 @@ export class Comparison {
       this.#difference = undefined;
       this.#dueMs = nowMs + AFTER_ELECTION_MS;
     } else if (nowMs >= this.#dueMs && nowMs >= this.digests.pausedUntilMs) {
+      // A leader that is cut off would announce a pause for nothing, and step down later.
+      const { stateAgeMs = Infinity, contactTimeoutMs } = this.#loop.raft.status();
+      if (stateAgeMs > contactTimeoutMs) return;
       this.#dueMs = nowMs + INTERVAL_MS;
       void this.#compare();
     }

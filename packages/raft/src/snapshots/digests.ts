@@ -6,6 +6,7 @@ import { crc32, schema } from "@quorate/contracts/adapter-kit";
 import { inEmptyContext, snapshotChunks } from "@quorate/contracts/internal";
 import type { Loop } from "../driver/loop.ts";
 import type { Replica } from "../driver/replica.ts";
+import type { Blocking } from "./blocking.ts";
 import type { SnapshotWork } from "./snapshots.ts";
 
 const MiB = 2 ** 20;
@@ -26,6 +27,7 @@ export type DigestParts = {
   readonly machine: StateMachine<never, unknown, unknown>;
   readonly replica: Replica<never, unknown, unknown>;
   readonly snapshots: SnapshotWork | undefined;
+  readonly blocking: Blocking;
 };
 
 type Request = { readonly index: number; readonly resolve: (digest: Digest | undefined) => void };
@@ -37,6 +39,7 @@ export class Digests {
   #pausedUntilMs = -Infinity;
   /** Set when the state was too large: the index of the latest stored snapshot at that time. */
   #tooLargeAtSnapshot: number | undefined;
+  #isAnnouncing = false;
   #hasReported = false;
 
   constructor(loop: Loop, parts: DigestParts) {
@@ -70,27 +73,52 @@ export class Digests {
   onStateChanged(): void {
     const request = this.#request;
     const { index } = this.#parts.replica.last;
-    if (request === undefined || index < request.index) return;
+    if (request === undefined || index < request.index || this.#isAnnouncing) return;
+    const { blocking, snapshots } = this.#parts;
+    const willRead = index === request.index && !this.#isKnownToBeLarge;
+    const announcing = willRead
+      ? blocking.announce("digest", snapshots?.latestBytes ?? 0)
+      : undefined;
+    if (announcing === undefined) this.#respond(request);
+    else void this.#respondAfter(announcing, request);
+  }
+
+  get #isKnownToBeLarge(): boolean {
+    const { latestIndex = 0, latestBytes = 0 } = this.#parts.snapshots ?? {};
+    // Only the next stored snapshot can show without cost that the state has shrunk.
+    return latestBytes > MAX_BYTES || this.#tooLargeAtSnapshot === latestIndex;
+  }
+
+  /** `applyLimit` keeps the state at the requested index meanwhile. */
+  async #respondAfter(announcing: Promise<void>, request: Request): Promise<void> {
+    this.#isAnnouncing = true;
+    await announcing;
+    this.#isAnnouncing = false;
+    if (this.#request === request) this.#respond(request);
+    this.#parts.blocking.end("digest");
+    // Another request may have replaced this one.
+    this.onStateChanged();
+    this.#loop.scheduleTurn();
+  }
+
+  #respond({ index, resolve }: Request): void {
     this.#request = undefined;
-    const isReadable = index === request.index && this.#isMachineIdle();
-    request.resolve(isReadable ? this.#digestIfSmall() : undefined);
+    const isReadable = index === this.#parts.replica.last.index && this.#isMachineIdle();
+    resolve(isReadable ? this.#digestIfSmall() : undefined);
   }
 
   #isMachineIdle(): boolean {
     const { machine, replica, snapshots } = this.#parts;
     // A machine with `zeroCopy` may rely on the node reading one snapshot at a time.
     const isBeingRead = machine.zeroCopy === true && snapshots?.isTaking === true;
-    return !replica.isBusy && !isBeingRead;
+    return !replica.isBusy && !replica.isStopped && !isBeingRead;
   }
 
   #digestIfSmall(): Digest | undefined {
-    const { latestIndex = 0, latestBytes = 0 } = this.#parts.snapshots ?? {};
-    // Only the next stored snapshot can show without cost that the state has shrunk.
-    if (this.#tooLargeAtSnapshot === latestIndex) return undefined;
     try {
-      const digest = latestBytes > MAX_BYTES ? undefined : this.#digestAndPause();
+      const digest = this.#isKnownToBeLarge ? undefined : this.#digestAndPause();
       if (digest !== undefined) return digest;
-      this.#tooLargeAtSnapshot = latestIndex;
+      this.#tooLargeAtSnapshot = this.#parts.snapshots?.latestIndex ?? 0;
       this.#reportOnce("tooLarge", `its snapshot is larger than ${MAX_BYTES / MiB} MiB`);
     } catch (error) {
       this.#reportOnce("failed", `snapshot of the state machine failed: ${messageOf(error)}`);
@@ -102,8 +130,10 @@ export class Digests {
     const { clock } = this.#loop;
     const startMs = clock.now();
     const digest = inEmptyContext(() => digestOf(this.#parts.machine));
+    const blockedMs = clock.now() - startMs;
+    this.#parts.blocking.record("digest", blockedMs);
     const forSizeMs = (PAUSE_MS_PER_MIB * (digest?.sizeBytes ?? 0)) / MiB;
-    const forTimeMs = PAUSE_PER_BLOCKED_TIME * (clock.now() - startMs);
+    const forTimeMs = PAUSE_PER_BLOCKED_TIME * blockedMs;
     this.#pausedUntilMs = startMs + Math.max(forSizeMs, forTimeMs);
     return digest;
   }

@@ -15,6 +15,7 @@ import type { Entry, Ready } from "@quorate/core";
 import type { IncomingSnapshot, SnapshotTuning } from "../api.ts";
 import type { Loop } from "../driver/loop.ts";
 import type { Replica } from "../driver/replica.ts";
+import type { Blocking } from "./blocking.ts";
 import type { FirstSnapshot } from "./first-snapshot.ts";
 import { hasOutgrown, LogVolume, type Mark } from "./growth.ts";
 import { SnapshotReceiver } from "./receiver.ts";
@@ -33,6 +34,7 @@ type Parts = Loop & {
   readonly store: SnapshotStore;
   readonly options: SnapshotTuning;
   readonly replica: Replica<never, unknown, unknown>;
+  readonly blocking: Blocking | undefined;
   /** Undefined for a `DurableStateMachine`. */
   readonly first: FirstSnapshot | undefined;
 };
@@ -141,7 +143,7 @@ export class SnapshotWork {
   /** Takes a snapshot now, or after the snapshot in progress. The log is compacted afterwards. */
   async take(): Promise<StoredSnapshot | undefined> {
     this.#pending += 1;
-    const persist = () => this.#parts.replica.whenIdle(() => this.#persist());
+    const persist = () => this.#announceAndPersist();
     const taken = this.#pending === 1 ? persist() : this.#previous.then(persist);
     const onSettled = (): void => {
       this.#pending -= 1;
@@ -285,6 +287,13 @@ export class SnapshotWork {
     // moments between the two could never be restored.
     if (this.#isLatestInitial && this.#indexBeforePin() <= this.#latest.index) return;
     this.take().catch((error: unknown) => this.#onFailed(error));
+  }
+
+  #announceAndPersist(): Promise<StoredSnapshot> {
+    const { replica, blocking } = this.#parts;
+    const persist = () => replica.whenIdle(() => this.#persist());
+    const announcing = blocking?.announce("persist", this.latestBytes);
+    return announcing === undefined ? persist() : announcing.then(persist);
   }
 
   /** Makes the state of this moment durable. The node continues to work meanwhile. Thesis 5.1. */

@@ -3,8 +3,10 @@
 import type { Message } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
-import { afterEach, beforeEach, expect, test } from "vitest";
-import { TestCluster, type TestNode, word } from "../support/cluster.ts";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { encodeBundle } from "../../src/driver/bundle-format.ts";
+import { encodeJson } from "../../src/driver/json.ts";
+import { TestCluster, type TestNode, type TestOptions, word } from "../support/cluster.ts";
 
 const forward = { forward: true };
 const unknown = { code: "QUORATE_PROPOSAL_TIMEOUT", outcome: "unknown" };
@@ -27,7 +29,7 @@ beforeEach(async () => {
 });
 afterEach(() => cluster.close());
 
-function start(id: string): Promise<TestNode> {
+function start(id: string, options: TestOptions = {}): Promise<TestNode> {
   const transport = cluster.network.transport(id);
   const send = transport.send.bind(transport);
   transport.send = (message) => {
@@ -35,7 +37,7 @@ function start(id: string): Promise<TestNode> {
     else send(message);
   };
   const snapshots = { store: memorySnapshotStore(cluster.disks.get(id)), retainEntries: 0 };
-  return cluster.start(id, { transport, snapshots });
+  return cluster.start(id, { transport, snapshots, ...options });
 }
 
 async function sendHeld(): Promise<void> {
@@ -157,6 +159,7 @@ test("a follower sends neither too large a command nor too many bytes", async ()
   expect(await send(2)).toMatchObject({ code: "QUORATE_TOO_LARGE", outcome: "none" });
   const failures = Array.from({ length: 9 }, () => send(1));
   expect(await failures[8]).toMatchObject({ code: "QUORATE_BUSY", outcome: "none" });
+  await cluster.clock.run(0);
   expect(held).toHaveLength(8);
 });
 
@@ -170,4 +173,121 @@ test("the leader rejects the proposals beyond its limit without effect", async (
   expect(ends.filter(({ status }) => status === "rejected")).toMatchObject([busy, busy]);
   const next = await cluster.clock.settle(follower.propose(word("b"), forward));
   expect(next.result).toBe(10_001);
+});
+
+describe("the proposals of one turn", () => {
+  const proposeAll = (all: readonly string[]) =>
+    Promise.allSettled(all.map((letters) => follower.propose(word(letters), forward)));
+
+  test("share one call, and take effect once and in order if it arrives twice", async () => {
+    mustHold = ({ type }) => type === "callRequest";
+    const ends = proposeAll(["a", "", "a", "b"]);
+    await cluster.clock.run(0);
+    expect(held).toHaveLength(1);
+    await sendHeld();
+    await sendHeld();
+    expect(await ends).toMatchObject([1, 2, 3, 4].map((result) => ({ value: { result } })));
+    expect(await words()).toEqual(["a", "", "a", "b"]);
+  });
+
+  test("have their own outcomes", async () => {
+    await cluster.close();
+    for (const id of cluster.ids) await start(id, { limits: { maxUncommittedBytes: 200 } });
+    ({ follower } = await cluster.roles());
+    expect(await cluster.clock.settle(proposeAll(["a", "x".repeat(100), "b"]))).toMatchObject([
+      { value: { result: 1 } },
+      { reason: { code: "QUORATE_BUSY", outcome: "none" } },
+      { value: { result: 2 } },
+    ]);
+  });
+
+  test("have their own deadlines and aborts", async () => {
+    mustHold = ({ type }) => type === "callResponse";
+    const abort = new AbortController();
+    const late = rejectionOf(follower.propose(word("a"), { ...forward, timeoutMs: 10 }));
+    const aborted = rejectionOf(follower.propose(word("b"), { ...forward, signal: abort.signal }));
+    const patient = follower.propose(word("c"), forward);
+    await cluster.clock.run(50);
+    abort.abort();
+    expect(await late).toMatchObject(unknown);
+    expect(await aborted).toMatchObject({ code: "QUORATE_ABORTED", outcome: "unknown" });
+    await cluster.clock.run(50);
+    await sendHeld();
+    expect(await patient).toMatchObject({ result: 3 });
+  });
+
+  test("omit a command that is aborted in that turn, and keep the bytes of their calls", async () => {
+    const abort = new AbortController();
+    const data = word("a");
+    const proposed = follower.propose(data, forward);
+    const aborted = rejectionOf(follower.propose(word("b"), { ...forward, signal: abort.signal }));
+    abort.abort();
+    data.fill(0);
+    await cluster.clock.settle(Promise.all([proposed, aborted]));
+    expect(await words()).toEqual(["a"]);
+  });
+
+  test("have no effect if their node is closed in that turn", async () => {
+    const ends = proposeAll(["a"]);
+    await follower.close();
+    expect(await ends).toMatchObject([{ reason: { code: "QUORATE_CLOSED", outcome: "none" } }]);
+  });
+
+  test.each([
+    ["too few outcomes", [2]],
+    ["too many outcomes", [2, 3, 4]],
+    ["a repeated index", [2, 2]],
+    ["an old index", [1, 2]],
+    ["a fraction", [2, 2.5]],
+    ["half an error", [2, { outcome: "none" }]],
+    ["null", [2, null]],
+    ["no list", 2],
+  ])("have unknown outcomes after a response with %s", async (_, result) => {
+    leader.peerCalls.handle(0x82, () => encodeJson({ result }));
+    const reason = { ...unknown, message: expect.stringContaining("no readable response") };
+    expect(await cluster.clock.settle(proposeAll(["a", "b"]))).toMatchObject([
+      { reason },
+      { reason },
+    ]);
+  });
+
+  test("are not appended in part if their request is malformed", async () => {
+    const { term } = leader.currentStatus();
+    const command = { timeoutMs: 100, data: word("a") };
+    const withSecond = (timeoutMs: number) =>
+      encodeBundle({ term, commands: [command, { ...command, timeoutMs }] });
+    const requests = [
+      withSecond(Number.NaN),
+      withSecond(-1),
+      withSecond(100).subarray(0, -1),
+      withSecond(100).subarray(0, 5),
+      Uint8Array.of(...withSecond(100), 0),
+      encodeBundle({ term, commands: Array.from({ length: 129 }, () => command) }),
+    ];
+    for (const request of requests) {
+      const response = await cluster.clock.settle(follower.peerCalls.call(leaderId, request, {}));
+      expect(new TextDecoder().decode(response)).toContain("cannot read a forwarded proposal");
+    }
+    expect(await words()).toEqual([]);
+  });
+
+  test("and their errors fit into the smallest messages", async () => {
+    await cluster.close();
+    const sizes: number[] = [];
+    for (const id of cluster.ids) {
+      const transport = cluster.network.transport(id);
+      const send = transport.send.bind(transport);
+      transport.send = (message) => {
+        if ("data" in message) sizes.push(message.data.byteLength);
+        send(message);
+      };
+      Object.defineProperty(transport, "maxMessageBytes", { value: 8192 });
+      await start(id, { transport, limits: { maxUncommittedBytes: 1 } });
+    }
+    ({ follower } = await cluster.roles());
+    const all = Array.from({ length: 100 }, (_, position) => "a".repeat(position < 90 ? 1 : 3000));
+    const ends = await cluster.clock.settle(proposeAll(all));
+    expect(ends).toMatchObject(all.map(() => ({ reason: { code: "QUORATE_BUSY" } })));
+    expect(Math.max(...sizes)).toBeLessThan(follower.limits.maxCommandBytes);
+  });
 });

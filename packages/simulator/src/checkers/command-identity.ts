@@ -4,14 +4,22 @@
 
 import { isSameBytes } from "./checker.ts";
 
-const proposedByRequest = new WeakMap<ArrayBufferLike, Uint8Array>();
+/** The proposed arrays by the buffer of their request, and by their offset in it. */
+const proposedByRequest = new WeakMap<ArrayBufferLike, Map<number, Uint8Array>>();
 
-export function recordForwarding(bytes: { proposed: Uint8Array; request: Uint8Array }): void {
-  proposedByRequest.set(bytes.request.buffer, bytes.proposed);
+/** `sent` is the view of the request that has the command. */
+export function recordForwarding({
+  proposed,
+  sent,
+}: Record<"proposed" | "sent", Uint8Array>): void {
+  const byOffset = proposedByRequest.get(sent.buffer) ?? new Map<number, Uint8Array>();
+  byOffset.set(sent.byteOffset, proposed);
+  proposedByRequest.set(sent.buffer, byOffset);
 }
 
 /** Returns the array that a client has proposed, for the data of an entry. */
 export function asProposed(data: Uint8Array): Uint8Array {
-  const proposed = data.byteOffset > 0 ? proposedByRequest.get(data.buffer) : undefined;
+  if (data.byteOffset === 0) return data;
+  const proposed = proposedByRequest.get(data.buffer)?.get(data.byteOffset);
   return proposed !== undefined && isSameBytes(proposed, data) ? proposed : data;
 }

@@ -16,6 +16,7 @@ import { Network } from "../ports/network.ts";
 import type { SeededRandom } from "../world/random.ts";
 import { World } from "../world/world.ts";
 import { Lives } from "./lives.ts";
+import { Forwarding } from "./forwarding.ts";
 import { Machine, type MachineContext } from "./machine.ts";
 import { MemberLists } from "./member-lists.ts";
 
@@ -32,6 +33,7 @@ export class Cluster implements MachineContext {
   readonly stateMachine: Code["stateMachine"];
   readonly world: World = new World();
   readonly network: Network;
+  readonly forwarding: Forwarding = new Forwarding(this.world.reached);
   readonly rollout: Rollout;
   /** The initial configuration. */
   readonly initialVoters: Configuration;

@@ -25,6 +25,7 @@ import { Process } from "../ports/process.ts";
 import { simulatedSnapshots, simulatedStorage } from "../ports/storage.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
+import type { Forwarding } from "./forwarding.ts";
 import type { Lives } from "./lives.ts";
 import type { MemberLists } from "./member-lists.ts";
 import { classifyFailedStart, hasClonedStore, mayBeOutdated, mayBeOutvoted } from "./rejections.ts";
@@ -49,6 +50,7 @@ export type MachineContext = {
   readonly stateMachine: () => StateMachine<unknown, unknown, unknown>;
   readonly world: World;
   readonly network: Network;
+  readonly forwarding: Forwarding;
   readonly rollout: Rollout;
   readonly initialVoters: Configuration;
   readonly machines: readonly ObservedNode[];
@@ -99,8 +101,6 @@ export class Machine implements ObservedNode {
   settings: NodeSettings | undefined;
   /** An additional delay of every turn of the node, in ms. */
   turnDelayMs = 0;
-  /** The latest call that this node has sent to another node. */
-  lastRequest: Uint8Array | undefined;
   readonly #cluster: MachineContext;
   readonly #random: SeededRandom;
   #boots = 0;
@@ -387,7 +387,7 @@ export class Machine implements ObservedNode {
         codec: rollout.buildOf(this.id).codec,
         onReceive: (message) => inspector.notify("onReceive", this, message),
         onSend: (message) => {
-          if (message.type === "callRequest") this.lastRequest = message.data;
+          this.#cluster.forwarding.onSend(process, message);
           // An older copy or a reverted process breaks promises that the node made later. Peers
           // must ignore its messages, so the checkers treat them as never sent.
           if (isOlderCopy || boot.isReverted) return;
@@ -403,7 +403,7 @@ export class Machine implements ObservedNode {
         snapshots: { ...tuning, store: simulatedSnapshots(handle) },
       }),
       random: this.#random.next,
-      ...this.settings,
+      ...this.#cluster.forwarding.narrow(this.settings, this.#random),
       onEvent: (event) => this.#onEvent(boot, event),
       onLease: (lease) => this.#onLease(boot, lease),
     };
@@ -475,6 +475,7 @@ export class Machine implements ObservedNode {
   }
 
   #afterTurn(boot: Boot): void {
+    this.#cluster.forwarding.afterTurn(boot.process);
     if (this.#boot !== boot) return;
     if (!boot.process.isAlive) {
       if (this.status?.role === "leader") this.#countLeaderCrash();

@@ -99,6 +99,11 @@ export const faultClasses: readonly FaultClass[] = [
       "forwardedUnknown",
       "forwardedInSnapshot",
     ],
+    "proposals share a call that is lost, repeated or partly rejected": [
+      "bundlesLost",
+      "bundlesRepeated",
+      "bundlesPartlyRejected",
+    ],
     "calls end without effect, or with an unknown outcome": [
       "definiteRejections",
       "unknownOutcomes",

@@ -9,7 +9,7 @@ import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
 import { AddressBook } from "./address-book.ts";
 import type { Process } from "./process.ts";
-import { ChunkCounter, received, type Sent } from "./wire.ts";
+import { FaultCounter, received, type Sent } from "./wire.ts";
 
 /** The bounds of the usual delay of a message. */
 const MIN_DELAY_MS = 0.2;
@@ -52,7 +52,7 @@ export class Network {
   readonly #world: World;
   readonly #random: SeededRandom;
   readonly #longestDelayMs: number;
-  readonly #chunks: ChunkCounter;
+  readonly #counter: FaultCounter;
   /** The links by sender and receiver. Nested maps avoid building a string for each message. */
   readonly #links = new Map<NodeId, Map<NodeId, Link>>();
   readonly #listeners = new Map<NodeId, Listener>();
@@ -72,7 +72,7 @@ export class Network {
     this.#world = world;
     this.#random = random;
     this.#longestDelayMs = longestDelayMs;
-    this.#chunks = new ChunkCounter(world.reached);
+    this.#counter = new FaultCounter(world.reached);
   }
 
   /** Returns the transport for one process of a node. */
@@ -231,7 +231,7 @@ export class Network {
     const world = this.#world;
     const random = this.#random;
     if (world.strikes("loss", random)) {
-      this.#chunks.lost(sent.message);
+      this.#counter.lost(sent.message);
       return;
     }
     this.#travel(sent);
@@ -276,7 +276,7 @@ export class Network {
       return;
     }
     if (link.cuts > 0) {
-      this.#chunks.lost(sent.message);
+      this.#counter.lost(sent.message);
       return;
     }
     const listener = this.#listeners.get(sent.message.to);
@@ -287,7 +287,7 @@ export class Network {
     if (arrived === undefined) return;
     const { message, incarnation } = arrived;
     if (incarnation !== this.#incarnations.get(message.from)) reached.lostStoreMessages += 1;
-    this.#chunks.arrived(message);
+    this.#counter.arrived(message);
     trace.note(message.type, message.to, message.term, message);
     const deliver = (): void => {
       listener.onReceive(message);

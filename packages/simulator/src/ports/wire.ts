@@ -1,8 +1,10 @@
 // A message in flight. If the builds have codecs, the sender's codec encodes the message and the
-// receiver's codec decodes it. This file also counts the faults that hit snapshot chunks.
+// receiver's codec decodes it. This file also counts the faults that hit snapshot chunks and
+// bundles of forwarded commands.
 
 import { type Codec, codeOf, type Message } from "@quorate/contracts";
 import type { SnapshotRequest } from "@quorate/core";
+import { decodeBundle } from "@quorate/raft/internal";
 import { isSameBytes } from "../checkers/checker.ts";
 import type { ReachedCounters } from "../world/reached.ts";
 
@@ -49,10 +51,18 @@ function withSameData(read: Message, sent: Message): Message {
   return { ...read, entries };
 }
 
+/** Returns the commands that a message forwards to a leader, as views of its data. */
+export function bundledCommandsOf(message: Message): readonly Uint8Array[] {
+  const bundle = message.type === "callRequest" ? decodeBundle(message.data) : undefined;
+  return bundle?.commands.map(({ data }) => data) ?? [];
+}
+
 /**
- * Counts the snapshot chunks that are lost, duplicated, or mixed with those of another snapshot.
+ * Counts the bundles of several commands that are lost or repeated, and the snapshot chunks that
+ * are lost, duplicated, or mixed with those of another snapshot.
  */
-export class ChunkCounter {
+export class FaultCounter {
+  readonly #arrivedBundles = new WeakSet<ArrayBufferLike>();
   readonly #counters: ReachedCounters;
   /** The transfer that each receiver has seen last. */
   readonly #transfers = new Map<
@@ -66,10 +76,18 @@ export class ChunkCounter {
 
   lost(message: Message): void {
     if (isChunk(message)) this.#counters.chunksLost += 1;
+    if (bundledCommandsOf(message).length > 1) this.#counters.bundlesLost += 1;
   }
 
   arrived(message: Message): void {
-    if (!isChunk(message)) return;
+    if (isChunk(message)) this.#onChunk(message);
+    const [, second] = bundledCommandsOf(message);
+    if (second === undefined) return;
+    if (this.#arrivedBundles.has(second.buffer)) this.#counters.bundlesRepeated += 1;
+    this.#arrivedBundles.add(second.buffer);
+  }
+
+  #onChunk(message: SnapshotRequest): void {
     const { to, lastIncludedIndex, lastIncludedTerm, from, offsetBytes, sizeBytes, data } = message;
     const name = [lastIncludedIndex, lastIncludedTerm, from].join();
     const before = this.#transfers.get(to);

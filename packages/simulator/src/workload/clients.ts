@@ -9,10 +9,10 @@ import { isQuorateError } from "@quorate/contracts";
 import type { Proposed, Queried } from "@quorate/raft";
 import type { ClientCommand } from "../checkers/checker.ts";
 import type { Cluster } from "../cluster/cluster.ts";
+import { FORWARDING_HOPS } from "../cluster/forwarding.ts";
 import type { Machine } from "../cluster/machine.ts";
 import { getOrInsert } from "../world/get-or-insert.ts";
 import type { SeededRandom } from "../world/random.ts";
-import { FORWARDING_HOPS, proposeAnywhere } from "./forwarding.ts";
 import type { HistoryEvent } from "./history.ts";
 import { LeaseReaders } from "./lease-readers.ts";
 import type { Json, Operation, Workload } from "./operation.ts";
@@ -25,6 +25,8 @@ const TIMEOUT_MS = 1_500;
 const RETRY_MS = 6_000;
 /** The longest pause between two attempts. */
 const PAUSE_MS = 100;
+/** The longest time for which a forwarded write waits for others. */
+const GATHER_MS = 150;
 
 /** A client. `process` is its number in the history, which changes after an unknown outcome. */
 type Client = {
@@ -89,6 +91,8 @@ export class Clients {
   /** The highest index in any response to a client, by cluster id. */
   #knownIndexes: Readonly<Record<string, number>> = {};
   #latestSuccessBegunMs = -1;
+  /** Where and when the next forwarded writes arrive. */
+  #gathering: { readonly target: Machine; readonly atMs: number } | undefined;
 
   constructor(
     cluster: Cluster,
@@ -198,7 +202,7 @@ export class Clients {
     const travel = (arrive: () => void): void => {
       world.after(client.random.between(0.1, 2), arrive);
     };
-    travel(() => {
+    const onArrival = (): void => {
       const { target } = client;
       const respond = (reply: Reply): void => travel(() => end(reply));
       const serve = () =>
@@ -209,13 +213,26 @@ export class Clients {
         });
       if (target.running?.process.isPaused) target.running.process.post(0, serve);
       else serve();
-    });
+    };
+    if (isWrite && this.#mayForward(call)) this.#arriveWithOthers(client, onArrival);
+    else travel(onArrival);
     world.after(TIMEOUT_MS, () => end(isWrite ? "info" : "rejected"));
+  }
+
+  /** Writes that reach a follower in the same turn share a call. By chance, few would. */
+  #arriveWithOthers(client: Client, onArrival: () => void): void {
+    const { world } = this.#cluster;
+    if (this.#gathering === undefined || this.#gathering.atMs <= world.nowMs) {
+      const atMs = world.nowMs + client.random.between(0.1, GATHER_MS);
+      this.#gathering = { target: client.target, atMs };
+    }
+    client.target = this.#gathering.target;
+    world.after(this.#gathering.atMs - world.nowMs, onArrival);
   }
 
   /** Handles a request that has arrived at a machine. */
   #serve(target: Machine, attempt: Attempt): void {
-    const { world, inspector } = this.#cluster;
+    const { world, inspector, forwarding } = this.#cluster;
     const { call, command, respond } = attempt;
     const { operation, seenBefore } = call;
     if (target.running?.node === undefined) {
@@ -235,7 +252,7 @@ export class Clients {
       };
       inspector.notify("onAttempt", command);
       const proposed = this.#mayForward(call)
-        ? proposeAnywhere({ target, node, data: command.data, timeoutMs: CALL_TIMEOUT_MS }, world)
+        ? forwarding.propose({ node, process, data: command.data, timeoutMs: CALL_TIMEOUT_MS })
         : node.propose(command.data, { timeoutMs: CALL_TIMEOUT_MS });
       process.reply(proposed, onResult, onError);
       return;

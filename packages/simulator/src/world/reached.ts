@@ -35,6 +35,12 @@ export const nothingReached = {
   forwardedUnknown: 0,
   /** A snapshot replaced the entry of a forwarded proposal before its follower had applied it. */
   forwardedInSnapshot: 0,
+  /** A call with several forwarded proposals was lost. */
+  bundlesLost: 0,
+  /** Such a call arrived a second time. */
+  bundlesRepeated: 0,
+  /** The leader committed one proposal of such a call, and rejected another. */
+  bundlesPartlyRejected: 0,
   /** Clients retried an operation. Only in workloads with retryable operations. */
   retries: 0,
   /** An operation ended with an unknown outcome. */

@@ -2,6 +2,7 @@
 import type { Mutant } from "./mutant.ts";
 
 const forwarding = { package: "raft", file: "driver/forwarded-proposals.ts" } as const;
+const server = { package: "raft", file: "driver/bundle-server.ts" } as const;
 
 export const forwardingMutants: readonly Mutant[] = [
   {
@@ -23,8 +24,8 @@ export const forwardingMutants: readonly Mutant[] = [
     workload: "forwarding",
     faults: { crash: 60, replay: 0.2 },
     edits: [
-      { ...forwarding, find: "term !== this.#host.lastLedTerm()", replace: "false" },
-      { ...forwarding, find: "data, caller, term }", replace: "data, caller }" },
+      { ...server, find: "term !== host.lastLedTerm()", replace: "false" },
+      { ...server, find: "data, caller, term }", replace: "data, caller }" },
     ],
   },
   {
@@ -54,5 +55,18 @@ export const forwardingMutants: readonly Mutant[] = [
     workload: "forwarding",
     faults: { loss: 0.2, delay: 0.3 },
     edits: [{ ...forwarding, find: "outcomeUnknown(message, entry)", replace: "busy(message)" }],
+  },
+  {
+    name: "rejects a whole bundle if one of its commands fails",
+    isFast: true,
+    workload: "forwarding",
+    faults: { crash: 60, slowFlush: 0.3 },
+    edits: [{ ...server, find: "return fieldsOf(failureOf(", replace: "throw (failureOf(" }],
+  },
+  {
+    name: "gives each command of a bundle the outcome of the first",
+    isFast: true,
+    workload: "forwarding",
+    edits: [{ ...forwarding, find: "outcomes[position]", replace: "outcomes[0]" }],
   },
 ];

@@ -33,8 +33,8 @@ export const stateMutants: readonly Mutant[] = [
       {
         package: "raft",
         file: "driver/replica.ts",
-        find: "if (next === undefined || this.isBusy) return;",
-        replace: "if (next === undefined) return;",
+        find: "!this.isBusy && !this.#isFrozen && !this.#committed.isEmpty",
+        replace: "!this.#isFrozen && !this.#committed.isEmpty",
       },
     ],
   },

@@ -17,6 +17,7 @@ const derived = [
   "raft/src/members/conditions/",
   "raft/src/monitor/health.ts",
   "raft/src/monitor/slowness.ts",
+  "raft/src/snapshots/blocking.ts",
   "raft/src/snapshots/comparison.ts",
   "sqlite/src/start/database-monitor.ts",
   "state/src/engine/table-engine.ts",

@@ -1,0 +1,58 @@
+// The leader's end of forwarded-proposals.ts: it proposes the commands of a follower's bundle, and
+// responds when each of them is committed or has failed.
+
+import { fieldsOf } from "@quorate/contracts/internal";
+import type { Proposed } from "../api.ts";
+import { busy, failureOf, mayHaveRun, outcomeUnknown } from "../errors.ts";
+import {
+  BUNDLE_CALL_TYPE,
+  type BundledCommand,
+  type CommandOutcome,
+  decodeBundle,
+} from "./bundle-format.ts";
+import { respondWith } from "./leader-response.ts";
+import type { Loop } from "./loop.ts";
+import type { PeerCalls } from "./peer-calls.ts";
+import type { Proposal } from "./proposal-queue.ts";
+import { Waiting } from "./waiting.ts";
+
+type Host<Result> = {
+  readonly peerCalls: PeerCalls;
+  readonly propose: (proposal: Proposal<Result>) => void;
+  readonly lastLedTerm: () => number | undefined;
+};
+
+/** The most proposals of all followers that a leader has in progress. */
+const MAX_SERVING = 10_000;
+
+/** Lets a node respond to the bundles of its followers. */
+export function serveBundles<Result>({ raft, clock }: Loop, host: Host<Result>): void {
+  const { id } = raft.options;
+  let serving = 0;
+
+  async function serve(bytes: Uint8Array): Promise<readonly CommandOutcome[]> {
+    const request = decodeBundle(bytes);
+    if (request === undefined) throw outcomeUnknown(`${id} cannot read a forwarded proposal`);
+    const { term, commands } = request;
+    if (term !== host.lastLedTerm()) throw mayHaveRun(id, term);
+    const nowMs = clock.now();
+    return await Promise.all(commands.map((command) => propose(command, term, nowMs)));
+  }
+
+  async function propose({ data, timeoutMs }: BundledCommand, term: number, nowMs: number) {
+    if (serving >= MAX_SERVING) return fieldsOf(busy("forwarded proposals at the leader"));
+    const caller = new Waiting<Proposed<Result>>(nowMs, { timeoutMs }, "unknown");
+    host.propose({ type: "proposal", data, caller, term });
+    serving += 1;
+    try {
+      const { index } = await caller.promise;
+      return index;
+    } catch (error) {
+      return fieldsOf(failureOf(error, "QUORATE_INTERNAL"));
+    } finally {
+      serving -= 1;
+    }
+  }
+
+  host.peerCalls.handle(BUNDLE_CALL_TYPE, (bytes) => respondWith(() => serve(bytes)));
+}

@@ -1,0 +1,91 @@
+// The work of one turn is bounded, however many calls are waiting.
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { BlockingCluster } from "../support/blocking-cluster.ts";
+import { type TestNode, WordList, word } from "../support/cluster.ts";
+
+const KiB = 1024;
+
+let cluster: BlockingCluster;
+
+beforeEach(() => {
+  cluster = new BlockingCluster();
+});
+afterEach(() => cluster.close());
+
+const times = <T>(length: number, make: () => T): T[] => Array.from({ length }, make);
+
+/** Returns the roles, and the sizes of the commands in each write of the leader. */
+async function startWithRecordedWrites() {
+  const writes = new Map<string, number[][]>();
+  for (const id of cluster.ids) {
+    const storage = cluster.storage(id);
+    const write = storage.write.bind(storage);
+    storage.write = (changes) => {
+      writes.get(id)?.push(changes.entries.map(({ data }) => data.byteLength));
+      return write(changes);
+    };
+    await cluster.start(id, { storage });
+  }
+  const roles = await cluster.roles();
+  const ofLeader: number[][] = [];
+  writes.set(roles.leaderId, ofLeader);
+  return { ...roles, writes: ofLeader };
+}
+
+test.each([
+  { at: "leader", sizes: times(500, () => 4 * KiB) },
+  { at: "leader", sizes: times(10_000, () => 0) },
+  { at: "leader", sizes: [1, 1024 * KiB, 1, 300 * KiB, 300 * KiB, 1] },
+  { at: "follower", sizes: times(500, () => 4 * KiB) },
+] as const)("a write has one command or 512 KiB, in a burst at a $at", async ({ at, sizes }) => {
+  const { writes, [at]: node } = await startWithRecordedWrites();
+  const calls = sizes.map((size) => node.propose(new Uint8Array(size), { forward: true }));
+  const proposed = await cluster.clock.settle(Promise.all(calls));
+  const shared = writes.filter((write) => write.length > 1);
+  const sharedBytes = shared.map((write) => write.reduce((sum, size) => sum + size + 64, 0));
+  expect(Math.max(...sharedBytes)).toBeLessThanOrEqual(512 * KiB);
+  expect(writes.length).toBeLessThanOrEqual(5);
+  expect(proposed.map(({ result }) => result - 1)).toEqual([...sizes.keys()]);
+});
+
+test("a queue of several writes is rejected at once when the leader hands over", async () => {
+  const { leader, followerId } = await cluster.begin();
+  const [, ...queued] = times(6, () => leader.propose(new Uint8Array(300 * KiB)));
+  const transferred = leader.transferLeadership(followerId);
+  const reason = { outcome: "none" };
+  expect(await Promise.allSettled(queued)).toMatchObject(times(5, () => ({ reason })));
+  await cluster.clock.settle(transferred);
+  await cluster.clock.run(100);
+});
+
+test.each([
+  ["apply", (node: TestNode): Promise<unknown> => node.propose(word("a"))],
+  ["query", (node: TestNode): Promise<unknown> => node.query("all")],
+] as const)("1000 calls whose %s takes 1 ms cause no election", async (method, call) => {
+  const { leader } = await cluster.begin({ raft: { adaptive: false } });
+  cluster.costs[method] = 1;
+  await cluster.clock.settle(Promise.all(times(1000, () => call(leader))));
+  await cluster.clock.run(1000);
+  expect(cluster.disturbances).toEqual([]);
+});
+
+test("a machine that calls its node gets the commands of a long batch in order", async () => {
+  const stateMachine = new WordList();
+  const node = await cluster.start("n1", { members: { n1: {} }, stateMachine });
+  await cluster.clock.settle(node.ready());
+  stateMachine.apply = (batch) => {
+    void node.query("all", { consistency: "stale" });
+    return WordList.prototype.apply.call(stateMachine, batch);
+  };
+  const words = Array.from({ length: 100 }, (_, position) => String(position));
+  await cluster.clock.settle(Promise.all(words.map((letters) => node.propose(word(letters)))));
+  expect(stateMachine.words).toEqual(words);
+});
+
+test("proposals with the same deadline are rejected over several turns", async () => {
+  const { leader, leaderId } = await cluster.begin();
+  cluster.isolate(leaderId);
+  const call = () => leader.propose(word("a"), { timeoutMs: 50 }).catch(() => cluster.clock.now());
+  const endsMs = await cluster.clock.settle(Promise.all(times(2001, call)));
+  expect(new Set(endsMs).size).toBe(2);
+});

@@ -1,0 +1,141 @@
+// A state machine that blocks its node for a snapshot causes no election, and fails no call.
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { BlockingCluster } from "../support/blocking-cluster.ts";
+import { type TestNode, word } from "../support/cluster.ts";
+
+const forward = { forward: true };
+
+let cluster: BlockingCluster;
+
+beforeEach(() => {
+  cluster = new BlockingCluster();
+});
+afterEach(() => cluster.close());
+
+/** Writes and reads at these nodes while `work` runs, and expects a calm cluster. */
+async function expectCalm(nodes: readonly TestNode[], work?: Promise<unknown>): Promise<void> {
+  const calls = nodes.map(async (node) => {
+    for (let round = 0; round < 5; round++) {
+      await Promise.all([node.propose(word("b"), forward), node.query("all", forward)]);
+    }
+  });
+  await cluster.clock.settle(Promise.all([work, ...calls]));
+  await cluster.clock.run(3000);
+  expect(cluster.disturbances).toEqual([]);
+}
+
+describe.each([{ adaptive: true }, { adaptive: false }])("with %j", (raft) => {
+  test("a snapshot of the leader", async () => {
+    const { leader, follower } = await cluster.begin({ raft });
+    await cluster.grow(leader, 1500);
+    await expectCalm([leader, follower], leader.takeSnapshot());
+  });
+
+  test("a snapshot of the only follower that runs", async () => {
+    const { leader, follower, otherId } = await cluster.begin({ raft });
+    await cluster.grow(leader, 1500);
+    await cluster.node(otherId).close();
+    await expectCalm([leader, follower], follower.takeSnapshot());
+  });
+
+  test("the snapshots of all nodes at the same index", async () => {
+    const { leader } = await cluster.begin({ raft, snapshots: { everyEntries: 10 } });
+    await cluster.grow(leader, 1500);
+    await expectCalm([...cluster.nodes.values()]);
+    expect(leader.currentStatus().firstIndex).toBeGreaterThan(10);
+  });
+
+  test("a comparison of the states", async () => {
+    const { leader } = await cluster.begin({ raft, compareSnapshots: true });
+    await cluster.grow(leader, 1000);
+    await expectCalm([]);
+    expect(cluster.events.filter(({ type }) => type === "condition")).toHaveLength(3);
+  });
+
+  test("a restore at the only follower that runs", async () => {
+    const { leader, follower, followerId, otherId } = await cluster.begin({ raft });
+    await follower.close();
+    await cluster.grow(leader, 0);
+    await cluster.clock.settle(leader.takeSnapshot());
+    const restarted = await cluster.clock.settle(cluster.start(followerId, { raft }));
+    cluster.costs.restore = 1500;
+    await cluster.node(otherId).close();
+    await expectCalm([leader], restarted.ready());
+  });
+
+  test("a snapshot that has become five times as slow", async () => {
+    const { leader } = await cluster.begin({ raft });
+    await cluster.grow(leader, 800);
+    await expectCalm([leader], leader.takeSnapshot());
+    cluster.costs.snapshot = 4000;
+    await expectCalm([leader], leader.takeSnapshot());
+  });
+});
+
+test("a snapshot of a state that small commands have built", async () => {
+  cluster.costs.snapshot = 2;
+  const { leader } = await cluster.begin();
+  const calls = Array.from({ length: 300 }, () => leader.propose(word("a")));
+  await cluster.clock.settle(Promise.all(calls));
+  cluster.costs.snapshot = 600;
+  await expectCalm([leader], leader.takeSnapshot());
+});
+
+test("the first snapshot after a restart, of which the node has no measurement", async () => {
+  await cluster.begin();
+  await cluster.close();
+  const { leader } = await cluster.begin();
+  cluster.costs.snapshot = 1500;
+  await expectCalm([leader], leader.takeSnapshot());
+});
+
+test("a leader that falls silent after its snapshot is replaced as fast as ever", async () => {
+  const { leader, leaderId, follower } = await cluster.begin({ raft: { adaptive: false } });
+  await cluster.grow(leader, 100);
+  await cluster.clock.settle(Promise.all([leader.takeSnapshot(), follower.takeSnapshot()]));
+  await cluster.clock.run(400);
+  cluster.isolate(leaderId);
+  await cluster.clock.run(700);
+  expect([undefined, leaderId]).not.toContain(follower.currentStatus().leaderId);
+});
+
+test("the pause of a follower that is lost meanwhile expires", async () => {
+  const { leader, follower, followerId } = await cluster.begin({ raft: { adaptive: false } });
+  await cluster.grow(leader, 1000);
+  const taken = follower.takeSnapshot();
+  await cluster.clock.run(100);
+  cluster.isolate(followerId);
+  expect(leader.currentStatus().contactTimeoutMs).toBeGreaterThan(2000);
+  await cluster.clock.run(2100);
+  expect(leader.currentStatus().contactTimeoutMs).toBe(300);
+  await cluster.clock.settle(taken);
+});
+
+test.each(["leaderId", "followerId"] as const)("%s takes a snapshot while cut off", async (key) => {
+  const roles = await cluster.begin();
+  await cluster.grow(roles.leader, 0);
+  cluster.isolate(roles[key]);
+  const taken = cluster.node(roles[key]).takeSnapshot();
+  expect(await cluster.clock.settle(taken)).toMatchObject({ index: 2 });
+});
+
+test("a close ends a snapshot that waits for its announcement", async () => {
+  const { leader } = await cluster.begin();
+  await cluster.grow(leader, 0);
+  const taken = Promise.allSettled([leader.takeSnapshot()]);
+  await cluster.clock.run(0);
+  await leader.close();
+  expect(await taken).toMatchObject([{ reason: { code: "QUORATE_CLOSED" } }]);
+});
+
+test("a slow snapshot is reported once, and is listed until a snapshot is fast", async () => {
+  const { leader } = await cluster.begin();
+  const slow = { code: "QUORATE_SNAPSHOT_SLOW", hint: expect.stringContaining("zeroCopy") };
+  for (const ms of [100, 400, 400, 100, 400]) {
+    await cluster.grow(leader, ms);
+    await cluster.clock.settle(leader.takeSnapshot());
+    expect(leader.currentStatus().conditions).toMatchObject(ms === 400 ? [slow] : []);
+  }
+  const reports = cluster.events.filter((event) => "code" in event && event.code === slow.code);
+  expect(reports).toMatchObject([slow]);
+});

@@ -1,0 +1,84 @@
+// Three nodes whose state machines block their event loops, for as long as a test says.
+
+import type { CommittedCommand } from "@quorate/contracts";
+import { memorySnapshotStore } from "@quorate/memory";
+import type { NodeEvent } from "../../src/index.ts";
+import { TestCluster, type TestNode, type TestOptions, WordList, word } from "./cluster.ts";
+import { EventLoop } from "./event-loop.ts";
+
+/** Milliseconds for one call of each method. */
+type Costs = Record<"apply" | "query" | "snapshot" | "restore", number>;
+
+export class BlockingWords extends WordList {
+  readonly #spend: (method: keyof Costs) => void;
+
+  constructor(loop: EventLoop, costs: Costs) {
+    super();
+    this.#spend = (method) => loop.block(costs[method]);
+  }
+
+  override apply(batch: readonly CommittedCommand[]): readonly number[] {
+    this.#spend("apply");
+    return super.apply(batch);
+  }
+
+  override query(): readonly string[] {
+    this.#spend("query");
+    return super.query();
+  }
+
+  override snapshot(): Uint8Array {
+    this.#spend("snapshot");
+    return super.snapshot();
+  }
+
+  override async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    await super.restore(chunks);
+    this.#spend("restore");
+  }
+}
+
+export class BlockingCluster extends TestCluster {
+  readonly costs: Costs = { apply: 0, query: 0, snapshot: 0, restore: 0 };
+  readonly events: NodeEvent[] = [];
+
+  constructor() {
+    super(3);
+  }
+
+  /** Even a pre-vote fails the calls of its node, so every change of a role counts. */
+  get disturbances(): readonly NodeEvent[] {
+    return this.events.filter(({ type }) => type === "roleChanged" || type === "steppedDown");
+  }
+
+  override start(id: string, options: TestOptions = {}): Promise<TestNode> {
+    const loop = new EventLoop(this.clock);
+    const store = memorySnapshotStore(this.disks.get(id));
+    return super.start(id, {
+      clock: loop,
+      transport: loop.attach(this.network.transport(id)),
+      stateMachine: new BlockingWords(loop, this.costs),
+      compareSnapshots: false,
+      onEvent: (event) => this.events.push(event),
+      ...options,
+      snapshots: { store, retainEntries: 0, ...options.snapshots },
+    });
+  }
+
+  /** Starts all nodes, elects a leader, and forgets the events of that. */
+  async begin(options: TestOptions = {}) {
+    for (const id of this.ids) await this.start(id, options);
+    const roles = await this.roles();
+    await this.clock.run(100);
+    this.events.length = 0;
+    const otherId = this.ids.find((id) => id !== roles.leaderId && id !== roles.followerId) ?? "";
+    return { ...roles, otherId };
+  }
+
+  /** Adds a megabyte to the state, which then takes `ms` for a snapshot. */
+  async grow(leader: TestNode, ms: number): Promise<void> {
+    await this.clock.settle(leader.propose(word("a".repeat(2 ** 20))));
+    await this.clock.run(100);
+    this.costs.snapshot = ms;
+  }
+}

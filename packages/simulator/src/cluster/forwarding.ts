@@ -1,0 +1,94 @@
+// Proposes the commands of clients with `forward`, and follows them into the bundles that a
+// follower sends to its leader.
+
+import { isQuorateError, type Message } from "@quorate/contracts";
+import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
+import type { Proposed } from "@quorate/raft";
+import type { SimulatedNode } from "../builds/build.ts";
+import { isSameBytes } from "../checkers/checker.ts";
+import { recordForwarding } from "../checkers/command-identity.ts";
+import type { NodeSettings } from "../options/node-settings.ts";
+import type { Process } from "../ports/process.ts";
+import { bundledCommandsOf } from "../ports/wire.ts";
+import type { SeededRandom } from "../world/random.ts";
+import type { ReachedCounters } from "../world/reached.ts";
+
+/** The microtask rounds in which a leader sends its response, and a follower passes it on. */
+export const FORWARDING_HOPS = 12;
+
+type Proposal = {
+  readonly node: SimulatedNode<unknown, unknown, unknown>;
+  readonly process: Process;
+  readonly data: Uint8Array;
+  readonly timeoutMs: number;
+};
+
+type Ending = "committed" | "none" | "unknown";
+
+export class Forwarding {
+  readonly #reached: ReachedCounters;
+  /** The proposals since the last turn of their node, oldest first. */
+  readonly #unsent = new Set<Proposal>();
+  /** For each sent proposal: how the proposals of its bundle have ended so far. */
+  readonly #endings = new WeakMap<Proposal, Set<Ending>>();
+  #largestBytes = 0;
+
+  constructor(reached: ReachedCounters) {
+    this.#reached = reached;
+  }
+
+  propose(proposal: Proposal): Promise<Proposed<unknown>> {
+    const { node, data, timeoutMs } = proposal;
+    this.#largestBytes = Math.max(this.#largestBytes, data.byteLength);
+    const proposed = node.propose(data, { forward: true, timeoutMs });
+    this.#unsent.add(proposal);
+    const onError = (error: unknown): void => {
+      if (isQuorateError(error)) this.#onEnd(proposal, error.outcome, error.message);
+    };
+    proposed.then(() => this.#onEnd(proposal, "committed"), onError);
+    return proposed;
+  }
+
+  /** Must be called for each message that a process sends. */
+  onSend(sender: Process, message: Message): void {
+    const commands = bundledCommandsOf(message);
+    if (commands.length === 0) return;
+    const endings = new Set<Ending>();
+    for (const sent of commands) {
+      const proposal = [...this.#unsent].find(
+        ({ process, data }) => process === sender && isSameBytes(data, sent),
+      );
+      if (proposal === undefined) continue;
+      this.#unsent.delete(proposal);
+      this.#endings.set(proposal, endings);
+      recordForwarding({ proposed: proposal.data, sent });
+    }
+  }
+
+  /** A proposal that is in no bundle by now was made at a leader, or its bundle was dropped. */
+  afterTurn(process: Process): void {
+    for (const proposal of this.#unsent) {
+      if (proposal.process === process) this.#unsent.delete(proposal);
+    }
+  }
+
+  /** Gives some starts room for two commands. Such a leader rejects parts of bundles. */
+  narrow(settings: NodeSettings | undefined, random: SeededRandom): Partial<NodeSettings> {
+    if (this.#largestBytes === 0 || random.chance(0.5)) return { ...settings };
+    const maxUncommittedBytes = 2 * (this.#largestBytes + ENTRY_OVERHEAD_BYTES);
+    return { ...settings, limits: { ...settings?.limits, maxUncommittedBytes } };
+  }
+
+  #onEnd(proposal: Proposal, ending: Ending, message = ""): void {
+    const reached = this.#reached;
+    this.#unsent.delete(proposal);
+    const endings = this.#endings.get(proposal);
+    if (endings === undefined) return;
+    if (ending === "committed") reached.proposalsForwarded += 1;
+    if (ending === "unknown") reached.forwardedUnknown += 1;
+    if (ending === "unknown" && message.includes("snapshot")) reached.forwardedInSnapshot += 1;
+    if (ending === "unknown" || endings.has(ending)) return;
+    endings.add(ending);
+    if (endings.size > 1) reached.bundlesPartlyRejected += 1;
+  }
+}
