@@ -6,6 +6,11 @@
 // ms.
 
 const MIN_SLOTS = 16;
+/**
+ * A table of up to this size does not shrink. Under a steady load, each batch adds and deletes a
+ * few thousand values, and would otherwise allocate new tables.
+ */
+const KEPT_SLOTS = 16_384;
 /** The key of a slot that was never used. A valid key there would hide its displaced value. */
 const NO_KEY = -1;
 
@@ -24,6 +29,11 @@ export class RecentMap<Value extends object> {
     return this.#usedSlots + this.#displaced.size;
   }
 
+  /** The number of slots, which determines the memory and the duration of a scan. */
+  get capacity(): number {
+    return this.#values.length;
+  }
+
   get(key: number): Value | undefined {
     const slot = this.#slotOf(key);
     return this.#keys[slot] === key ? this.#values[slot] : this.#displaced.get(key);
@@ -35,7 +45,7 @@ export class RecentMap<Value extends object> {
       return;
     }
     // Keep half of the slots free, so that few values are displaced.
-    if (2 * this.#usedSlots >= this.#values.length) this.#grow();
+    if (2 * this.#usedSlots >= this.capacity) this.#resize(2 * this.capacity);
     this.#put(key, value);
   }
 
@@ -44,6 +54,7 @@ export class RecentMap<Value extends object> {
     if (this.#keys[slot] === key && this.#values[slot] !== undefined) {
       this.#values[slot] = undefined;
       this.#usedSlots -= 1;
+      this.#shrinkIfSparse();
     } else if (this.#displaced.size > 0) this.#displaced.delete(key);
   }
 
@@ -54,7 +65,8 @@ export class RecentMap<Value extends object> {
   entries(): (readonly [number, Value])[] {
     if (this.size === 0) return [];
     const entries = [...this.#displaced];
-    for (const [slot, value] of this.#values.entries()) {
+    for (let slot = 0; slot < this.capacity; slot += 1) {
+      const value = this.#values[slot];
       if (value !== undefined) entries.push([this.#keys[slot] ?? 0, value]);
     }
     return entries;
@@ -69,12 +81,11 @@ export class RecentMap<Value extends object> {
 
   clear(): void {
     this.#displaced.clear();
-    this.#values.fill(undefined);
-    this.#usedSlots = 0;
+    this.#allocate(MIN_SLOTS);
   }
 
   #slotOf(key: number): number {
-    return key & (this.#values.length - 1);
+    return key & (this.capacity - 1);
   }
 
   #put(key: number, value: Value): void {
@@ -89,14 +100,26 @@ export class RecentMap<Value extends object> {
     this.#keys[slot] = key;
   }
 
-  #grow(): void {
+  /** Without this, each scan for deadlines would visit the slots of the largest burst. */
+  #shrinkIfSparse(): void {
+    const isSparse = 8 * this.#usedSlots < this.capacity;
+    if (isSparse && this.capacity > KEPT_SLOTS) this.#resize(this.capacity / 2);
+  }
+
+  #resize(capacity: number): void {
     const values = this.#values;
     const keys = this.#keys;
-    this.#values = Array.from({ length: 2 * values.length });
-    this.#keys = Array.from({ length: 2 * values.length }, () => NO_KEY);
-    this.#usedSlots = 0;
-    for (const [slot, value] of values.entries()) {
+    this.#allocate(capacity);
+    for (let slot = 0; slot < values.length; slot += 1) {
+      const value = values[slot];
       if (value !== undefined) this.#put(keys[slot] ?? 0, value);
     }
+  }
+
+  #allocate(capacity: number): void {
+    // `Array.from` takes several times as long.
+    this.#values = Array<Value | undefined>(capacity).fill(undefined);
+    this.#keys = Array<number>(capacity).fill(NO_KEY);
+    this.#usedSlots = 0;
   }
 }

@@ -71,3 +71,56 @@ test("the key 0 is found after it was displaced and the map has grown", () => {
 
   expect(map.get(0)).toBe(value);
 });
+
+function keysFrom(first: number, count: number): number[] {
+  return Array.from({ length: count }, (_, offset) => first + offset);
+}
+
+function mapOf(keys: readonly number[]): RecentMap<Value> {
+  const map = new RecentMap<Value>();
+  for (const key of keys) map.set(key, { of: key });
+  return map;
+}
+
+test.each<{ name: string; kept: number[] }>([
+  { name: "no value", kept: [] },
+  { name: "the oldest value", kept: [0] },
+  { name: "values that then share a slot", kept: [0, 32_768, 65_536] },
+])("shrinks after a burst that leaves $name", ({ kept }) => {
+  const keys = keysFrom(0, 100_000);
+  const map = mapOf(keys);
+
+  for (const key of keys.filter((each) => !kept.includes(each))) map.delete(key);
+
+  expect(map.capacity).toBe(16_384);
+  expect(map.size).toBe(kept.length);
+  expect(kept.map((key) => map.get(key)?.of)).toEqual(kept);
+  expect(sorted(map.values())).toEqual(kept);
+});
+
+test("shrinks when it is cleared", () => {
+  const map = mapOf(keysFrom(0, 1000));
+
+  map.clear();
+
+  expect(map.capacity).toBe(16);
+});
+
+test.each([
+  { pending: 0, batch: 8000 },
+  { pending: 1, batch: 4096 },
+  { pending: 16_000, batch: 1000 },
+])("keeps its table under batches of $batch beside $pending old values", ({ pending, batch }) => {
+  const map = mapOf(keysFrom(0, pending));
+  const capacities = new Set<number>();
+
+  for (let round = 0; round < 5; round += 1) {
+    const keys = keysFrom(pending + round * batch, batch);
+    for (const key of keys) map.set(key, { of: key });
+    capacities.add(map.capacity);
+    for (const key of keys) map.delete(key);
+    capacities.add(map.capacity);
+  }
+
+  expect(capacities.size).toBe(1);
+});
