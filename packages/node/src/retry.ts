@@ -2,7 +2,7 @@
 // `retry`. The call layer has a loop of its own, with the same timing.
 
 import { type Clock, isQuorateError } from "@quorate/contracts";
-import { aborted } from "@quorate/contracts/internal";
+import { aborted, type TimeSlicer } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import { DEFAULT_TIMEOUT_MS, outcomeUnknown } from "@quorate/raft/internal";
 import type { LeaderChanges } from "./leader-changes.ts";
@@ -26,6 +26,8 @@ type RetryOptions = {
   readonly clock: Clock;
   readonly isOpen: () => boolean;
   readonly leaderChanges: LeaderChanges;
+  /** Without it, the retries of a burst would block the node, and so cause their next failure. */
+  readonly slicer: TimeSlicer;
 };
 
 /**
@@ -34,22 +36,26 @@ type RetryOptions = {
  * may have taken effect.
  */
 export async function retry<T>(
-  { clock, isOpen, leaderChanges, timeoutMs = DEFAULT_TIMEOUT_MS, signal }: RetryOptions,
+  { clock, isOpen, leaderChanges, slicer, timeoutMs = DEFAULT_TIMEOUT_MS, signal }: RetryOptions,
   attempt: (options: CallOptions) => Promise<T>,
 ): Promise<T> {
   const deadlineMs = clock.now() + timeoutMs;
   let mayHaveEffect = false;
   let attemptMs = FIRST_ATTEMPT_MS;
+  let startMs = 0;
+  const begin = (): Promise<T> => {
+    startMs = clock.now();
+    // The deadline may have passed while the process was stalled.
+    const leftMs = Math.min(Math.max(0, deadlineMs - startMs), attemptMs);
+    return attempt({ timeoutMs: leftMs, ...(signal !== undefined && { signal }) });
+  };
   for (let tries = 0; ; tries += 1) {
     if (isAborted(signal)) {
       throw aborted(signal?.reason, mayHaveEffect ? "unknown" : "none");
     }
-    const startMs = clock.now();
-    // The deadline may have passed while the process was stalled.
-    const leftMs = Math.min(Math.max(0, deadlineMs - startMs), attemptMs);
     const leadersBefore = leaderChanges.count;
     try {
-      return await attempt({ timeoutMs: leftMs, ...(signal !== undefined && { signal }) });
+      return await (tries === 0 ? begin() : slicer.run(begin));
     } catch (error) {
       if (!isQuorateError(error)) throw error;
       mayHaveEffect ||= error.outcome !== "none";

@@ -11,7 +11,7 @@ import {
   type StoredSnapshot,
 } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { conditionOf, rethrowAtCaller } from "@quorate/contracts/internal";
+import { conditionOf, rethrowAtCaller, TimeSlicer } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type {
   AddressBook,
@@ -169,6 +169,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly peerHandlers: CallHandlers;
   readonly #reports: LeaderReports;
   readonly #leaderChanges = new LeaderChanges();
+  readonly #retrySlicer: TimeSlicer;
   readonly #parts: NodeParts;
   readonly #calls: NodeCalls;
   readonly #bundler: CallBundler;
@@ -179,6 +180,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /** @internal */
   constructor(state: S, parts: NodeParts) {
     this.#parts = parts;
+    this.#retrySlicer = new TimeSlicer(parts.clock);
     this.#closing = new Closing(parts);
     this.#reports = new LeaderReports(parts);
     this.#calls = new NodeCalls({
@@ -569,7 +571,14 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const attempt = (bounds: CallOptions) =>
       this.raft.query(call, { forward: true, ...options, ...bounds });
     const isOpen = () => !this.signal.aborted && this.machine.outdated === undefined;
-    const retryOptions = { timeoutMs, signal, clock, isOpen, leaderChanges: this.#leaderChanges };
+    const retryOptions = {
+      timeoutMs,
+      signal,
+      clock,
+      isOpen,
+      leaderChanges: this.#leaderChanges,
+      slicer: this.#retrySlicer,
+    };
     return retry(retryOptions, attempt).catch(this.#rethrow);
   }
 }

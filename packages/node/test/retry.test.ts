@@ -1,12 +1,18 @@
 // The timeouts of retried attempts, and the error that their caller gets.
 import { QuorateError, systemClock } from "@quorate/contracts";
+import { TimeSlicer } from "@quorate/contracts/internal";
 import { VirtualClock } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { expect, test } from "vitest";
 import { LeaderChanges } from "../src/leader-changes.ts";
 import { retry } from "../src/retry.ts";
 
-const options = { clock: systemClock, isOpen: () => true, leaderChanges: new LeaderChanges() };
+const options = {
+  clock: systemClock,
+  isOpen: () => true,
+  leaderChanges: new LeaderChanges(),
+  slicer: new TimeSlicer(systemClock),
+};
 
 function failure(outcome: "none" | "unknown", retryable: boolean): QuorateError {
   return new QuorateError({

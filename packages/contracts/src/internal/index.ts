@@ -26,6 +26,9 @@ export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 export { hex } from "../adapter-kit/bytes.ts";
 export { RecentMap } from "./recent-map.ts";
 
+// Bursts of work
+export { TimeSlicer } from "./time-slicer.ts";
+
 // The sizes of messages
 export { measureCapacity, type MessageCapacity } from "./message-capacity.ts";
 

@@ -5,7 +5,7 @@
 // ends before its batch is applied for a skipped batch, and report that its calls had no effect.
 
 import type { Clock, Outcome } from "@quorate/contracts";
-import { aborted } from "@quorate/contracts/internal";
+import { aborted, TimeSlicer } from "@quorate/contracts/internal";
 import type { CallOptions, Consistency, Proposed, Queried, QueryOptions } from "@quorate/raft";
 import {
   busy,
@@ -46,11 +46,13 @@ type Decided<Value> = {
 export class RemoteCalls {
   readonly #parts: CallsParts;
   readonly #budget: ReadBudget;
+  readonly #slicer: TimeSlicer;
   #waitingCalls = 0;
 
   constructor(parts: CallsParts) {
     this.#parts = parts;
     this.#budget = new ReadBudget(parts.clock);
+    this.#slicer = new TimeSlicer(parts.clock);
   }
 
   async propose(data: Uint8Array, options: CallOptions): Promise<Proposed<undefined>> {
@@ -100,16 +102,21 @@ export class RemoteCalls {
     // An empty query already stands for all SQL reads of a turn, so it waits for no others.
     if (query.path === emptyQuery.path && minIndex === 0) channel.flush();
     const confirmed = await confirming;
-    // The worker no longer counts this read, so its limit does not protect a replica that is stuck.
-    if (this.#waitingCalls >= this.#parts.maxPendingReads()) throw busy("reads");
-    return this.#whenApplied({
+    const read: Decided<Queried<unknown>> = {
       startMs,
       options,
       outcome: "none",
       finish: () => this.#respond(query, confirmed, options),
       timeout: (timeoutMs) =>
         readTimeout(id(), { timeoutMs, minIndex, lastApplied: replica.last.index }),
-    });
+    };
+    return this.#slicer.run(() => this.#readWhenApplied(read));
+  }
+
+  #readWhenApplied<Value>(read: Decided<Value>): Value | Promise<Value> {
+    // The worker no longer counts this read, so its limit does not protect a replica that is stuck.
+    if (this.#waitingCalls >= this.#parts.maxPendingReads()) throw busy("reads");
+    return this.#whenApplied(read);
   }
 
   /**

@@ -3,3 +3,4 @@
 export { CallLayer, decodeProposal, type LoggedBatch } from "./call-layer.ts";
 export { InstantState } from "./instant-state.ts";
 export { VirtualThread } from "./threads.ts";
+export { SlowWork } from "./slow-work.ts";

@@ -3,6 +3,7 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import { TimeSlicer } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import { measure, stopped } from "@quorate/raft/internal";
 import { encodePayload, ticketId, type Work } from "../engine/requests.ts";
@@ -55,6 +56,7 @@ export class Driver {
   readonly #repair: Repair;
   readonly #killable: KillableReads | undefined;
   readonly #spans: SqlSpans;
+  readonly #readSlicer: TimeSlicer;
   /** The transaction in whose callback the present code runs. */
   readonly #inCallback = new AsyncLocalStorage<OpenTransaction>();
   readonly #runId: string;
@@ -73,6 +75,7 @@ export class Driver {
     this.#killable = killable;
     this.clock = clock;
     this.#spans = new SqlSpans(link.node);
+    this.#readSlicer = new TimeSlicer(clock);
     this.#runId = runId;
   }
 
@@ -198,7 +201,7 @@ export class Driver {
 
   async #read(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
     await this.confirmRead(options);
-    return this.#readFile(statements, options);
+    return this.#readSlicer.run(() => this.#readFile(statements, options));
   }
 
   #readStale(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
@@ -209,7 +212,7 @@ export class Driver {
       // The `await` is needed in any case: the caller may be a function inside a running statement.
       await (minIndex && link.untilApplied(minIndex, options));
       if (link.unappliedIndex === minIndex) link.unappliedIndex = undefined;
-      return this.#readFile(statements, options);
+      return this.#readSlicer.run(() => this.#readFile(statements, options));
     });
   }
 
