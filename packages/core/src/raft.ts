@@ -290,11 +290,14 @@ export class Raft {
    * Announces that this leader may send nothing for `ms` milliseconds, so that its followers wait
    * that much longer. The announcement lasts until the next call or the end of the term. Pass 0 to
    * end it.
+   *
+   * A follower announces nothing. Until the next call, it waits that much longer for its leader.
    */
   expectPause(ms: number, now: number): void {
     this.#input(now, (server) => {
       checkPause(ms);
       if (server.role.name === "leader") server.role.pace.expectPause(server, server.role, ms);
+      if (server.adaptive.expectOwnPause(server, ms)) server.restartElectionTimer();
     });
   }
 

@@ -44,7 +44,7 @@ test.each<[string, string, (raft: Raft) => unknown]>([
 
 test.each<[string, () => LoneServer, (raft: Raft) => void]>([
   ["reportCommitted on a leader", leading, (raft) => raft.reportCommitted({ index: 9, term: 1 })],
-  ["expectPause on a follower", following, (raft) => raft.expectPause(500, 0)],
+  ["expectPause(0) on a follower", following, (raft) => raft.expectPause(0, 0)],
   ["checkPeers on a follower", following, (raft) => raft.checkPeers(0)],
   ["campaign on a leader", leading, (raft) => raft.campaign()],
   ["campaign without a vote", () => following({ members: ["n2"] }), (raft) => raft.campaign()],
@@ -182,4 +182,20 @@ describe("a snapshot that replaces the log of a leader", () => {
   test("is not looked for without that option", () => {
     expect(install(false)).toBe(true);
   });
+});
+
+test("a follower that expects a pause waits longer for its leader, until it ends that pause", () => {
+  const { raft } = following();
+  raft.expectPause(500, 10);
+  raft.expectPause(500, 20);
+  expect(raft.nextDeadline()).toBe(10 + 225 + 500);
+  raft.expectPause(0, 400);
+  expect(raft.nextDeadline()).toBe(400 + 225);
+});
+
+test("the pause of a leader does not delay its next campaign", () => {
+  const server = leading();
+  server.raft.expectPause(500, 0);
+  server.tell({ type: "heartbeatRequest", from: "n2", term: 2, commitIndex: 0, round: 1 });
+  expect(server.raft.status()).toMatchObject({ leaderId: "n2", contactTimeoutMs: 300 });
 });

@@ -33,6 +33,8 @@ export class AdaptiveTimeouts {
   #contactTerm: number | undefined;
   /** The leader's announced time between heartbeats, minus this server's own `heartbeatMs`. */
   #announcedMs = 0;
+  /** A follower that blocks its event loop must not blame its leader for the silence. */
+  #ownPauseMs = 0;
   /** True if the connection to the leader has closed since the leader's last message. */
   #isDisconnected = false;
   /** True if a second wait was granted since the leader's last message. */
@@ -43,7 +45,16 @@ export class AdaptiveTimeouts {
     if (server.role.name === "preCandidate") return 0;
     const isFollowing = server.role.name === "follower" && server.leaderId !== undefined;
     if (!isFollowing) return this.#measuredMs(server);
-    return this.#isDisconnected ? 0 : this.#announcedMs + this.#measuredMs(server);
+    if (this.#isDisconnected) return 0;
+    return this.#announcedMs + this.#ownPauseMs + this.#measuredMs(server);
+  }
+
+  /** Replaces the pause that a follower expects of itself. Returns true if its timeouts change. */
+  expectOwnPause(server: ServerView, ms: number): boolean {
+    const beforeMs = this.extensionMs(server);
+    // The pause of a leader ends with its term: see leader-pace.ts.
+    this.#ownPauseMs = server.role.name === "leader" ? 0 : ms;
+    return this.extensionMs(server) !== beforeMs;
   }
 
   /** Returns the election timeout to use in place of the randomly drawn `timeoutMs`. */

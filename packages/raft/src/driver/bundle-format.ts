@@ -10,7 +10,7 @@ import type { Capacity } from "./capacity.ts";
 import { failureSchema } from "./leader-response.ts";
 
 /** See `peer-calls.ts`. */
-export const BUNDLE_CALL_TYPE = 0x82;
+export const BUNDLE_CALL_TYPE = 0x85;
 const HEADER_BYTES = 9;
 const COMMAND_HEADER_BYTES = 12;
 /** The leader begins with one bundle while the follower still sends the next. */

@@ -7,24 +7,25 @@ import type { Entry } from "@quorate/core";
 import type { Loop } from "./loop.ts";
 import { MAX_MACHINE_MS } from "./turn-limits.ts";
 
-/** The clock is read between two slices. */
-const SLICE_ENTRIES = 32;
+/** Slices double up to this length, so that few slow commands run before the clock is read. */
+const MAX_SLICE_LENGTH = 32;
 
 type Scheduling = Pick<Loop, "clock" | "scheduleTurn">;
 
 export class CommittedEntries {
   readonly #loop: Scheduling;
-  readonly #maxCount: number;
+  readonly #takesBatches: boolean;
   #entries: readonly Entry[] = [];
   #position = 0;
   /** When the machine began with this batch, or continued after a break. */
   #sinceMs: number | undefined;
+  #sliceLength = 1;
   #isInBreak = false;
 
-  /** A machine with `zeroCopy` gets whole batches, because their commands may share a disk write. */
-  constructor(loop: Scheduling, { zeroCopy }: { readonly zeroCopy: boolean }) {
+  /** With `takesBatches`, a batch stays whole, because its commands may share a disk write. */
+  constructor(loop: Scheduling, { takesBatches }: { readonly takesBatches: boolean }) {
     this.#loop = loop;
-    this.#maxCount = zeroCopy ? Infinity : SLICE_ENTRIES;
+    this.#takesBatches = takesBatches;
   }
 
   get isEmpty(): boolean {
@@ -41,20 +42,31 @@ export class CommittedEntries {
   take(lastIndex: number): readonly Entry[] {
     const next = this.#entries[this.#position];
     if (next === undefined || next.index > lastIndex) return [];
-    if (this.#entries.length > this.#maxCount) this.#breakIfDue();
-    if (this.#isInBreak) return [];
-    const count = Math.min(this.#maxCount, lastIndex - next.index + 1);
+    const count = Math.min(this.#nextSliceLength(), lastIndex - next.index + 1);
     const slice = this.#entries.slice(this.#position, this.#position + count);
     this.#position += slice.length;
     if (this.isEmpty) this.replace([]);
     return slice;
   }
 
-  #breakIfDue(): void {
+  #nextSliceLength(): number {
+    if (this.#takesBatches) return Infinity;
+    if (this.#isInBreak) return 0;
+    const nowMs = this.#loop.clock.now();
+    if (this.#sinceMs === undefined) {
+      this.#sinceMs = nowMs;
+      this.#sliceLength = 1;
+    } else if (nowMs - this.#sinceMs < MAX_MACHINE_MS) {
+      this.#sliceLength = Math.min(2 * this.#sliceLength, MAX_SLICE_LENGTH);
+    } else {
+      this.#beginBreak();
+      return 0;
+    }
+    return this.#sliceLength;
+  }
+
+  #beginBreak(): void {
     const { clock, scheduleTurn } = this.#loop;
-    const nowMs = clock.now();
-    this.#sinceMs ??= nowMs;
-    if (this.#isInBreak || nowMs - this.#sinceMs < MAX_MACHINE_MS) return;
     this.#isInBreak = true;
     clock.defer(() => {
       this.#isInBreak = false;

@@ -2,9 +2,10 @@
 // leader starts an election. So does the pause of a follower that the leader needs for its
 // majority, because the leader then steps down (CheckQuorum).
 //
-// A follower tells its leader. The leader adds the longest of all pauses to its own timeouts, and
-// its heartbeats add it to those of the followers. Each announcement expires, so a node that dies
-// in its pause leaves no long timeouts behind.
+// 1. The node adds its pause to its own timeouts. A leader's heartbeats add it to those of all.
+// 2. A follower also tells its leader. While the leader has no majority without the pausing
+//    followers, it treats their pauses as its own. At other times they must not delay a failover.
+// 3. Each pause expires, so a node that dies in it leaves no long timeouts behind.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId, Ready } from "@quorate/core";
@@ -40,21 +41,21 @@ export class Pauses {
   constructor(loop: Loop, peerCalls: PeerCalls) {
     this.#loop = loop;
     this.#peerCalls = peerCalls;
-    peerCalls.handle(CALL_TYPE, (call, from) => this.#respond(call, from));
+    peerCalls.handle(CALL_TYPE, (call, from) => this.#onCall(call, from));
   }
 
   /**
    * Announces that this node may be silent for the next `pauseMs`, in place of its previous
-   * announcement. Resolves when a majority knows, or after an election timeout. Never rejects.
+   * announcement. Resolves when the others know, or after an election timeout. Never rejects.
    */
   async announce(pauseMs: number): Promise<void> {
-    await this.#tellLeader(Math.min(Math.ceil(pauseMs), MAX_PAUSE_MS));
+    await this.#tellOthers(Math.min(Math.ceil(pauseMs), MAX_PAUSE_MS));
     // The transport may still hold the messages of this turn.
     await new Promise<void>((resolve) => this.#loop.clock.defer(resolve));
   }
 
   end(): void {
-    void this.#tellLeader(ENDED);
+    void this.#tellOthers(ENDED);
   }
 
   /** Sets a pause of this leader that lasts until the next call, or until the end of its term. */
@@ -63,7 +64,11 @@ export class Pauses {
     this.#passToCore();
   }
 
-  /** Needs no timer, because a leader takes a turn for each heartbeat. */
+  /** A follower whose leader has failed would take no turn in which its own pause could expire. */
+  nextDeadline(): number {
+    return this.#byNode.get(this.#loop.raft.options.id)?.expiresMs ?? Infinity;
+  }
+
   perform({ confirmedReads }: Ready, nowMs: number): void {
     for (const round of this.#rounds) {
       const isConfirmed = confirmedReads.some(({ readId }) => readId === round.readId);
@@ -72,11 +77,11 @@ export class Pauses {
       this.#rounds.delete(round);
       round.resolve();
     }
+    if (this.#byNode.size === 0) return;
     for (const [id, { expiresMs }] of this.#byNode) {
-      if (nowMs < expiresMs) continue;
-      this.#byNode.delete(id);
-      this.#passToCore();
+      if (nowMs >= expiresMs) this.#byNode.delete(id);
     }
+    this.#passToCore();
   }
 
   stop(): void {
@@ -88,33 +93,28 @@ export class Pauses {
     return this.#loop.raft.options.timing.electionTimeoutMs[0];
   }
 
-  async #tellLeader(ms: number): Promise<void> {
+  async #tellOthers(ms: number): Promise<void> {
+    if (this.#isStopped) return;
     const { id, leaderId } = this.#loop.raft.status();
-    if (leaderId === undefined || this.#isStopped) return;
-    if (leaderId === id) {
-      await this.#onTold(id, ms);
-      return;
-    }
+    this.#record(id, ms);
+    if (leaderId === id && ms !== ENDED) await this.#nextRound();
+    if (leaderId === id || leaderId === undefined) return;
     const call = Uint8Array.of(CALL_TYPE, ...encodeJson(ms));
     // The leader may be in a pause of its own. It then finds the call afterwards.
     await this.#peerCalls.call(leaderId, call, { timeoutMs: this.#maxWaitMs }).catch(() => {});
   }
 
-  async #respond(call: Uint8Array, from: NodeId): Promise<Uint8Array> {
+  #onCall(call: Uint8Array, from: NodeId): void {
     const ms = decodeJson(call.subarray(1), pauseSchema);
-    if (typeof ms === "number") await this.#onTold(from, ms);
-    return new Uint8Array(0);
+    if (typeof ms === "number") this.#record(from, ms);
   }
 
-  async #onTold(id: NodeId, ms: number): Promise<void> {
+  #record(id: NodeId, ms: number): void {
     const nowMs = this.#loop.clock.now();
-    if (ms === ENDED) {
-      this.#expireSoon(id, nowMs);
-      return;
-    }
-    this.#byNode.set(id, { ms, sinceMs: nowMs, expiresMs: nowMs + ms });
+    if (ms === ENDED) this.#expireSoon(id, nowMs);
+    else this.#byNode.set(id, { ms, sinceMs: nowMs, expiresMs: nowMs + ms });
     this.#passToCore();
-    await this.#nextRound(nowMs);
+    this.#loop.scheduleTurn();
   }
 
   /** The responses that the pause has delayed must arrive before the usual timeouts return. */
@@ -126,18 +126,31 @@ export class Pauses {
   }
 
   /** A read is confirmed when a majority has responded to heartbeats that left after it began. */
-  #nextRound(nowMs: number): Promise<void> {
+  #nextRound(): Promise<void> {
     const read = this.#loop.raft.readIndex();
     const readId = read.accepted ? read.readId : undefined;
-    const deadlineMs = nowMs + this.#maxWaitMs;
+    const deadlineMs = this.#loop.clock.now() + this.#maxWaitMs;
     return new Promise((resolve) => this.#rounds.add({ readId, deadlineMs, resolve }));
   }
 
   #passToCore(): void {
-    const { raft, clock, scheduleTurn } = this.#loop;
-    const standingMs = this.#standing.term === raft.term ? this.#standing.ms : 0;
-    const announcedMs = Array.from(this.#byNode.values(), ({ ms }) => ms);
-    raft.expectPause(Math.max(standingMs, ...announcedMs), clock.now());
-    scheduleTurn();
+    const { raft, clock } = this.#loop;
+    const isStanding = raft.isLeader && this.#standing.term === raft.term;
+    const ids = this.#needsPausingPeers() ? [...this.#byNode.keys()] : [raft.options.id];
+    const pausesMs = ids.map((id) => this.#byNode.get(id)?.ms ?? 0);
+    raft.expectPause(Math.max(isStanding ? this.#standing.ms : 0, ...pausesMs), clock.now());
+  }
+
+  /** True at a leader whose other peers are too few for a majority, or have fallen silent. */
+  #needsPausingPeers(): boolean {
+    const { peers, configuration } = this.#loop.raft.status();
+    const silent = peers.filter(({ silentMs }) => silentMs > this.#maxWaitMs / 2);
+    const pausing = peers.filter(({ id }) => this.#byNode.has(id));
+    const absent = new Set([...silent, ...pausing].map(({ id }) => id));
+    const { voters, outgoing = [] } = configuration;
+    return [voters, outgoing].some((ids) => {
+      const lacksMajority = 2 * ids.filter((id) => absent.has(id)).length >= ids.length;
+      return lacksMajority && pausing.some(({ id }) => ids.includes(id));
+    });
   }
 }

@@ -293,7 +293,8 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     // The check stays planned when the calls end. Otherwise each read would move the timer twice.
     this.#isExpiryPlanned ||= proposals + reads > 0 || this.#changes.isPending;
     const expiryMs = this.#isExpiryPlanned ? this.#nextExpiryMs : Number.POSITIVE_INFINITY;
-    return Math.min(this.#raft.nextDeadline(), this.#members.nextDeadline(), expiryMs);
+    const ofPartsMs = Math.min(this.#members.nextDeadline(), this.#pauses.nextDeadline());
+    return Math.min(this.#raft.nextDeadline(), ofPartsMs, expiryMs);
   }
 
   /** Like `#input`, for work that is not data. */
@@ -783,7 +784,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   #newReplica(machine: DurableStateMachine<Query, QueryResult, Result>, lastApplied: EntryId) {
     return new Replica(machine, lastApplied, {
       loop: this.#loop,
-      zeroCopy: this.#zeroCopy,
+      takesBatches: this.#zeroCopy,
       blocking: this.#blocking,
       resume: (work) => this.#resume(work),
       applyLimit: () =>

@@ -15,8 +15,8 @@ import type { Loop } from "./loop.ts";
 /** The node, as its replica uses it. */
 type Host<Result> = {
   readonly loop: Pick<Loop, "clock" | "scheduleTurn">;
-  /** That of the user's machine. */
-  readonly zeroCopy: boolean;
+  /** False if the guard passes one command at a time to the user's machine. */
+  readonly takesBatches: boolean;
   readonly blocking: Blocking | undefined;
   /** Runs `work` as an input, unless the node has stopped. An exception stops the node. */
   readonly resume: (work: () => void) => void;

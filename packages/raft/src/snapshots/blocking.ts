@@ -11,13 +11,14 @@ import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
 import type { Condition } from "../api.ts";
 import type { Loop } from "../driver/loop.ts";
 import type { Pauses } from "../driver/pauses.ts";
+import { DEFAULT_TIMEOUT_MS } from "../driver/waiting.ts";
 
 /** About the time in which a program encodes a state of many small values. */
 const MS_PER_BYTE = 25 / 2 ** 20;
 /** A task may take this many times as long as before: its state grows, and its machine is busy. */
 const SAFETY_FACTOR = 10;
-/** Covers a state that was small at the last measurement. Adaptive timeouts allow for as much. */
-const MIN_PAUSE_MS = 2000;
+/** Covers a state that was small at the last measurement. After this, calls time out anyway. */
+const MIN_PAUSE_MS = DEFAULT_TIMEOUT_MS;
 
 /** Storing a snapshot, reading one for a comparison, or restoring one from the leader. */
 type Task = "persist" | "digest" | "install";
@@ -103,7 +104,7 @@ function snapshotSlow(id: string, ms: number): Condition {
       `a snapshot of the state machine has held up the calls of ${id} for ${Math.round(ms)} ms. ` +
       "Only a machine with zeroCopy can write its state in pieces",
     hint:
-      "Give the machine the property zeroCopy, and let its snapshot make small chunks on " +
-      'demand. First read the rules under "A large state" in the guide on state machines',
+      "Let snapshot make small chunks on demand, for which the machine needs the property " +
+      'zeroCopy. First read the rules under "A large state" in the guide on state machines',
   };
 }

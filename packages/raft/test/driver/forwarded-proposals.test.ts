@@ -4,7 +4,7 @@ import type { Message } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { encodeBundle } from "../../src/driver/bundle-format.ts";
+import { BUNDLE_CALL_TYPE, encodeBundle } from "../../src/driver/bundle-format.ts";
 import { encodeJson } from "../../src/driver/json.ts";
 import { TestCluster, type TestNode, type TestOptions, word } from "../support/cluster.ts";
 
@@ -243,7 +243,7 @@ describe("the proposals of one turn", () => {
     ["null", [2, null]],
     ["no list", 2],
   ])("have unknown outcomes after a response with %s", async (_, result) => {
-    leader.peerCalls.handle(0x82, () => encodeJson({ result }));
+    leader.peerCalls.handle(BUNDLE_CALL_TYPE, () => encodeJson({ result }));
     const reason = { ...unknown, message: expect.stringContaining("no readable response") };
     expect(await cluster.clock.settle(proposeAll(["a", "b"]))).toMatchObject([
       { reason },

@@ -61,10 +61,10 @@ test("a queue of several writes is rejected at once when the leader hands over",
 test.each([
   ["apply", (node: TestNode): Promise<unknown> => node.propose(word("a"))],
   ["query", (node: TestNode): Promise<unknown> => node.query("all")],
-] as const)("1000 calls whose %s takes 1 ms cause no election", async (method, call) => {
+] as const)("200 calls whose %s takes 15 ms cause no election", async (method, call) => {
   const { leader } = await cluster.begin({ raft: { adaptive: false } });
-  cluster.costs[method] = 1;
-  await cluster.clock.settle(Promise.all(times(1000, () => call(leader))));
+  cluster.costs[method] = 15;
+  await cluster.clock.settle(Promise.all(times(200, () => call(leader))));
   await cluster.clock.run(1000);
   expect(cluster.disturbances).toEqual([]);
 });

@@ -38,6 +38,12 @@ describe.each([{ adaptive: true }, { adaptive: false }])("with %j", (raft) => {
     await expectCalm([leader, follower], follower.takeSnapshot());
   });
 
+  test("a snapshot of a follower that the leader does not need", async () => {
+    const { leader, follower } = await cluster.begin({ raft });
+    await cluster.grow(leader, 1500);
+    await expectCalm([leader, follower], follower.takeSnapshot());
+  });
+
   test("the snapshots of all nodes at the same index", async () => {
     const { leader } = await cluster.begin({ raft, snapshots: { everyEntries: 10 } });
     await cluster.grow(leader, 1500);
@@ -65,10 +71,10 @@ describe.each([{ adaptive: true }, { adaptive: false }])("with %j", (raft) => {
 
   test("a snapshot that has become five times as slow", async () => {
     const { leader } = await cluster.begin({ raft });
-    await cluster.grow(leader, 800);
+    await cluster.grow(leader, 1600);
     await expectCalm([leader], leader.takeSnapshot());
-    cluster.costs.snapshot = 4000;
-    await expectCalm([leader], leader.takeSnapshot());
+    cluster.costs.snapshot = 8000;
+    await expectCalm([], leader.takeSnapshot());
   });
 });
 
@@ -100,14 +106,26 @@ test("a leader that falls silent after its snapshot is replaced as fast as ever"
 });
 
 test("the pause of a follower that is lost meanwhile expires", async () => {
-  const { leader, follower, followerId } = await cluster.begin({ raft: { adaptive: false } });
+  const { leader, leaderId, follower } = await cluster.begin();
   await cluster.grow(leader, 1000);
   const taken = follower.takeSnapshot();
   await cluster.clock.run(100);
-  cluster.isolate(followerId);
-  expect(leader.currentStatus().contactTimeoutMs).toBeGreaterThan(2000);
-  await cluster.clock.run(2100);
-  expect(leader.currentStatus().contactTimeoutMs).toBe(300);
+  cluster.isolate(leaderId);
+  await cluster.clock.run(4000);
+  expect(leader.currentStatus().role).toBe("leader");
+  await cluster.clock.run(1100);
+  expect(leader.currentStatus().role).not.toBe("leader");
+  await cluster.clock.settle(taken);
+});
+
+test("the pause of a follower that the leader does not need delays no failover", async () => {
+  const { leader, leaderId, follower } = await cluster.begin();
+  await cluster.grow(leader, 200);
+  const taken = follower.takeSnapshot();
+  await cluster.clock.run(100);
+  cluster.isolate(leaderId);
+  await cluster.clock.run(700);
+  expect([undefined, leaderId]).not.toContain(follower.currentStatus().leaderId);
   await cluster.clock.settle(taken);
 });
 
