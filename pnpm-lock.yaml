@@ -1547,6 +1547,9 @@ importers:
       '@quorate/client':
         specifier: workspace:^
         version: link:../../packages/client
+      '@quorate/codec-json':
+        specifier: workspace:^
+        version: link:../../packages/codec-json
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../../packages/codec-msgpack
@@ -1598,6 +1601,9 @@ importers:
       '@quorate/testkit':
         specifier: workspace:^
         version: link:../testkit
+      '@quorate/transport-nats':
+        specifier: workspace:^
+        version: link:../../packages/transport-nats
       '@quorate/transport-tcp':
         specifier: workspace:^
         version: link:../../packages/transport-tcp

@@ -34,6 +34,7 @@ export async function loadBenchmarks({
       ...file.embeddedBenchmarks({ usesWorker: true }),
       ...file.portBenchmarks(),
     ]),
+    import("./benchmarks/library.ts").then((file) => file.libraryBenchmarks()),
     import("./benchmarks/key-value.ts").then((file) => [file.keyValueBenchmark()]),
     import("./benchmarks/large-state.ts").then((file) => [file.largeStateBenchmark(keys)]),
     import("./benchmarks/sqlite.ts").then((file) => file.sqliteBenchmarks()),

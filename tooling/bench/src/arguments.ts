@@ -31,7 +31,7 @@ const usage = `usage: bench [NAME...] [OPTION...] [--readme]
 options: --json FILE, --runs N, --keys N (of large-state),
          --sample-ms MS (a load on servers lasts at least ${SAMPLE_LENGTH} times as long),
          --database-mib N (of sqlite-large and archive-large),
-         --only-quorate (leaves out etcd, Redis, PostgreSQL)`;
+         --only-quorate (leaves out hashicorp/raft, etcd, Redis, PostgreSQL)`;
 
 const flags = {
   json: { type: "string" },
@@ -69,9 +69,9 @@ export async function readArguments(): Promise<Options> {
     const pairs = parseCount("--pairs", values.pairs ?? "15");
     assert(values.pairs === undefined || against !== undefined, "--pairs needs --against COMMIT");
     if (readme) {
-      const isPublished = (name: string) => /^(service|sqlite)/.test(name);
+      const isPublished = (name: string) => /^(library|service|sqlite)/.test(name);
       const hasFigures = names.length === 0 || names.some(isPublished);
-      assert(hasFigures, "--readme needs benchmarks of `service` or `sqlite`");
+      assert(hasFigures, "--readme needs benchmarks of `library`, `service` or `sqlite`");
       assert(against === undefined, "--readme cannot be combined with --against");
       assert(!onlyQuorate, "--readme needs the figures of the other systems");
       const tooShort = `--readme needs --sample-ms ${MIN_PUBLISHED_MS} or more: loads of a second`;
@@ -101,5 +101,6 @@ function parseCount(flag: string, value: string): number {
 }
 
 function measuresQuorateAlone({ needs = [] }: Benchmark): boolean {
-  return !needs.some((name) => ["etcd", "redis-server", "postgres"].includes(name));
+  const otherSystems = ["hashicorp/raft", "etcd", "redis-server", "postgres"];
+  return !needs.some((name) => otherSystems.includes(name));
 }

@@ -3,7 +3,7 @@ import { median, medianRatio, rounded, type Series } from "./measure.ts";
 
 interface Row {
   readonly title: string;
-  /** The name of Quorate's series, without the prefix `service-` or `sqlite-`. */
+  /** The name of Quorate's series, without the prefix of its section. */
   readonly of: string;
   readonly against?: readonly [label: string, series: string];
   /** Combines the samples. Default: the median, and the median of the rounds' ratios. */
@@ -22,6 +22,40 @@ export interface Figure {
 const sum = (samples: readonly number[]): number =>
   samples.reduce((total, each) => total + each, 0);
 const max = (samples: readonly number[]): number => Math.max(...samples);
+
+const libraryRows: readonly Row[] = [
+  besideHashicorp("Proposals, 1 in flight", "write-1"),
+  besideHashicorp("Proposals, 16 in flight", "write-16"),
+  besideHashicorp("Proposals, 256 in flight", "write-256"),
+  besideHashicorp("Proposals of 4 KiB, 256 in flight", "medium"),
+  besideHashicorp("Proposals of 512 KiB, 4 in flight", "large"),
+  besideHashicorp("Bulk load, 16 MiB in flight", "bulk"),
+  { title: "Bulk load: elections (sum)", of: "bulk-elections", by: sum },
+  { title: "Bulk load: failed calls (sum)", of: "bulk-failed", by: sum },
+  besideHashicorp("Forwarded proposals, 1 in flight", "forward-1"),
+  besideHashicorp("Forwarded proposals, 256 in flight", "forward-256"),
+  besideHashicorp("Linearizable queries, 1 in flight", "read-1"),
+  besideHashicorp("Linearizable queries, 256 in flight", "read-256"),
+  besideHashicorp("Proposals, cold", "cold"),
+  {
+    title: "Empty directories to first committed proposal",
+    of: "cold-first-write",
+    against: ["hashicorp/raft", "cold-hashicorp-first-write"],
+  },
+];
+
+const adapterRows: readonly Row[] = [
+  { title: "TLS", of: "tls", replaces: "plain TCP" },
+  { title: "NATS", of: "nats", replaces: "plain TCP" },
+  { title: "Log in SQLite", of: "sqlite", replaces: "files" },
+  { title: "JSON", of: "json", replaces: "MessagePack" },
+].flatMap(({ title, of, replaces }) =>
+  [1, 256].map((inFlight) => ({
+    title: `${title}, ${inFlight} in flight`,
+    of: `${of}-${inFlight}`,
+    against: [replaces, `write-${inFlight}`] as const,
+  })),
+);
 
 const keyRows: readonly Row[] = [
   {
@@ -199,6 +233,8 @@ const driverRows: readonly Row[] = [
 
 /** The tables of the report. The title of a row is unique among all tables. */
 export const sections = [
+  { heading: "Raft as a library", prefix: "library", rows: libraryRows },
+  { heading: "Proposals with another adapter", prefix: "library", rows: adapterRows },
   { heading: "Keys", prefix: "service", rows: keyRows },
   { heading: "SQL, with reads at the level `lease`", prefix: "sqlite", rows: sqlRows },
   { heading: "The driver for better-sqlite3", prefix: "sqlite", rows: driverRows },
@@ -229,6 +265,10 @@ function figureOf(
   const ratio =
     by === median ? medianRatio({ ours: ours.samples, theirs }) : figure.value / other.value;
   return { ...figure, other, ratio: rounded(ratio) };
+}
+
+function besideHashicorp(title: string, of: string): Row {
+  return { title, of, against: ["hashicorp/raft", `${of}-hashicorp`] };
 }
 
 function besidePostgres(title: string, of: string): Row {

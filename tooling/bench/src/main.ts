@@ -5,7 +5,11 @@
 import { writeFile } from "node:fs/promises";
 import { CannotCompare, compareAgainst } from "./against.ts";
 import { readArguments } from "./arguments.ts";
-import { foreignVersions, withoutMissingPrograms } from "./foreign-programs.ts";
+import {
+  checkVersionsToPublish,
+  foreignVersions,
+  withoutMissingPrograms,
+} from "./foreign-programs.ts";
 import { measure, type Series, summarise } from "./measure.ts";
 import { execute } from "./processes.ts";
 import { describeComparisons, describeResults, publishReport } from "./report.ts";
@@ -23,6 +27,7 @@ if (options.against === undefined) {
 async function report(): Promise<void> {
   const series: Series[] = [];
   const benchmarks = await withoutMissingPrograms(options.benchmarks, console.error);
+  if (options.readme) checkVersionsToPublish(await foreignVersions());
   if (benchmarks.length === 0) process.exitCode = 1;
   for (const [group, members] of Map.groupBy(benchmarks, (benchmark) => benchmark.group)) {
     if (group !== undefined) {

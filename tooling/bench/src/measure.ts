@@ -3,6 +3,9 @@
 // not.
 import type { ProgramName } from "@quorate/testkit/programs";
 
+/** A program of another project, or the program that is compiled against hashicorp/raft. */
+export type ForeignName = ProgramName | "hashicorp/raft";
+
 /** The least length of the sample of a load, as a multiple of `--sample-ms`. */
 export const SAMPLE_LENGTH = 5;
 /** Below this `--sample-ms`, a run is a trial: a load lasts under a second, and counts are cut. */
@@ -25,7 +28,7 @@ export interface Benchmark {
    * The programs of other projects that the benchmark starts. It is left out if a program is
    * missing.
    */
-  readonly needs?: readonly ProgramName[] | undefined;
+  readonly needs?: readonly ForeignName[] | undefined;
   /** If true, the benchmark takes minutes. It runs only if it is named in full, and only once. */
   readonly isLong?: boolean;
   /**

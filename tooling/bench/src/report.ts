@@ -23,7 +23,8 @@ interface Setting {
 /** The runs that the documents show. With them, a short run can replace a few rows. */
 const publishedFile = join(root, "tooling/bench/published.json");
 const betweenMarks = /(?<=<!-- bench:start -->)[^]*(?=<!-- bench:end -->)/;
-const altText = "Speed and resource use of Quorate beside etcd, Redis and PostgreSQL";
+const altText =
+  "Speed and resource use of Quorate beside hashicorp/raft, etcd, Redis and PostgreSQL";
 
 export function describeResults(results: readonly Result[]): string {
   const rows = results.map(({ name, unit, median, min, max, ratio, ratio_to }) => {
@@ -124,7 +125,8 @@ export function replaceFigures(file: string, figures: string): void {
 
 /** Returns an SVG of the comparisons with other systems: rates on the left, costs on the right. */
 export function pictureOf(figures: readonly Figure[]): string {
-  const shown = figures.filter(({ other }) => /^(etcd|Redis|PostgreSQL)/.test(other?.label ?? ""));
+  const otherSystem = /^(hashicorp|etcd|Redis|PostgreSQL)/;
+  const shown = figures.filter(({ other }) => otherSystem.test(other?.label ?? ""));
   const { rates = [], costs = [] } = Object.groupBy(shown, ({ unit }) =>
     unit.endsWith("/s") ? "rates" : "costs",
   );

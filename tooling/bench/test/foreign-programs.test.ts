@@ -1,6 +1,7 @@
 // A missing program stops only the benchmarks that need it.
 import { expect, test } from "vitest";
-import { withoutMissingPrograms } from "../src/foreign-programs.ts";
+import { checkVersionsToPublish, withoutMissingPrograms } from "../src/foreign-programs.ts";
+import { buildHashicorpMember } from "../src/library/build-hashicorp.ts";
 import type { Benchmark } from "../src/measure.ts";
 
 const benchmark = (name: string, needs?: Benchmark["needs"]): Benchmark => ({
@@ -25,4 +26,14 @@ test("a benchmark without its program is left out, and the reason is reported", 
 
   expect(left.map(({ name }) => name)).toEqual(["ours", "idle"]);
   expect(reports).toEqual(["not measured: rate\nh2load is not installed"]);
+});
+
+test("without Go, the reason names the packages to install", async () => {
+  const withoutGo = { PATH: import.meta.dirname };
+  await expect(buildHashicorpMember(withoutGo)).rejects.toThrow("apt install golang-go");
+});
+
+test("figures beside an etcd before 3.5 are not published", () => {
+  expect(() => checkVersionsToPublish(["etcd 3.4.23"])).toThrow("needs etcd 3.5 or later");
+  expect(() => checkVersionsToPublish(["h2load 3.4.0", "etcd 3.5.16"])).not.toThrow();
 });

@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
+import { libraryBenchmarks } from "../src/benchmarks/library.ts";
 import { serviceBenchmarks } from "../src/benchmarks/service.ts";
 import { sqliteBenchmarks } from "../src/benchmarks/sqlite.ts";
 import { figuresOf, sections } from "../src/figures.ts";
@@ -51,8 +52,9 @@ test("a run replaces only the rows of which it has measured both sides", () => {
 });
 
 test("every row of the report names benchmarks that exist", () => {
-  const known = [...serviceBenchmarks(), ...sqliteBenchmarks()].map(({ name }) => name);
-  const detail = /-(p50|p99|servers-cpu|memory|taken|elections|failed)$/;
+  const all = [...libraryBenchmarks(), ...serviceBenchmarks(), ...sqliteBenchmarks()];
+  const known = all.map(({ name }) => name);
+  const detail = /-(p50|p99|servers-cpu|memory|taken|elections|failed|first-write)$/;
   const named = sections.flatMap(({ prefix, rows }) =>
     rows.flatMap(({ of, against }) => [`${prefix}-${of}`, `${prefix}-${against?.[1] ?? of}`]),
   );

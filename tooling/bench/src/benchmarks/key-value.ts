@@ -7,21 +7,20 @@ import { root } from "@quorate/repo/workspace";
 import { askForAction } from "../control-port.ts";
 import { closedLoop, longestMsOf } from "../load.ts";
 import type { Benchmark, Sample } from "../measure.ts";
-import { build } from "../systems/quorate.ts";
+import { type NodeCommand, withBuiltPackages } from "../systems/library.ts";
 import { type Deployment, separately, smallValue, type System } from "../systems/system.ts";
 import { httpCallers, jsonRequest } from "../wire.ts";
 
 const CALLERS_PER_NODE = 64;
 
-const example: System = {
+const example = (node: NodeCommand): System => ({
   command(member, members) {
-    build();
     return [
       "env",
       `RAFT_PORTS=${members.map(({ peer }) => peer).join()}`,
       `HTTP_PORTS=${members.map(({ client }) => client).join()}`,
       `CONTROL_PORT=${member.http}`,
-      process.execPath,
+      ...node(),
       `--import=${import.meta.resolve("../library/example-probe.ts")}`,
       join(root, "examples/key-value.ts"),
       "abc".charAt(members.indexOf(member)),
@@ -35,10 +34,10 @@ const example: System = {
       put: (caller, key, value) => http.send(caller, jsonRequest(`PUT /${key}`, value)),
     };
   },
-};
+});
 
-export function keyValueBenchmark(keys = 500_000): Benchmark {
-  const open = separately(example, (cluster) => () => grow(cluster, keys));
+export function keyValueBenchmark(keys = 500_000, node = withBuiltPackages): Benchmark {
+  const open = separately(example(node), (cluster) => () => grow(cluster, keys));
   return { name: "key-value", group: "key-value", unit: "writes/s", isLong: true, open };
 }
 

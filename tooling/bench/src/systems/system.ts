@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { cleanUp, temporaryFolder } from "@quorate/testkit/clean-up";
 import { findFreePorts } from "@quorate/testkit/ports";
-import type { Program, ProgramName } from "@quorate/testkit/programs";
+import type { Program } from "@quorate/testkit/programs";
 import type { Snapshots } from "../across-snapshot.ts";
-import type { Benchmark, Sampler } from "../measure.ts";
+import type { Benchmark, ForeignName, Sampler } from "../measure.ts";
 import { foreignProgram } from "../foreign-programs.ts";
 import { cpuMs } from "../processes.ts";
 import { latestSnapshotIn } from "./snapshots.ts";
@@ -37,7 +37,7 @@ export interface Store extends Disposable {
 
 export interface System<S extends Store = Store> {
   /** The server, if it is the program of another project. */
-  readonly program?: ProgramName;
+  readonly program?: ForeignName;
   /**
    * Returns the command of a server, which runs in `directory`. With `program`, it returns only the
    * arguments.
@@ -80,16 +80,20 @@ export function on<S extends Store>(
 
 /**
  * Returns a function that opens benchmarks on shared servers. The first benchmark of a group starts
- * the servers.
+ * the servers. As a function, `system` can first start what the servers need, such as a broker.
  */
 export function sharing<S extends Store>(
-  system: System<S>,
+  system: System<S> | ((resources: AsyncDisposableStack) => Promise<System<S>>),
   count?: number,
 ): (open: Open<S>) => Benchmark["open"] {
   const running = new WeakMap<AsyncDisposableStack, Deployment<S>>();
   return (open) => async (resources) => {
-    const servers = running.get(resources) ?? resources.use(await Deployment.start(system, count));
-    running.set(resources, servers);
+    let servers = running.get(resources);
+    if (servers === undefined) {
+      const prepared = typeof system === "function" ? await system(resources) : system;
+      servers = resources.use(await Deployment.start(prepared, count));
+      running.set(resources, servers);
+    }
     return open(servers, resources);
   };
 }

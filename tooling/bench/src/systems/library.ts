@@ -1,0 +1,68 @@
+// The same key-value store on `RaftNode` and on hashicorp/raft. Each generates its load inside a
+// node, so neither has a client.
+import assert from "node:assert";
+import { join } from "node:path";
+import { type Ask, askForAction } from "../control-port.ts";
+import type { Adapters } from "../library/adapters.ts";
+import type { Actions, Settings } from "../library/member.ts";
+import { Wire } from "../wire.ts";
+import { build } from "./quorate.ts";
+import { Deployment, type Member, type System } from "./system.ts";
+
+export const ask: Ask<Actions> = askForAction;
+
+const control: Pick<System, "status" | "connect"> = {
+  status: (member) => ask(member, "status"),
+  connect: () => assert.fail("this system has no client"),
+};
+
+/** Returns the command line that starts Node. Tests pass one that runs the packages' sources. */
+export type NodeCommand = () => readonly string[];
+
+export function withBuiltPackages(): readonly string[] {
+  build();
+  return [process.execPath];
+}
+
+export function raftNode(node: NodeCommand, adapters: Adapters = {}): System {
+  return {
+    ...control,
+    command({ id, http }, all) {
+      const members = addressesOf(all, "peer");
+      const settings: Settings = { id, members, controlPort: http, adapters };
+      const program = join(import.meta.dirname, "../library/member.ts");
+      return [...node(), program, JSON.stringify(settings)];
+    },
+  };
+}
+
+/** The default of `electionTimeoutMs` is the library's own. */
+export function hashicorp({ cachedEntries = 8192, electionTimeoutMs = 1000 } = {}): System {
+  return {
+    ...control,
+    program: "hashicorp/raft",
+    command({ id }, all) {
+      const members = addressesOf(all, "peer");
+      const controlAddresses = addressesOf(all, "http");
+      return [JSON.stringify({ id, members, controlAddresses, cachedEntries, electionTimeoutMs })];
+    },
+  };
+}
+
+/** Starts a NATS broker that ends with `resources`, and returns its URL. */
+export async function startBroker(resources: AsyncDisposableStack): Promise<string> {
+  const system: System = {
+    ...control,
+    program: "nats-server",
+    command: ({ client }) => ["--addr=127.0.0.1", `--port=${client}`],
+  };
+  const broker = resources.use(await Deployment.start(system, 1));
+  const { client } = broker.members[0] ?? assert.fail();
+  const wire = await broker.retry(() => Wire.open(client, () => true));
+  wire.close();
+  return `nats://127.0.0.1:${client}`;
+}
+
+function addressesOf(members: readonly Member[], port: "peer" | "http"): Record<string, string> {
+  return Object.fromEntries(members.map((member) => [member.id, `127.0.0.1:${member[port]}`]));
+}
