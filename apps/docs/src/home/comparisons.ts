@@ -6,6 +6,8 @@ const publishedFile = "tooling/bench/published.json";
 
 /** The rows of the home page: the title of each figure, and its Chinese translation. */
 const shownTitles = {
+  "Proposals, 256 in flight": "提案，256 并发",
+  "Linearizable queries, 1 in flight": "线性一致查询，1 并发",
   "Durable writes, 256 in flight on 4 connections": "持久化写入，4 个连接、256 并发",
   "Linearizable reads, 256 in flight": "线性一致读，256 并发",
   "Failover: busy leader silent": "故障转移：繁忙的领导者失联",
@@ -55,7 +57,8 @@ export function shownComparisons(): (Comparison & { readonly chineseTitle: strin
 /** Returns undefined for a figure that involves no other system. */
 export function compare(figure: v.InferOutput<typeof figureSchema>): Comparison | undefined {
   const { title, unit, value, other, ratio = 1 } = figure;
-  if (other === undefined || !/^(etcd|Redis|PostgreSQL)/.test(other.label)) return undefined;
+  const otherSystem = /^(hashicorp|etcd|Redis|PostgreSQL)/;
+  if (other === undefined || !otherSystem.test(other.label)) return undefined;
   const isRate = unit.endsWith("/s");
   // The ratio is a median of its own. In a close result, it can contradict the two values.
   const isAhead = [ratio, value / other.value].every((each) => (isRate ? each > 1 : each < 1));
