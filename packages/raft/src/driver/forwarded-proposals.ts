@@ -116,6 +116,8 @@ export class ForwardedProposals<Result> {
 
   /** Shortens the deadlines when another leader is elected. The old one responds soon, or never. */
   perform({ events }: Ready, nowMs: number): void {
+    // A callback may have made a proposal in this turn, before the leader changed.
+    this.flush();
     for (const event of events) {
       if (event.type !== "leaderChanged") continue;
       const deadlineMs = nowMs + this.#loop.raft.status().contactTimeoutMs;

@@ -548,9 +548,11 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       lastApplied: this.#replica.last.index,
       clusterName: this.#identity.clusterName,
       clusterId: this.#members.clusterId,
-      conditions: [this.#members, this.#comparison, this.#blocking].flatMap(
-        (part) => part?.conditions ?? [],
-      ),
+      conditions: [
+        ...this.#members.conditions,
+        ...(this.#comparison?.conditions ?? []),
+        ...(this.#blocking?.conditions ?? []),
+      ],
       isWaitingToBeAdded: this.#members.isWaitingToBeAdded,
       address: this.#members.ownAddress,
       desiredVoters: this.#members.desiredVoters,
