@@ -48,7 +48,9 @@ function freeNameFor(file: string, parts: readonly string[]): string {
     const name = `${file}.before-quorate${number === 1 ? "" : `-${number}`}`;
     const isKept = (suffix: string) =>
       existsSync(name + suffix) && inodeOf(name + suffix) === inodeOf(file + suffix);
-    if (parts.some(isKept) || !(existsSync(name) || hasJournal(name))) return name;
+    // In the other order, a link that another node makes between the two checks would look foreign.
+    const isUnused = !existsSync(name) && !hasJournal(name);
+    if (isUnused || parts.some(isKept)) return name;
   }
 }
 
