@@ -197,5 +197,6 @@ test("the pause of a leader does not delay its next campaign", () => {
   const server = leading();
   server.raft.expectPause(500, 0);
   server.tell({ type: "heartbeatRequest", from: "n2", term: 2, commitIndex: 0, round: 1 });
+  expect(server.raft.term).toBe(2);
   expect(server.raft.status()).toMatchObject({ leaderId: "n2", contactTimeoutMs: 300 });
 });

@@ -9,7 +9,7 @@ import { EventLoop } from "./event-loop.ts";
 /** Milliseconds for one call of each method. */
 type Costs = Record<"apply" | "query" | "snapshot" | "restore", number>;
 
-export class BlockingWords extends WordList {
+class BlockingWords extends WordList {
   readonly #spend: (method: keyof Costs) => void;
 
   constructor(loop: EventLoop, costs: Costs) {
