@@ -23,9 +23,11 @@ const readyWithinMs = 20_000;
 /**
  * The broker's port is below the range of ephemeral ports. A client that dials an ephemeral port
  * while the broker is down may connect to itself.
+ * It is also below the ports that Quorate's tests and demo choose for nodes, which could otherwise
+ * take it while the broker restarts.
  */
-const lowestPort = 15_000;
-const highestPort = 31_999;
+const lowestPort = 10_000;
+const highestPort = 14_999;
 /** Lines of output that are kept to explain a failure. */
 const keptLines = 20;
 
