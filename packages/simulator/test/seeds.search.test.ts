@@ -74,9 +74,11 @@ describe("every property holds, and the cluster recovers", () => {
       everything.push(await simulate({ seed, faults: "all", thinkMs: 50, ...sessions }));
     }
     // Two leaders that change the members at the same time are too rare among other faults.
+    // Without CheckQuorum, the old leader stays for longer.
     for (const seed of seedsOf(20, 12)) {
       const faults = { membership: 240, isolate: 120, transfer: 60, slowFlush: 0.3 };
-      everything.push(await simulate({ seed, nodes: 5, faults, clients: 1, ...registers() }));
+      const options = { seed, nodes: 5, faults, raft: { checkQuorum: false }, clients: 1 };
+      everything.push(await simulate({ ...options, ...registers() }));
     }
     // A snapshot contradicts a log mainly at a leader that was cut off with entries of its own.
     for (const seed of seedsOf(10, 12)) {

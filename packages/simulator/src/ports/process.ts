@@ -25,8 +25,6 @@ export class Process {
   readonly #loop: Loop;
   /** Work that has arrived during a pause. */
   readonly #held: (() => void)[] = [];
-  /** The number of client calls in progress. While there are any, a turn may settle promises. */
-  #openCalls = 0;
 
   constructor(world: World, loop: Loop) {
     this.world = world;
@@ -69,16 +67,14 @@ export class Process {
   postTurn(work: () => boolean): void {
     this.post(TURN_MS + this.#loop.delayMs(), () => {
       const wasTurn = work();
-      if (this.#openCalls > 0 || !wasTurn) this.world.promisesSettled();
+      this.world.promisesSettled();
       if (wasTurn) this.#loop.afterTurn();
     });
   }
 
   /** Passes the result of a call to a client. If the process crashes first, no callback runs. */
   reply<T>(call: Promise<T>, onValue: (value: T) => void, onError: (error: unknown) => void): void {
-    this.#openCalls += 1;
     const end = (deliver: () => void): void => {
-      this.#openCalls -= 1;
       if (this.isAlive) deliver();
     };
     call.then(
