@@ -17,6 +17,11 @@ import { Trace } from "./trace.ts";
 const PROMISE_HOPS = 6;
 /** The number of rounds after every event of an application, which has longer chains. */
 const APPLICATION_HOPS = 40;
+/**
+ * The rounds before a long time without events. If all nodes restart together, the rest of their
+ * start would otherwise wait for the next fault, perhaps for minutes.
+ */
+const LULL = { ms: 10_000, hops: 400 };
 
 /** A scheduled event. Set `isCancelled` to cancel it. */
 export type ScheduledEvent = {
@@ -100,9 +105,18 @@ export class World {
       event.run();
       // Most events settle no promise, and an `await` costs as much as a whole event.
       if (this.#hopsDue > 0) await this.#settle();
+      if (this.#isBeforeLull) {
+        this.promisesSettled(LULL.hops);
+        await this.#settle();
+      }
       if (this.#isStopped) return;
     }
     this.nowMs = Math.max(this.nowMs, untilMs);
+  }
+
+  get #isBeforeLull(): boolean {
+    const next = this.#queue.findLast(({ isCancelled }) => !isCancelled);
+    return next !== undefined && next.atMs - this.nowMs > LULL.ms;
   }
 
   async #settle(): Promise<void> {
