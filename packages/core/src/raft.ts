@@ -297,7 +297,7 @@ export class Raft {
     this.#input(now, (server) => {
       checkPause(ms);
       if (server.role.name === "leader") server.role.pace.expectPause(server, server.role, ms);
-      if (server.adaptive.expectOwnPause(server, ms)) server.restartElectionTimer();
+      server.adaptive.expectOwnPause(server, ms);
     });
   }
 

@@ -188,9 +188,19 @@ test("a follower that expects a pause waits longer for its leader, until it ends
   const { raft } = following();
   raft.expectPause(500, 10);
   raft.expectPause(500, 20);
-  expect(raft.nextDeadline()).toBe(10 + 225 + 500);
+  expect(raft.nextDeadline()).toBe(225 + 500);
   raft.expectPause(0, 400);
-  expect(raft.nextDeadline()).toBe(400 + 225);
+  expect(raft.nextDeadline()).toBe(400 + 150);
+});
+
+test("after its own pause, a follower does not wait again for the pause of its leader", () => {
+  const server = following();
+  const heartbeat = { type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0 } as const;
+  server.tell({ ...heartbeat, round: 2, nextWithinMs: 5000 });
+  const deadline = server.raft.nextDeadline();
+  server.raft.expectPause(5000, 10);
+  server.raft.expectPause(0, 4000);
+  expect(server.raft.nextDeadline()).toBe(deadline);
 });
 
 test("the pause of a leader does not delay its next campaign", () => {

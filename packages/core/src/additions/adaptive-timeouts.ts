@@ -8,6 +8,7 @@
 // No timeout is ever shorter than the configured minimum.
 
 import { votersOf } from "../data/configuration.ts";
+import { required } from "../data/errors.ts";
 import type { HeartbeatRequest } from "../data/message.ts";
 import type { ServerView } from "./server-view.ts";
 
@@ -49,12 +50,16 @@ export class AdaptiveTimeouts {
     return this.#announcedMs + this.#ownPauseMs + this.#measuredMs(server);
   }
 
-  /** Replaces the pause that a follower expects of itself. Returns true if its timeouts change. */
-  expectOwnPause(server: ServerView, ms: number): boolean {
+  /** Replaces the pause that a follower expects of itself, also in its running timeout. */
+  expectOwnPause(server: ServerView, ms: number): void {
     const beforeMs = this.extensionMs(server);
     // The pause of a leader ends with its term: see leader-pace.ts.
     this.#ownPauseMs = server.role.name === "leader" ? 0 : ms;
-    return this.extensionMs(server) !== beforeMs;
+    const changeMs = this.extensionMs(server) - beforeMs;
+    if (changeMs === 0) return;
+    // A restart of the timer would wait a second time for a pause that the leader has announced.
+    const movedTo = required(server.electionDeadline, "the timeout of a follower") + changeMs;
+    server.electionDeadline = Math.max(movedTo, server.now + server.minTimeoutMs);
   }
 
   /** Returns the election timeout to use in place of the randomly drawn `timeoutMs`. */

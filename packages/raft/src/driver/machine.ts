@@ -34,15 +34,13 @@ export function durableMachineOf<Q, A, R>(
 /**
  * Prepares the machine of a node that has found no snapshot. That leaves the machine free for
  * another node, so a start that fails later, such as at a busy port, can be retried with it.
- * Returns the duration in ms, or undefined if the machine needs no such start.
+ * Returns the duration of `snapshot` in ms, or undefined if the machine needs no such start.
  */
 export async function restoreInitialState(options: AnyNodeOptions): Promise<number | undefined> {
   const { stateMachine: machine, snapshots, clock = systemClock } = options;
   if (isDurable(machine) || snapshots?.store === undefined) return undefined;
   if (owners.has(machine)) throw usedByOtherNode();
-  const startMs = clock.now();
-  await restoreOwnSnapshot(guardMachine(machine));
-  return clock.now() - startMs;
+  return await restoreOwnSnapshot(guardMachine(machine), clock);
 }
 
 /** Marks the node that has changed each machine. */

@@ -10,7 +10,7 @@
 //
 // A `DurableStateMachine` needs none of this, because it stores its position with its state.
 
-import type { StateMachine } from "@quorate/contracts";
+import type { Clock, StateMachine } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { Loop } from "../driver/loop.ts";
 import { restoreFailed, SnapshotChunks } from "./bytes.ts";
@@ -50,12 +50,18 @@ export class FirstSnapshot {
   }
 }
 
-/** Rule 3. Rejects with `QUORATE_SNAPSHOT_FAILED` if `snapshot` or `restore` fails. */
+/**
+ * Rule 3. Resolves with the duration of `snapshot` in ms. Rejects with `QUORATE_SNAPSHOT_FAILED` if
+ * `snapshot` or `restore` fails.
+ */
 export async function restoreOwnSnapshot(
   machine: StateMachine<never, unknown, unknown>,
-): Promise<void> {
+  clock: Clock,
+): Promise<number> {
+  const startMs = clock.now();
   // All chunks are read first, because `restore` replaces the state from which they come.
   const content = inEmptyContext(() => [...new SnapshotChunks(() => machine.snapshot())]);
+  const snapshotMs = clock.now() - startMs;
   async function* chunks(): AsyncIterable<Uint8Array> {
     yield* content;
   }
@@ -64,4 +70,5 @@ export async function restoreOwnSnapshot(
   } catch (cause) {
     throw restoreFailed(cause);
   }
+  return snapshotMs;
 }

@@ -95,6 +95,18 @@ test("the first snapshot after a restart, of which the node has no measurement",
   await expectCalm([leader], leader.takeSnapshot());
 });
 
+test("a slow restore at the start does not prolong the pause for a snapshot", async () => {
+  cluster.costs.restore = 1000;
+  const { leader, follower } = await cluster.begin({
+    raft: { adaptive: false },
+    compareSnapshots: true,
+  });
+  await cluster.grow(leader, 1500);
+  await cluster.clock.run(1000);
+  expect(follower.currentStatus().contactTimeoutMs).toBeLessThan(11_000);
+  expect(leader.currentStatus().contactTimeoutMs).toBeGreaterThan(5000);
+});
+
 test("a leader that falls silent after its snapshot is replaced as fast as ever", async () => {
   const { leader, leaderId, follower } = await cluster.begin({ raft: { adaptive: false } });
   await cluster.grow(leader, 100);
