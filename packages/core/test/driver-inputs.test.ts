@@ -195,8 +195,8 @@ test("a follower that expects a pause waits longer for its leader, until it ends
 
 test("after its own pause, a follower does not wait again for the pause of its leader", () => {
   const server = following();
-  const heartbeat = { type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0 } as const;
-  server.tell({ ...heartbeat, round: 2, nextWithinMs: 5000 });
+  const request = { type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0 } as const;
+  server.tell({ ...request, round: 2, nextWithinMs: 5000 });
   const deadline = server.raft.nextDeadline();
   server.raft.expectPause(5000, 10);
   server.raft.expectPause(0, 4000);
