@@ -18,7 +18,8 @@ function modulesOf(specifier: string): readonly string[] {
 test("the main entry point loads no node, no HTTP server and no scheduler", () => {
   const modules = modulesOf("quorate");
   expect(modules).toContainEqual(expect.stringContaining("/quorate/src/start.ts"));
-  expect(modules.filter((url) => /\/packages\/(node|raft\/src\/driver)\//.test(url))).toEqual([]);
+  const nodeSource = /\/packages\/(node\/|raft\/src\/(raft-node|start|calls|loop))/;
+  expect(modules.filter((url) => nodeSource.test(url))).toEqual([]);
   expect(modules.filter((url) => /\/packages\/server\/|hono|cron|nestjs/.test(url))).toEqual([]);
 });
 

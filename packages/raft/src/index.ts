@@ -1,9 +1,9 @@
 // Raft with a state machine of your own. Begin with `RaftNode.start`.
 
 // The node, and its state machine
-export { RaftNode } from "./driver/raft-node.ts";
-export type { NodeStores, RaftNodeOptions, RaftStartOptions } from "./driver/options.ts";
-export type { NodeLimits, RaftTuning } from "./driver/core-options.ts";
+export { RaftNode } from "./raft-node.ts";
+export type { NodeStores, RaftNodeOptions, RaftStartOptions } from "./start/options.ts";
+export type { NodeLimits, RaftTuning } from "./start/core-options.ts";
 export type { CommittedCommand, DurableStateMachine, StateMachine } from "@quorate/contracts";
 
 // Options and results of calls, events and the status
@@ -31,7 +31,6 @@ export type {
   ClusterData,
   InitialVoter,
   NewCluster,
-  SnapshotSource,
   Stores,
 } from "./restore/new-cluster.ts";
 
@@ -67,3 +66,4 @@ export {
   type MonitorOptions,
   NodeMonitor,
 } from "./monitor/monitor.ts";
+export type { SnapshotSource } from "./snapshots/source.ts";

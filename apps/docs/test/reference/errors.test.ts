@@ -12,7 +12,7 @@ const composedIn: Readonly<Record<string, string>> = {
   QUORATE_CLOCK_AHEAD: "packages/state/src/definition/rejection.ts",
   QUORATE_JOB_BLOCKED: "packages/locks/src/jobs/runner.ts",
   QUORATE_SIMULATION_FAILED: "packages/simulator/src/run/failure.ts",
-  QUORATE_TRANSFER_ABORTED: "packages/raft/src/driver/changes.ts",
+  QUORATE_TRANSFER_ABORTED: "packages/raft/src/calls/changes.ts",
 };
 
 function messagesOf(code: string): string[] {

@@ -1,5 +1,5 @@
 // The consistency levels of reads. Nodes, servers, clients and the command line derive their checks
-// from this file. `run` in driver/reads.ts of `@quorate/raft` implements the levels.
+// from this file. `run` in calls/reads.ts of `@quorate/raft` implements the levels.
 
 /** The position of a level is its code on the wire, so only append to this list. */
 export const consistencies = ["linearizable", "lease", "stale"] as const;

@@ -8,11 +8,11 @@
 import type { Archive, Random } from "@quorate/contracts";
 import type { Message, Ready } from "@quorate/core";
 import type { ArchiveStatus } from "../api.ts";
-import type { Loop } from "../driver/loop.ts";
-import type { AnyNodeOptions } from "../driver/options.ts";
-import type { PeerCalls } from "../driver/peer-calls.ts";
+import type { Loop } from "../loop/loop.ts";
+import type { PeerCalls } from "../loop/peer-calls.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import type { SnapshotWork } from "../snapshots/snapshots.ts";
+import type { AnyNodeOptions } from "../start/options.ts";
 import type { Writer } from "./format/keys.ts";
 import { StartCheck } from "./start-check.ts";
 import { pause, ROUND_MS } from "./upload/pause.ts";

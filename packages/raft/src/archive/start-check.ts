@@ -7,7 +7,7 @@
 // would otherwise notice when it becomes the leader.
 
 import { type Archive, isQuorateError, messageOf } from "@quorate/contracts";
-import type { Loop } from "../driver/loop.ts";
+import type { Loop } from "../loop/loop.ts";
 import type { ArchiveWaitReason } from "../members/bootstrap/bootstrap.ts";
 import { BoundedArchive } from "./bounded-archive.ts";
 import { clusterIdsIn } from "./format/clusters.ts";

@@ -35,17 +35,19 @@ import type {
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
 import type { Condition } from "../api.ts";
 import { lostEntries } from "../errors.ts";
-import type { Loop } from "../driver/loop.ts";
-import { addressChanges } from "./changes/address-changes.ts";
-import { AutomaticChanges } from "./changes/automatic-changes.ts";
-import { Departure } from "./changes/departure.ts";
-import { Suspension } from "./forks/suspension.ts";
+import type { Loop } from "../loop/loop.ts";
 import { admissionOf, type Receiver } from "./announcements/admission.ts";
-import { Contacts } from "./announcements/contacts.ts";
 import type { Leaving } from "./announcements/announcement.ts";
+import { Contacts } from "./announcements/contacts.ts";
 import { AnnouncementExchange } from "./announcements/exchange.ts";
 import { RETRY_MS } from "./announcements/timer.ts";
 import { type Received, WaitingMessages } from "./announcements/waiting-messages.ts";
+import { addressChanges } from "./changes/address-changes.ts";
+import { AutomaticChanges } from "./changes/automatic-changes.ts";
+import { Departure } from "./changes/departure.ts";
+import { Conditions } from "./conditions/conditions.ts";
+import { Duplicates } from "./conditions/duplicates.ts";
+import { Suspension } from "./forks/suspension.ts";
 import type { Descent } from "./identity/descent.ts";
 import { Identity, type IdentityOptions } from "./identity/identity.ts";
 import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./identity/lost-writes.ts";
@@ -56,8 +58,6 @@ import { peerAddressIn } from "./peers/addresses.ts";
 import { Deployment, type DeploymentOptions } from "./peers/deployment.ts";
 import type { DiscoveryMode } from "./peers/peer-discovery.ts";
 import { PeerRegistry } from "./peers/peer-registry.ts";
-import { Duplicates } from "./conditions/duplicates.ts";
-import { Conditions } from "./conditions/conditions.ts";
 
 export type MembersOptions = IdentityOptions & {
   /** The metadata, including the run that this start added. Already on disk. */

@@ -1,7 +1,7 @@
 // The log as text. The service and a node without the option `logger` print the same lines.
 
 import type { Logger } from "@quorate/contracts";
-import { toDo } from "../driver/events.ts";
+import { toDo } from "../loop/events.ts";
 
 export type LogLine = {
   /** In the form of ISO 8601. */

@@ -21,7 +21,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Configuration, NodeId, Ready, TimingOptions } from "@quorate/core";
 import { optionRules } from "@quorate/core/internal";
 import type { NodeEvent } from "../api.ts";
-import type { Input } from "../driver/loop.ts";
+import type { Input } from "../loop/loop.ts";
 import { CommitTimes } from "./commit-times.ts";
 import { DisplayNames } from "./display-names.ts";
 import { type ElectionCompleted, Elections } from "./elections.ts";

@@ -5,11 +5,11 @@
 // mark. No node runs on a store with the mark, so a retry can replace its data without any loss.
 
 import { QuorateError, type StoredSnapshot, type StoreIdentity } from "@quorate/contracts";
-import type { AnyNodeOptions } from "../driver/options.ts";
-import { claimIdentity, type LoadedStores } from "../driver/recovery.ts";
 import { type Metadata, parseMetadata } from "../members/identity/metadata.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
+import type { AnyNodeOptions } from "../start/options.ts";
+import { claimIdentity, type LoadedStores } from "../start/recovery.ts";
 import { type ClusterData, fillStores, type Stores } from "./new-cluster.ts";
 import { summarizeLog } from "./stored-log.ts";
 

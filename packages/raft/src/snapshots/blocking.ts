@@ -2,16 +2,16 @@
 //
 // 1. The node measures how long each task blocks, and estimates the next time from the growth of
 //    the log. A task that will be short runs at once.
-// 2. Before any other task it announces a pause, and waits until that is known: driver/pauses.ts.
+// 2. Before any other task it announces a pause, and waits until that is known: loop/pauses.ts.
 // 3. The pause is far longer than the estimate, but ends with the task. So it delays an election
 //    only if the leader falls silent just then.
 
 import type { Entry } from "@quorate/core";
 import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
 import type { Condition } from "../api.ts";
-import type { Loop } from "../driver/loop.ts";
-import type { Pauses } from "../driver/pauses.ts";
-import { DEFAULT_TIMEOUT_MS } from "../driver/waiting.ts";
+import type { Loop } from "../loop/loop.ts";
+import type { Pauses } from "../loop/pauses.ts";
+import { DEFAULT_TIMEOUT_MS } from "../loop/waiting.ts";
 
 /** About the time in which a program encodes a state of many small values. */
 const MS_PER_BYTE = 25 / 2 ** 20;

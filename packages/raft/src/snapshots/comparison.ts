@@ -9,9 +9,9 @@
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition } from "../api.ts";
-import { decodeJson, encodeJson } from "../driver/json.ts";
-import type { Loop } from "../driver/loop.ts";
-import type { PeerCalls } from "../driver/peer-calls.ts";
+import { decodeJson, encodeJson } from "../loop/json.ts";
+import type { Loop } from "../loop/loop.ts";
+import type { PeerCalls } from "../loop/peer-calls.ts";
 import { type Digest, type DigestParts, Digests, digestSchema } from "./digests.ts";
 
 /** See `peer-calls.ts`. */

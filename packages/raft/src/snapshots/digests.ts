@@ -4,8 +4,8 @@
 import { messageOf, type StateMachine } from "@quorate/contracts";
 import { crc32, schema } from "@quorate/contracts/adapter-kit";
 import { inEmptyContext, snapshotChunks } from "@quorate/contracts/internal";
-import type { Loop } from "../driver/loop.ts";
-import type { Replica } from "../driver/replica.ts";
+import type { Loop } from "../loop/loop.ts";
+import type { Replica } from "../loop/replica.ts";
 import type { Blocking } from "./blocking.ts";
 import type { SnapshotWork } from "./snapshots.ts";
 

@@ -12,7 +12,7 @@
 
 import type { Clock, StateMachine } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
-import type { Loop } from "../driver/loop.ts";
+import type { Loop } from "../loop/loop.ts";
 import { restoreFailed, SnapshotChunks } from "./bytes.ts";
 
 const FIRST_INDEX = 1;

@@ -4,7 +4,7 @@
 import { codeOf, type SnapshotStore, type SnapshotWriter } from "@quorate/contracts";
 import { decodeConfiguration, type SnapshotRequest } from "@quorate/core";
 import type { IncomingSnapshot } from "../api.ts";
-import type { Loop } from "../driver/loop.ts";
+import type { Loop } from "../loop/loop.ts";
 import { WINDOW_CHUNKS } from "./window.ts";
 
 /**

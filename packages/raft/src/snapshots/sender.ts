@@ -14,7 +14,7 @@ import {
   type SnapshotRequest,
   type SnapshotResponse,
 } from "@quorate/core";
-import type { Loop } from "../driver/loop.ts";
+import type { Loop } from "../loop/loop.ts";
 import { ChecksumReader, type ChunkContent } from "./checksum.ts";
 import { ABANDON_MS } from "./receiver.ts";
 import { SnapshotWindow } from "./window.ts";

@@ -13,8 +13,8 @@ import {
 } from "@quorate/contracts";
 import type { Entry, Ready } from "@quorate/core";
 import type { IncomingSnapshot, SnapshotTuning } from "../api.ts";
-import type { Loop } from "../driver/loop.ts";
-import type { Replica } from "../driver/replica.ts";
+import type { Loop } from "../loop/loop.ts";
+import type { Replica } from "../loop/replica.ts";
 import type { Blocking } from "./blocking.ts";
 import type { FirstSnapshot } from "./first-snapshot.ts";
 import { hasOutgrown, LogVolume, type Mark } from "./growth.ts";

@@ -4,7 +4,7 @@
 import type { Clock } from "@quorate/contracts";
 import type { ReadLease } from "@quorate/core";
 import { expect, test } from "vitest";
-import { LeaseClock } from "../../src/driver/lease-clock.ts";
+import { LeaseClock } from "../../src/calls/lease-clock.ts";
 
 /** A monotonic clock and a wall clock, which a test can move even between two readings. */
 class TwoClocks implements Clock {

@@ -1,7 +1,7 @@
 // A member handles each call of another member once, however late a copy of it arrives.
 import { VirtualClock } from "@quorate/memory";
 import { expect, test, vi } from "vitest";
-import { PeerCalls } from "../../src/driver/peer-calls.ts";
+import { PeerCalls } from "../../src/loop/peer-calls.ts";
 
 const run = 2 ** 40;
 

@@ -1,6 +1,6 @@
 // An announcement fits into a message, because its receiver admits nothing else without it.
 import { expect, test } from "vitest";
-import { encodeJson } from "../../src/driver/json.ts";
+import { encodeJson } from "../../src/loop/json.ts";
 import {
   type Announcement,
   encodeAnnouncement,

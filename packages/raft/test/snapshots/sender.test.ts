@@ -7,7 +7,7 @@ import {
   systemClock,
 } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import type { Loop } from "../../src/driver/loop.ts";
+import type { Loop } from "../../src/loop/loop.ts";
 import { SnapshotSender } from "../../src/snapshots/sender.ts";
 import { SnapshotLink } from "../support/snapshot-link.ts";
 

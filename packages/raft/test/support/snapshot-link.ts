@@ -3,7 +3,7 @@
 import type { SnapshotReader, SnapshotStore } from "@quorate/contracts";
 import type { Message, SnapshotRequest, SnapshotResponse } from "@quorate/core";
 import { memoryDisk, memorySnapshotStore, VirtualClock } from "@quorate/memory";
-import type { Input, Loop } from "../../src/driver/loop.ts";
+import type { Input, Loop } from "../../src/loop/loop.ts";
 import { SnapshotReceiver } from "../../src/snapshots/receiver.ts";
 import { SnapshotSender } from "../../src/snapshots/sender.ts";
 

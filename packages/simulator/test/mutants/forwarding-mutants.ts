@@ -1,8 +1,8 @@
 // Mistakes in the proposals that a follower forwards to its leader.
 import type { Mutant } from "./mutant.ts";
 
-const forwarding = { package: "raft", file: "driver/forwarded-proposals.ts" } as const;
-const server = { package: "raft", file: "driver/bundle-server.ts" } as const;
+const forwarding = { package: "raft", file: "calls/forwarded-proposals.ts" } as const;
+const server = { package: "raft", file: "calls/bundle-server.ts" } as const;
 
 export const forwardingMutants: readonly Mutant[] = [
   {
@@ -12,7 +12,7 @@ export const forwardingMutants: readonly Mutant[] = [
     edits: [
       {
         package: "raft",
-        file: "driver/peer-calls.ts",
+        file: "loop/peer-calls.ts",
         find: "if (!this.#received.add(from, requestId)) return;",
         replace: "",
       },

@@ -21,7 +21,7 @@ const mistakes: readonly Mutant[] = [
     edits: [
       {
         package: "raft",
-        file: "driver/lease-clock.ts",
+        file: "calls/lease-clock.ts",
         find: "const missedMs = this.#clock.wallTime() - nowMs - this.#offsetMs;",
         replace: "const missedMs = 0;",
       },
@@ -62,7 +62,7 @@ const mistakes: readonly Mutant[] = [
     edits: [
       {
         package: "raft",
-        file: "driver/lease-clock.ts",
+        file: "calls/lease-clock.ts",
         find: 'consistency === "lease" && ',
         replace: "",
       },

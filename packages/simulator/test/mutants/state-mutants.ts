@@ -20,7 +20,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "raft",
-        file: "driver/reads.ts",
+        file: "calls/reads.ts",
         find: " || this.#replica.isBusy) return;",
         replace: ") return;",
       },
@@ -32,7 +32,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "raft",
-        file: "driver/replica.ts",
+        file: "loop/replica.ts",
         find: "!this.isBusy && !this.#isFrozen && !this.#committed.isEmpty",
         replace: "!this.#isFrozen && !this.#committed.isEmpty",
       },
@@ -88,7 +88,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "raft",
-        file: "driver/replica.ts",
+        file: "loop/replica.ts",
         find: "const results = commands.length === 0 ? [] : applyCommands(this.machine, commands);",
         replace:
           "let results = []; " +
@@ -103,7 +103,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "raft",
-        file: "driver/recovery.ts",
+        file: "start/recovery.ts",
         find: "checkNoGap(stored.log.base.index, snapshot?.index ?? 0);",
         replace: "if (snapshot !== undefined) checkNoGap(stored.log.base.index, snapshot.index);",
       },

@@ -6,8 +6,8 @@
 
 import { type Archive, type Configuration, QuorateError } from "@quorate/contracts";
 import { concatBytes, crc32, schema } from "@quorate/contracts/adapter-kit";
-import { configurationSchema } from "../../driver/arguments.ts";
-import { decodeJson, encodeJson } from "../../driver/json.ts";
+import { configurationSchema } from "../../loop/arguments.ts";
+import { decodeJson, encodeJson } from "../../loop/json.ts";
 
 /**
  * The entries after the previous time's index, up to `index`, were committed by `atMs` (since

@@ -2,7 +2,7 @@
 
 import { type Archive, type Clock, systemClock } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { archiveSchema, clockSchema } from "../../driver/arguments.ts";
+import { archiveSchema, clockSchema } from "../../loop/arguments.ts";
 import { BoundedArchive } from "../bounded-archive.ts";
 import type { Cluster } from "../format/clusters.ts";
 import { findFork, type Fork } from "../format/forks.ts";

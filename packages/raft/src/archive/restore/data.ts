@@ -2,7 +2,8 @@
 
 import { decodeConfiguration, type Entry, type EntryId } from "@quorate/core";
 import type { Descent } from "../../members/identity/descent.ts";
-import type { ClusterData, SnapshotSource } from "../../restore/new-cluster.ts";
+import type { ClusterData } from "../../restore/new-cluster.ts";
+import type { SnapshotSource } from "../../snapshots/source.ts";
 import type { Listed } from "../format/keys.ts";
 import { readBody, readHeader } from "../format/object.ts";
 import type { Period } from "../format/periods.ts";

@@ -2,7 +2,7 @@
 // records its own descent, reports a fork, and deletes the ancestors that have expired.
 
 import { type Archive, QuorateError } from "@quorate/contracts";
-import type { Loop } from "../../driver/loop.ts";
+import type { Loop } from "../../loop/loop.ts";
 import { anyObjectOf, type Cluster, clustersIn } from "../format/clusters.ts";
 import { descentKeyOf, descentsIn } from "../format/descents.ts";
 import { describeForks, findCluster, forksOf, headsOf, lineTo } from "../format/line.ts";

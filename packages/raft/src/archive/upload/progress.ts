@@ -3,8 +3,8 @@
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { decodeJson, encodeJson } from "../../driver/json.ts";
-import type { PeerCalls } from "../../driver/peer-calls.ts";
+import { decodeJson, encodeJson } from "../../loop/json.ts";
+import type { PeerCalls } from "../../loop/peer-calls.ts";
 
 type Reached = {
   /** The archive of the leader. During a change of the option, it differs from this node's. */

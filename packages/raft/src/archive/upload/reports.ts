@@ -2,7 +2,7 @@
 
 import { type Condition, isQuorateError, messageOf } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
-import type { Loop } from "../../driver/loop.ts";
+import type { Loop } from "../../loop/loop.ts";
 import type { Progress } from "./progress.ts";
 import { DEFAULT_INTERVAL_MS } from "./segment-plan.ts";
 

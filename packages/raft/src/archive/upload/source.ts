@@ -1,7 +1,7 @@
 // A leader as the source of objects: turns its log and its snapshots into uploads.
 
 import type { Archive, Entry, SnapshotReader } from "@quorate/contracts";
-import type { Loop } from "../../driver/loop.ts";
+import type { Loop } from "../../loop/loop.ts";
 import { ChecksumReader } from "../../snapshots/checksum.ts";
 import { type KeyFields, keyOf, type Writer } from "../format/keys.ts";
 import { type CommitTime, putObject } from "../format/object.ts";

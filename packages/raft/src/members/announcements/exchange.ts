@@ -5,18 +5,17 @@ import type { Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { incarnationOf } from "@quorate/core/internal";
 import { storeOutdated } from "../../errors.ts";
-import type { Loop } from "../../driver/loop.ts";
+import type { Loop } from "../../loop/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
+import type { Duplicates } from "../conditions/duplicates.ts";
+import { peerWasOlderCopy } from "../conditions/messages.ts";
+import { isOfOtherCluster } from "../conditions/other-clusters.ts";
 import type { Suspension } from "../forks/suspension.ts";
 import type { Identity } from "../identity/identity.ts";
 import { findKnownStore, type Notebook, withKnownStore } from "../identity/metadata.ts";
 import { continues, currentRun, versionOf } from "../identity/store-history.ts";
 import type { Succession } from "../identity/succession.ts";
 import type { Peer, PeerRegistry } from "../peers/peer-registry.ts";
-import type { Duplicates } from "../conditions/duplicates.ts";
-import { isOfOtherCluster } from "../conditions/other-clusters.ts";
-import { peerWasOlderCopy } from "../conditions/messages.ts";
-import type { Contact, Contacts, ReceivedAnnouncement } from "./contacts.ts";
 import {
   decodeAnnouncement,
   type Announcement,
@@ -25,6 +24,7 @@ import {
   encodeAnnouncement,
   MAX_LISTED,
 } from "./announcement.ts";
+import type { Contact, Contacts, ReceivedAnnouncement } from "./contacts.ts";
 import { RETRY_MS } from "./timer.ts";
 import type { Received } from "./waiting-messages.ts";
 

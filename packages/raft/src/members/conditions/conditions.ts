@@ -4,18 +4,18 @@
 import type { NodeId } from "@quorate/core";
 import { votersOf } from "@quorate/core/internal";
 import type { Condition } from "../../api.ts";
-import type { Loop } from "../../driver/loop.ts";
-import type { AutomaticChanges } from "../changes/automatic-changes.ts";
-import type { Suspension } from "../forks/suspension.ts";
+import type { Loop } from "../../loop/loop.ts";
 import type { Contacts } from "../announcements/contacts.ts";
 import { isRecent } from "../announcements/timer.ts";
+import type { AutomaticChanges } from "../changes/automatic-changes.ts";
+import type { Suspension } from "../forks/suspension.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import type { Duplicates } from "./duplicates.ts";
+import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./messages.ts";
 import { noLeader } from "./no-leader.ts";
 import { foreignNodesOf, majorityOfOtherCluster } from "./other-clusters.ts";
-import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./messages.ts";
 
 type Dependencies = {
   readonly loop: Loop;

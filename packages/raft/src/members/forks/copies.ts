@@ -12,7 +12,7 @@
 
 import type { FoundNode } from "@quorate/contracts";
 import { votersOf } from "@quorate/core/internal";
-import type { Loop } from "../../driver/loop.ts";
+import type { Loop } from "../../loop/loop.ts";
 import { isRecent, RETRY_MS } from "../announcements/timer.ts";
 import type { Identity } from "../identity/identity.ts";
 import { addressOf } from "../peers/addresses.ts";

@@ -1,6 +1,6 @@
 // Keeps a node from serving while a second history could be served beside its own: by a copy of its
 // store (copies.ts), or by another cluster (rivals.ts). A node whose files are lost
-// (driver/lost-files.ts) is suspended too, until it stops.
+// (loop/lost-files.ts) is suspended too, until it stops.
 //
 // A suspended node neither leads nor follows. So every entrance rejects writes, locks expire, and
 // the readiness probe fails. Its data does not change, and it continues when the danger has ended.
@@ -11,8 +11,8 @@ import { votersOf } from "@quorate/core/internal";
 import type { Condition } from "../../api.ts";
 import { copyOfMember } from "../../errors.ts";
 import type { Contact, Contacts } from "../announcements/contacts.ts";
-import type { Notebook } from "../identity/metadata.ts";
 import { copies, forked } from "../conditions/messages.ts";
+import type { Notebook } from "../identity/metadata.ts";
 import { Copies, type CopiesDependencies } from "./copies.ts";
 import { rivalsOf } from "./rivals.ts";
 

@@ -5,8 +5,9 @@ import type { Random } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
 import { incarnationOf, votersOf } from "@quorate/core/internal";
 import type { Condition } from "../../api.ts";
-import type { Loop } from "../../driver/loop.ts";
-import { permissionAt } from "../bootstrap/bootstrap-until.ts";
+import type { Loop } from "../../loop/loop.ts";
+import { type Introduction, isSameList, type Stage } from "../announcements/announcement.ts";
+import type { Contact, Contacts } from "../announcements/contacts.ts";
 import {
   type ArchiveWaitReason,
   clusterIdToAdopt,
@@ -19,13 +20,12 @@ import {
   ownWaitReason,
   waitEndMs,
 } from "../bootstrap/bootstrap.ts";
+import { permissionAt } from "../bootstrap/bootstrap-until.ts";
 import { FIRST_START_MS, LatestVote } from "../bootstrap/initial-voters.ts";
-import type { Contact, Contacts } from "../announcements/contacts.ts";
-import { type Introduction, isSameList, type Stage } from "../announcements/announcement.ts";
-import type { Deployment } from "../peers/deployment.ts";
-import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { notBootstrapped } from "../conditions/no-leader.ts";
 import { WaitDebouncer } from "../conditions/wait-debouncer.ts";
+import type { Deployment } from "../peers/deployment.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
 import type { Descent } from "./descent.ts";
 import { withCommittedIndex } from "./lost-writes.ts";
 import type { Notebook } from "./metadata.ts";

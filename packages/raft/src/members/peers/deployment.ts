@@ -6,8 +6,8 @@
 
 import { isRemoteAddress } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import type { Loop } from "../../driver/loop.ts";
-import type { RaftNodeOptions } from "../../driver/options.ts";
+import type { Loop } from "../../loop/loop.ts";
+import type { RaftNodeOptions } from "../../start/options.ts";
 import type { DiscoveredNodes } from "../bootstrap/initial-voters.ts";
 import { addressOf, decodeAddress, encodeOwnAddress } from "./addresses.ts";
 import { PeerDiscovery } from "./peer-discovery.ts";

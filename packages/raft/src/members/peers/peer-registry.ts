@@ -7,7 +7,7 @@
 import type { PeerDirectory, PeerFailure, TransportEvent } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { membersOf } from "@quorate/core/internal";
-import type { Loop } from "../../driver/loop.ts";
+import type { Loop } from "../../loop/loop.ts";
 import { AnnouncementTimer } from "../announcements/timer.ts";
 import { addressOf } from "./addresses.ts";
 import { Route } from "./route.ts";

@@ -7,12 +7,12 @@ import { RecentMap } from "@quorate/contracts/internal";
 import type { Entry, EntryId, Raft, Ready } from "@quorate/core";
 import type { Condition, Proposed } from "../api.ts";
 import { busy, commandTooLarge, notLeader, outcomeUnknown, transferring } from "../errors.ts";
-import type { LogWork } from "./log-work.ts";
-import type { Loop } from "./loop.ts";
+import type { LogWork } from "../loop/log-work.ts";
+import type { Loop } from "../loop/loop.ts";
+import { MAX_TIMEOUTS } from "../loop/turn-limits.ts";
+import type { Waiting } from "../loop/waiting.ts";
 import { type Proposal, ProposalQueue } from "./proposal-queue.ts";
 import { deliver } from "./results.ts";
-import { MAX_TIMEOUTS } from "./turn-limits.ts";
-import type { Waiting } from "./waiting.ts";
 
 /** The caller of a proposal that is in the log, and the term of its entry. */
 type Appended<Result> = {

@@ -10,14 +10,14 @@ import {
   systemClock,
 } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
-import { formatTime, notRestorable } from "../archive/restore/choices.ts";
-import type { ArchivedData } from "../archive/restore/data.ts";
-import { readArchive } from "../archive/restore/read-archive.ts";
-import { pause } from "../archive/upload/pause.ts";
-import { DEFAULT_INTERVAL_MS } from "../archive/upload/segment-plan.ts";
-import type { AnyNodeOptions } from "../driver/options.ts";
-import { type LoadedStores, reportDuringStart } from "../driver/recovery.ts";
-import { RestoreTarget } from "./restore-target.ts";
+import { RestoreTarget } from "../../restore/restore-target.ts";
+import type { AnyNodeOptions } from "../../start/options.ts";
+import { type LoadedStores, reportDuringStart } from "../../start/recovery.ts";
+import { pause } from "../upload/pause.ts";
+import { DEFAULT_INTERVAL_MS } from "../upload/segment-plan.ts";
+import { formatTime, notRestorable } from "./choices.ts";
+import type { ArchivedData } from "./data.ts";
+import { readArchive } from "./read-archive.ts";
 
 type Options = AnyNodeOptions & { readonly archive: Archive; readonly clock: Clock };
 

@@ -3,8 +3,8 @@
 import type { CompleteOptions, RaftStatus, Ready } from "@quorate/core";
 import type { Condition, NodeStatus } from "../api.ts";
 import { storageFull } from "../errors.ts";
-import { Broadcast, toDo } from "./events.ts";
-import type { Loop } from "./loop.ts";
+import { Broadcast, toDo } from "../loop/events.ts";
+import type { Loop } from "../loop/loop.ts";
 
 /** Sends the status to its readers after each turn that may have changed it. */
 export class StatusFeed {

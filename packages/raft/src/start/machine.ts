@@ -8,9 +8,9 @@ import {
   systemClock,
 } from "@quorate/contracts";
 import { guardCalls, guardMachine, type TakeResult } from "@quorate/contracts/internal";
+import { isDurable } from "../loop/arguments.ts";
 import { restoreOwnSnapshot } from "../snapshots/first-snapshot.ts";
 import { withSnapshots } from "../snapshots/with-snapshots.ts";
-import { isDurable } from "./arguments.ts";
 import type { AnyNodeOptions, RaftNodeOptions } from "./options.ts";
 
 /** Throws `QUORATE_OPTIONS_INVALID` if another node has already changed the machine. */

@@ -4,9 +4,9 @@
 import { QuorateError } from "@quorate/contracts";
 import type { Ready } from "@quorate/core";
 import type { CallOptions, NodeStatus } from "../api.ts";
+import type { Loop } from "../loop/loop.ts";
+import { Waiting } from "../loop/waiting.ts";
 import { isInPlace, notInPlace } from "../members/changes/readiness.ts";
-import type { Loop } from "./loop.ts";
-import { Waiting } from "./waiting.ts";
 
 type Host = { currentStatus(): NodeStatus; explain(): string };
 

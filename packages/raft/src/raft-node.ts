@@ -40,53 +40,53 @@ import type {
   Queried,
   QueryOptions,
   Transferred,
-} from "../api.ts";
-import { ArchiveWork } from "../archive/archive-work.ts";
-import { closeAfter, closeAll, failedEvent, failureOf, stopped, storageFull } from "../errors.ts";
-import { parseBootstrapUntil } from "../members/bootstrap/bootstrap-until.ts";
-import type { Leaving } from "../members/announcements/announcement.ts";
-import { secureRandom } from "../members/identity/random-id.ts";
-import { type Admitted, Members } from "../members/members.ts";
-import { checkDiscovery } from "../members/peers/placement.ts";
-import { reportConditions } from "../monitor/condition-events.ts";
-import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
-import { restoreIfEmpty } from "../restore/restore-if-empty.ts";
-import { checkCall, checkConstruction, isDurable, optionsOf } from "./arguments.ts";
-import { serveBundles } from "./bundle-server.ts";
-import { PendingChanges } from "./changes.ts";
-import { Broadcast, endlessLog } from "./events.ts";
-import { ForwardedChanges } from "./forwarded-changes.ts";
-import { ForwardedProposals } from "./forwarded-proposals.ts";
-import { withLongApply, withRemoval } from "./known-causes.ts";
-import { LogWork } from "./log-work.ts";
-import type { Input, Loop } from "./loop.ts";
-import { LostFiles } from "./lost-files.ts";
-import { durableMachineOf, restoreInitialState } from "./machine.ts";
+} from "./api.ts";
+import { ArchiveWork } from "./archive/archive-work.ts";
+import { restoreIfEmpty } from "./archive/restore/restore-if-empty.ts";
+import { serveBundles } from "./calls/bundle-server.ts";
+import { PendingChanges } from "./calls/changes.ts";
+import { ForwardedChanges } from "./calls/forwarded-changes.ts";
+import { ForwardedProposals } from "./calls/forwarded-proposals.ts";
+import { withLongApply, withRemoval } from "./calls/known-causes.ts";
+import type { Proposal } from "./calls/proposal-queue.ts";
+import { ownBytes, Proposals } from "./calls/proposals.ts";
+import { PendingReads } from "./calls/reads.ts";
+import { ReadyCalls } from "./calls/ready-calls.ts";
+import { copyIfAwaited } from "./calls/results.ts";
+import { explainRunningNode, reportedStatus, StatusFeed } from "./calls/status.ts";
+import { closeAfter, closeAll, failedEvent, failureOf, stopped, storageFull } from "./errors.ts";
+import { checkCall, checkConstruction, isDurable, optionsOf } from "./loop/arguments.ts";
+import { type Capacity, capacityOf } from "./loop/capacity.ts";
+import { Broadcast, endlessLog } from "./loop/events.ts";
+import { LogWork } from "./loop/log-work.ts";
+import type { Input, Loop } from "./loop/loop.ts";
+import { LostFiles } from "./loop/lost-files.ts";
+import { Pauses } from "./loop/pauses.ts";
+import { PeerCalls } from "./loop/peer-calls.ts";
+import { isRaftMessage } from "./loop/raft-message.ts";
+import { Replica } from "./loop/replica.ts";
+import { Turns } from "./loop/turns.ts";
+import { Waiting } from "./loop/waiting.ts";
+import type { Leaving } from "./members/announcements/announcement.ts";
+import { parseBootstrapUntil } from "./members/bootstrap/bootstrap-until.ts";
+import { secureRandom } from "./members/identity/random-id.ts";
+import { type Admitted, Members } from "./members/members.ts";
+import { checkDiscovery } from "./members/peers/placement.ts";
+import { reportConditions } from "./monitor/condition-events.ts";
+import { measure, type Measurements, type Operation } from "./monitor/measurements.ts";
+import { Blocking } from "./snapshots/blocking.ts";
+import { Comparison } from "./snapshots/comparison.ts";
+import { FirstSnapshot } from "./snapshots/first-snapshot.ts";
+import { SnapshotWork } from "./snapshots/snapshots.ts";
+import { coreOptions, type NodeLimits } from "./start/core-options.ts";
+import { durableMachineOf, restoreInitialState } from "./start/machine.ts";
 import {
   DEFAULT_CLOSE_TIMEOUT_MS,
   type RaftNodeOptions,
   type RaftStartOptions,
   resolveOptions,
-} from "./options.ts";
-import { type Capacity, capacityOf } from "./capacity.ts";
-import { coreOptions, type NodeLimits } from "./core-options.ts";
-import { Pauses } from "./pauses.ts";
-import { PeerCalls } from "./peer-calls.ts";
-import type { Proposal } from "./proposal-queue.ts";
-import { ownBytes, Proposals } from "./proposals.ts";
-import { isRaftMessage } from "./raft-message.ts";
-import { PendingReads } from "./reads.ts";
-import { ReadyCalls } from "./ready-calls.ts";
-import { recover, type Recovered } from "./recovery.ts";
-import { Replica } from "./replica.ts";
-import { copyIfAwaited } from "./results.ts";
-import { Blocking } from "../snapshots/blocking.ts";
-import { Comparison } from "../snapshots/comparison.ts";
-import { FirstSnapshot } from "../snapshots/first-snapshot.ts";
-import { SnapshotWork } from "../snapshots/snapshots.ts";
-import { explainRunningNode, reportedStatus, StatusFeed } from "./status.ts";
-import { Turns } from "./turns.ts";
-import { Waiting } from "./waiting.ts";
+} from "./start/options.ts";
+import { recover, type Recovered } from "./start/recovery.ts";
 
 /** The interval between two checks of the deadlines of pending calls. */
 const EXPIRY_CHECK_MS = 25;
@@ -643,7 +643,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     const machine = durableMachineOf(options, takeResult);
     try {
       checkDiscovery(options, options.transport);
-      const capacity = capacityOf(options.transport, options.limits);
+      const capacity = capacityOf(options.transport, options.limits?.maxCommandBytes);
       const recovered = await recover(options, machine, restoreIfEmpty);
       const isInitial = recovered.lastApplied.index === 0;
       const initialMs = isInitial ? await restoreInitialState(options) : undefined;

@@ -10,12 +10,12 @@ import { RecentMap } from "@quorate/contracts/internal";
 import type { Ready } from "@quorate/core";
 import type { Consistency, Condition, Queried, QueryOptions } from "../api.ts";
 import { busy, notLeader, readTimeout, tooOld } from "../errors.ts";
+import type { Loop } from "../loop/loop.ts";
+import type { Replica } from "../loop/replica.ts";
+import { MAX_MACHINE_MS } from "../loop/turn-limits.ts";
+import { Waiting } from "../loop/waiting.ts";
 import { LeaseClock } from "./lease-clock.ts";
-import type { Loop } from "./loop.ts";
 import { ReadBudget } from "./read-budget.ts";
-import type { Replica } from "./replica.ts";
-import { MAX_MACHINE_MS } from "./turn-limits.ts";
-import { Waiting } from "./waiting.ts";
 
 type PendingRead<Query, Result> = {
   readonly query: Query;

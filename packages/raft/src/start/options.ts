@@ -21,6 +21,15 @@ import {
 } from "@quorate/contracts/internal";
 import type { ReadLease } from "@quorate/core";
 import type { NodeEvent, SnapshotOptions, SnapshotTuning } from "../api.ts";
+import {
+  archiveSchema,
+  clockSchema,
+  isDurable,
+  snapshotStoreSchema,
+  stateMachineSchema,
+  storageSchema,
+  transportSchema,
+} from "../loop/arguments.ts";
 import { bootstrapUntilSchema } from "../members/bootstrap/bootstrap-until.ts";
 import {
   type MembersOptions,
@@ -35,15 +44,6 @@ import {
 } from "../members/peers/placement.ts";
 import { withLogging } from "../monitor/logging.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
-import {
-  archiveSchema,
-  clockSchema,
-  isDurable,
-  snapshotStoreSchema,
-  stateMachineSchema,
-  storageSchema,
-  transportSchema,
-} from "./arguments.ts";
 import {
   checkCoreOptions,
   limitOptions,

@@ -4,6 +4,9 @@
 import { fieldsOf } from "@quorate/contracts/internal";
 import type { Proposed } from "../api.ts";
 import { busy, failureOf, mayHaveRun, outcomeUnknown } from "../errors.ts";
+import type { Loop } from "../loop/loop.ts";
+import type { PeerCalls } from "../loop/peer-calls.ts";
+import { Waiting } from "../loop/waiting.ts";
 import {
   BUNDLE_CALL_TYPE,
   type BundledCommand,
@@ -11,10 +14,7 @@ import {
   decodeBundle,
 } from "./bundle-format.ts";
 import { respondWith } from "./leader-response.ts";
-import type { Loop } from "./loop.ts";
-import type { PeerCalls } from "./peer-calls.ts";
 import type { Proposal } from "./proposal-queue.ts";
-import { Waiting } from "./waiting.ts";
 
 type Host<Result> = {
   readonly peerCalls: PeerCalls;

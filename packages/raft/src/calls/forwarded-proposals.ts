@@ -11,6 +11,9 @@ import { type CommittedCommand, type Outcome, QuorateError } from "@quorate/cont
 import type { Entry, EntryId, NodeId, Ready } from "@quorate/core";
 import type { Condition, Proposed } from "../api.ts";
 import { busy, commandTooLarge, notLeader, outcomeUnknown } from "../errors.ts";
+import type { Loop } from "../loop/loop.ts";
+import type { PeerCalls } from "../loop/peer-calls.ts";
+import type { Waiting } from "../loop/waiting.ts";
 import {
   bundledSize,
   type CommandOutcome,
@@ -19,13 +22,10 @@ import {
   outcomesSchema,
 } from "./bundle-format.ts";
 import { resultOf } from "./leader-response.ts";
-import type { Loop } from "./loop.ts";
-import type { PeerCalls } from "./peer-calls.ts";
 import type { Proposal } from "./proposal-queue.ts";
 import type { Proposals } from "./proposals.ts";
 import { deliver } from "./results.ts";
 import { SentCommands } from "./sent-commands.ts";
-import type { Waiting } from "./waiting.ts";
 
 /** The node, as its forwarded proposals use it. */
 type Host<Result> = {

@@ -4,7 +4,6 @@
 import { QuorateError, type Transport } from "@quorate/contracts";
 import { measureCapacity, type MessageCapacity } from "@quorate/contracts/internal";
 import { defaultLimits } from "@quorate/core/internal";
-import type { NodeLimits } from "./core-options.ts";
 
 export type Capacity = MessageCapacity & {
   /** Why `maxCommandBytes` is below its option or default. Undefined if it is not. */
@@ -15,8 +14,10 @@ export type Capacity = MessageCapacity & {
 const MIN_COMMAND_BYTES = 1024;
 
 /** Throws `QUORATE_OPTIONS_INVALID` if the messages are too small, or the codec fails. */
-export function capacityOf(transport: Transport, limits: NodeLimits = {}): Capacity {
-  const { maxCommandBytes = defaultLimits.maxCommandBytes } = limits;
+export function capacityOf(
+  transport: Transport,
+  maxCommandBytes = defaultLimits.maxCommandBytes,
+): Capacity {
   // A low limit for commands must not shrink snapshot chunks, batches and configurations.
   const wantedBytes = Math.max(maxCommandBytes, defaultLimits.maxCommandBytes);
   const capacity = measureCapacity(transport, wantedBytes);

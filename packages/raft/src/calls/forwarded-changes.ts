@@ -5,12 +5,12 @@ import { schema } from "@quorate/contracts/adapter-kit";
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
 import { mayHaveRun, notLeader } from "../errors.ts";
-import { changesSchema, configurationSchema } from "./arguments.ts";
+import { changesSchema, configurationSchema } from "../loop/arguments.ts";
+import { decodeJson, encodeJson } from "../loop/json.ts";
+import type { PeerCalls } from "../loop/peer-calls.ts";
+import { DEFAULT_TIMEOUT_MS } from "../loop/waiting.ts";
 import type { PendingChanges } from "./changes.ts";
-import { decodeJson, encodeJson } from "./json.ts";
 import { respondWith, resultOf } from "./leader-response.ts";
-import type { PeerCalls } from "./peer-calls.ts";
-import { DEFAULT_TIMEOUT_MS } from "./waiting.ts";
 
 /** A membership change if it has `changes`, and otherwise a leadership transfer. */
 type Task = Omit<ChangeOptions, keyof CallOptions> & {

@@ -4,9 +4,9 @@
 import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
 import type { Proposed } from "../api.ts";
 import { busy } from "../errors.ts";
-import type { Loop } from "./loop.ts";
-import { MAX_TIMEOUTS, MAX_WRITE_BYTES } from "./turn-limits.ts";
-import type { Waiting } from "./waiting.ts";
+import type { Loop } from "../loop/loop.ts";
+import { MAX_TIMEOUTS, MAX_WRITE_BYTES } from "../loop/turn-limits.ts";
+import type { Waiting } from "../loop/waiting.ts";
 
 /** A command that the core has not received yet. */
 export type Proposal<Result> = {

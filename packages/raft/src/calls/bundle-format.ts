@@ -6,7 +6,7 @@
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { ErrorData } from "@quorate/contracts/internal";
-import type { Capacity } from "./capacity.ts";
+import type { Capacity } from "../loop/capacity.ts";
 import { failureSchema } from "./leader-response.ts";
 
 /** See `peer-calls.ts`. */

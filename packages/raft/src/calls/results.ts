@@ -6,7 +6,7 @@
 import type { CommittedCommand } from "@quorate/contracts";
 import { copyCommandResult, type TakeResult } from "@quorate/contracts/internal";
 import type { Proposed } from "../api.ts";
-import type { Waiting } from "./waiting.ts";
+import type { Waiting } from "../loop/waiting.ts";
 
 /** Replaces a result that cannot be copied. An exception would stop the node of its caller. */
 class RejectedResult {

@@ -13,8 +13,8 @@ import type {
 } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
 import { notLeader, outcomeUnknown, transferring } from "../errors.ts";
-import type { Loop } from "./loop.ts";
-import { Waiting } from "./waiting.ts";
+import type { Loop } from "../loop/loop.ts";
+import { Waiting } from "../loop/waiting.ts";
 
 /** The calls of `changeMembership` and `transferLeadership` that have not ended. */
 export class PendingChanges {
