@@ -1,9 +1,18 @@
-// Copies the history of a cluster to an archive, from which any moment can be restored. The loop
-// never waits for the archive, and no failure of the archive stops the node.
+// Copies the history of a cluster to an archive, such as a bucket, from which any moment can be
+// restored. Its objects are snapshots, and *segments* of consecutive entries. The rules:
 //
-//   upload/    the leader's uploads, beginning with uploader.ts
-//   restore/   the tools that read an archive, beginning with read-archive.ts
-//   format/    keys, bytes, periods and the line of clusters, which both sides share
+// 1. The loop never waits for the archive, and no failure of the archive stops a node: this file.
+// 2. The leader uploads only committed entries, under keys of its own. So a deposed leader can
+//    only add duplicates: upload/uploader.ts.
+// 3. Every node keeps the entries that the archive lacks, up to a limit, because it may be the next
+//    leader: upload/progress.ts.
+// 4. A leader uploads nothing if the archive has other entries under its cluster id, as after a
+//    start on old disks: format/diverged-histories.ts.
+// 5. A restore creates a cluster with a new id, which replaces the old cluster. If both go on
+//    writing, the archive has a *fork*, and a person must choose: format/lineage.ts.
+// 6. A node without data bootstraps no cluster while the archive has one: start-check.ts.
+// 7. An object is deleted only if a later snapshot is intact: upload/retention.ts.
+// 8. A restore reaches the requested point, or fails and lists the others: restore/read-archive.ts.
 
 import type { Archive, Random } from "@quorate/contracts";
 import type { Message, Ready } from "@quorate/core";
@@ -30,7 +39,6 @@ type NodeParts = {
   readonly snapshots: SnapshotWork | undefined;
 };
 
-/** The archive work of one node. */
 export class ArchiveWork {
   readonly startCheck: StartCheck;
   readonly #parts: UploaderParts;
@@ -41,10 +49,10 @@ export class ArchiveWork {
   #writer: Writer | undefined;
   /** Defined once this leader has committed an entry, and so has the cluster's commit index. */
   #uploader: Uploader | undefined;
-  /** The last uploads of earlier terms. */
+  /** Resolves when the uploaders of earlier terms have uploaded their remaining entries. */
   #finishing: Promise<unknown> = Promise.resolve();
   /** The uploader of the latest leadership that has ended. */
-  #retired: Uploader | undefined;
+  #previousUploader: Uploader | undefined;
   readonly #closed = new AbortController();
 
   constructor(archive: Archive, { loop, options, peerCalls, snapshots }: NodeParts) {
@@ -92,7 +100,7 @@ export class ArchiveWork {
     this.#parts.timeline.onCurrent();
   }
 
-  /** Notes the commits of a turn, before any caller gets their results. */
+  /** Records the commit times of a turn, before any caller gets their results. */
   perform({ events, committed }: Ready): void {
     const { loop, segmentPlan, timeline } = this.#parts;
     segmentPlan.onCommitted(committed);
@@ -103,17 +111,17 @@ export class ArchiveWork {
       timeline.onCommitted(index);
       return;
     }
-    // An earlier leader may have committed the inherited entries long ago.
+    // Entries of earlier terms may have been committed long ago, so they get no exact time.
     timeline.onCommitted(Math.min(index, writer.inheritedIndex));
     timeline.onCurrent();
     timeline.onCommitted(index);
-    // The archive must begin with that snapshot. Entries alone would be restored onto an old state.
+    // Wait for the snapshot of the initial state. Without it, a restore would lack that state.
     if (this.#snapshots?.first?.isPending === true) return;
     const isFirstCommit = this.#uploader === undefined;
     this.#uploader ??= new Uploader(this.#parts, writer);
     this.#uploader.source.commitIndex = index;
     if (!isFirstCommit) return;
-    this.#retired?.abort();
+    this.#previousUploader?.abort();
     this.#uploader.start();
   }
 
@@ -124,7 +132,7 @@ export class ArchiveWork {
   /** Ends all work of a node that has failed. */
   abort(): void {
     this.#running.abort();
-    this.#retired?.abort();
+    this.#previousUploader?.abort();
     this.#uploader?.abort();
     this.#uploader = undefined;
   }
@@ -132,13 +140,13 @@ export class ArchiveWork {
   /** Uploads the last entries, until `limitClose` ends that. The stores must still be open. */
   async close(): Promise<void> {
     const { progress, reports } = this.#parts;
-    this.#retire();
+    this.#finishUploads();
     this.#running.abort();
     await this.#finishing;
     this.#closed.abort();
     // A leader usually transfers its role before it closes, so a follower reports this too.
-    if (this.#retired === undefined) return;
-    const { endIndex = 0, source } = this.#retired;
+    if (this.#previousUploader === undefined) return;
+    const { endIndex = 0, source } = this.#previousUploader;
     if (endIndex >= progress.reached.settledIndex) progress.onArchived(endIndex);
     const isBehind = progress.reached.settledIndex < source.commitIndex;
     if (isBehind) reports.onClosedEarly(source.commitIndex);
@@ -148,20 +156,20 @@ export class ArchiveWork {
   async limitClose(timeoutMs: number): Promise<void> {
     if (timeoutMs === Infinity) return;
     if (timeoutMs > 0) await pause(this.#parts.loop.clock, timeoutMs, this.#closed.signal);
-    this.#retired?.abort();
+    this.#previousUploader?.abort();
   }
 
-  #retire(): void {
+  #finishUploads(): void {
     if (this.#uploader === undefined) return;
     const finished = this.#uploader.finish();
     this.#finishing = this.#finishing.then(() => finished);
-    this.#retired = this.#uploader;
+    this.#previousUploader = this.#uploader;
     this.#uploader = undefined;
   }
 
   #onRoleChanged(): void {
     const { loop, progress } = this.#parts;
-    this.#retire();
+    this.#finishUploads();
     this.#writer = undefined;
     if (!loop.raft.isLeader) return;
     // The last entry is the first entry of this term.
@@ -180,8 +188,10 @@ export class ArchiveWork {
         void progress.askLeader(leaderId);
       }
       const { archivedIndex } = progress.reached;
-      // Once the next leader is ahead, the last uploads would only add duplicates without times.
-      if (archivedIndex > (this.#retired?.endIndex ?? Infinity)) this.#retired?.abort();
+      // Once the next leader is ahead, the old uploader would only add duplicates.
+      if (archivedIndex > (this.#previousUploader?.endIndex ?? Infinity)) {
+        this.#previousUploader?.abort();
+      }
       timeline.forget(archivedIndex);
       reports.onLag(this.status.lagMs, progress);
       this.#snapshots?.releasePin();

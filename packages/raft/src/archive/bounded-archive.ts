@@ -63,7 +63,7 @@ export class BoundedArchive implements Archive {
     }
     const startMs = clock.now();
     await this.#wait(call, () => this.#archive.put(key, watched(), { ...options, signal }));
-    // The limit of a past outage would let the next call that hangs cause minutes of lag.
+    // Lower the limit again after an outage, or the next call that hangs causes minutes of lag.
     const wasFast = clock.now() - startMs < this.#stallMs / 4;
     if (wasFast) this.#stallMs = Math.max(MIN_STALL_MS, this.#stallMs / 2);
   }

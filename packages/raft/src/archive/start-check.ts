@@ -17,7 +17,7 @@ import type { Reports } from "./upload/reports.ts";
 type Parts = { readonly loop: Loop; readonly archive: Archive; readonly reports: Reports };
 
 const REPEAT_MS = 5000;
-/** Another cluster may begin to upload while this node waits for peers and its listing hangs. */
+/** An empty listing expires, because another cluster may begin to upload after it. */
 const EMPTY_FOR_MS = 2 * REPEAT_MS;
 
 export class StartCheck {

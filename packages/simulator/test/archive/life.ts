@@ -1,4 +1,4 @@
-// One cluster of a line: a single node that appends words to a text until its machine is lost.
+// One cluster of a lineage: a single node that appends words to a text until its machine is lost.
 
 import { text } from "node:stream/consumers";
 import type { CommittedCommand } from "@quorate/contracts";
@@ -48,7 +48,7 @@ export class Life {
     const { world, random, store, archiveRetentionMs } = this.#site;
     const { process } = this;
     const handle = { process, disk: new Disk(world, random) };
-    const member = { cluster: "line", id: "n1", random: random.next };
+    const member = { cluster: "lineage", id: "n1", random: random.next };
     if (data !== undefined) {
       const stores = { storage: simulatedStorage(handle), snapshots: simulatedSnapshots(handle) };
       await writeNewCluster(data, { ...member, commands: [] }, stores);

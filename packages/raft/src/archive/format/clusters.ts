@@ -4,20 +4,21 @@ import type { Archive } from "@quorate/contracts";
 import type { Descent } from "../../members/identity/descent.ts";
 import { descentsIn } from "./descents.ts";
 import { firstIn, type Listed, listFolder } from "./keys.ts";
-import { addToRuns, segmentsFrom } from "./runs.ts";
+import { addToRanges, segmentsFrom } from "./segment-ranges.ts";
 
 export type Cluster = {
   readonly clusterId: string;
+  /** Where the cluster was restored from. Undefined if it began empty. */
   readonly descent: Descent | undefined;
-  /** The descent that names the nearest ancestor with objects: usually `descent` itself. */
+  /** Equals `descent`. If the parent was deleted, it names the nearest ancestor that is left. */
   readonly link: Descent | undefined;
   /** Ascending by index. */
   readonly snapshots: readonly Listed[];
-  /** The runs from the latest snapshot on: see runs.ts. */
+  /** The segment ranges from the latest snapshot on: see segment-ranges.ts. */
   readonly tail: readonly Listed[];
-  /** The object that reaches furthest. */
+  /** The object with the highest index. */
   readonly last: Listed;
-  /** It is beyond `last` until the cluster has uploaded all entries that it has inherited. */
+  /** The index of `last`, or of the last restored entry if that is not uploaded yet. */
   readonly endIndex: number;
 };
 
@@ -42,7 +43,7 @@ export async function anyObjectOf(
 export async function clustersIn(archive: Archive): Promise<readonly Cluster[]> {
   const folders: string[] = [];
   for await (const folder of foldersIn(archive)) folders.push(folder);
-  // A descent is uploaded before its cluster's objects, so each of those folders has it by now.
+  // List descents last. They are uploaded first, so none is missing for the folders above.
   const descents = await descentsIn(archive);
   const clusters: Unlinked[] = [];
   // A server that lists by time instead of by key can hide a successor from `foldersIn`.
@@ -54,7 +55,7 @@ export async function clustersIn(archive: Archive): Promise<readonly Cluster[]> 
   return clusters.map((cluster) => withLink(cluster, clusters, descents));
 }
 
-/** An operator ends a fork by removing a cluster. That must not split the rest of its line. */
+/** An operator ends a fork by removing a cluster. That must not split the rest of its lineage. */
 function withLink(
   cluster: Unlinked,
   all: readonly Unlinked[],
@@ -79,7 +80,7 @@ async function readCluster(
   const snapshots = await listFolder(archive, { clusterId, folder: "snapshots", index: 0 });
   const tail: Listed[] = [];
   for await (const segment of segmentsFrom(archive, clusterId, snapshots.at(-1)?.index ?? 0)) {
-    addToRuns(tail, segment);
+    addToRanges(tail, segment);
   }
   const last = tail.at(-1) ?? snapshots.at(-1);
   if (last === undefined) return undefined;

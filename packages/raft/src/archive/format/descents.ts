@@ -1,5 +1,5 @@
-// The records that link each restored cluster to its parent. They share a folder, and their keys
-// have all fields, so one listing shows the whole line.
+// A *descent* records which cluster a restored cluster replaces, and up to which index. Its key has
+// all fields, so one listing shows the whole lineage.
 //
 //   descents/<cluster id>-<parent id>-<parent's end>-<source id>-<index>-<restored at ms>
 

@@ -43,7 +43,7 @@ export function nameOf({ term, inheritedIndex, id }: Writer): string {
   return `${term}.${inheritedIndex}.${id}`;
 }
 
-/** Returns undefined for an object that no cluster has written. Such objects are left alone. */
+/** Returns undefined for an object of another program. Such objects are left alone. */
 function parseKey({ key, sizeBytes }: ArchiveObject): Listed | undefined {
   const match = KEY.exec(key);
   if (match === null) return undefined;

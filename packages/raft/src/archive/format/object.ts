@@ -10,8 +10,8 @@ import { configurationSchema } from "../../loop/arguments.ts";
 import { decodeJson, encodeJson } from "../../loop/json.ts";
 
 /**
- * The entries after the previous time's index, up to `index`, were committed by `atMs` (since
- * 1970), and no write among them or after them was committed more than `slackMs` earlier.
+ * Covers the entries after the previous `CommitTime`, up to `index`. They were committed by `atMs`
+ * (since 1970). `slackMs` is the uncertainty: no write from here on precedes `atMs - slackMs`.
  */
 export type CommitTime = readonly [index: number, atMs: number, slackMs: number];
 
@@ -63,7 +63,7 @@ export async function putObject(
 }
 
 /** Stores an object whose key says everything. Its content is only for a person who opens it. */
-export async function putNote(archive: Archive, key: string, fields: object): Promise<void> {
+export async function putMarker(archive: Archive, key: string, fields: object): Promise<void> {
   const content = encodeJson(fields);
   async function* chunks(): AsyncIterable<Uint8Array> {
     yield content;

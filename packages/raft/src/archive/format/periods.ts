@@ -6,7 +6,7 @@ import type { Listed } from "./keys.ts";
 export type Period = {
   /** The first snapshot, or the segment with entry 1. */
   readonly first: Listed;
-  /** The object that reaches furthest. */
+  /** The object with the highest index. */
   last: Listed;
   readonly snapshots: Listed[];
   /** Each segment continues the previous segment. It may repeat some of its entries. */
@@ -15,7 +15,7 @@ export type Period = {
    * The first segment that follows this period, but belongs to no period. A leader uploads a
    * segment only after its predecessor, so such a segment shows that an object was lost.
    */
-  stranded?: Listed;
+  afterLoss?: Listed;
 };
 
 /** Segments before the first period are ignored: an interrupted retention leaves them behind. */
@@ -39,7 +39,7 @@ export function periodsOf(objects: readonly Listed[]): readonly Period[] {
     position = extend(period, segments, position);
     const next = segments[position];
     const nextStart = snapshots.find(({ index }) => index > period.last.index)?.index ?? Infinity;
-    if (next !== undefined && next.firstIndex <= nextStart) period.stranded = next;
+    if (next !== undefined && next.firstIndex <= nextStart) period.afterLoss = next;
   }
   return periods;
 }

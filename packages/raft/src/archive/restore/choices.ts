@@ -7,7 +7,7 @@ import {
   isQuorateError,
   QuorateError,
 } from "@quorate/contracts";
-import type { Fork } from "../format/forks.ts";
+import type { Divergence } from "../format/diverged-histories.ts";
 import type { Period } from "../format/periods.ts";
 import { type Filter, type Outline, outlineOf, type Scope } from "./contents.ts";
 
@@ -36,14 +36,14 @@ function describePeriod({ first, last }: Period): ArchivePeriod {
   };
 }
 
-/** Returns the periods, as far as they belong to one history. */
+/** Returns the periods that can be restored. They end where two histories diverge. */
 export async function choicesOf(
   archive: Archive,
-  { clusterId, periods, fork }: Outline,
+  { clusterId, periods, divergence }: Outline,
   isIncluded: Filter = () => true,
 ): Promise<ArchivePeriod[]> {
-  if (fork === undefined) return periods.map(describePeriod);
-  const isCommon: Filter = (object) => object.index <= fork.index && isIncluded(object);
+  if (divergence === undefined) return periods.map(describePeriod);
+  const isCommon: Filter = (object) => object.index <= divergence.index && isIncluded(object);
   const common = await outlineOf(archive, clusterId, isCommon);
   return common.periods.map(describePeriod);
 }
@@ -77,8 +77,11 @@ export function notRestorable(
 }
 
 /** Returns the problems that the keys alone reveal. */
-export function problemsOf({ clusterId, periods, fork }: Outline): string[] {
-  const problems = [fork && describeFork(clusterId, fork), ...periods.map(describeLoss)];
+export function problemsOf({ clusterId, periods, divergence }: Outline): string[] {
+  const problems = [
+    divergence && describeDivergence(clusterId, divergence),
+    ...periods.map(describeLoss),
+  ];
   if (periods.length === 0) problems.push(describeLostStart(clusterId));
   return problems.filter((problem) => problem !== undefined);
 }
@@ -87,16 +90,16 @@ export function describeLostStart(clusterId: string): string {
   return `the first object of cluster ${clusterId} is missing`;
 }
 
-export function describeFork(clusterId: string, fork: Fork): string {
+export function describeDivergence(clusterId: string, divergence: Divergence): string {
   return (
-    `cluster ${clusterId} has two histories after index ${fork.index}: ` +
-    `the objects that end in ${fork.writers.join(" contradict those that end in ")}`
+    `cluster ${clusterId} has two histories after index ${divergence.index}: ` +
+    `the objects that end in ${divergence.writers.join(" contradict those that end in ")}`
   );
 }
 
-export function describeLoss({ last, stranded }: Period): string | undefined {
-  if (stranded === undefined) return undefined;
-  const range = `${last.index + 1} to ${stranded.firstIndex - 1}`;
+export function describeLoss({ last, afterLoss }: Period): string | undefined {
+  if (afterLoss === undefined) return undefined;
+  const range = `${last.index + 1} to ${afterLoss.firstIndex - 1}`;
   return `the entries ${range} of cluster ${last.clusterId} are missing: an object was lost`;
 }
 

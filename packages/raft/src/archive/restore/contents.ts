@@ -1,14 +1,14 @@
-// Opens an archive for a tool, and outlines all objects of a cluster.
+// Opens an archive for a tool, and summarises all objects of a cluster as an `Outline`.
 
 import { type Archive, type Clock, systemClock } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { archiveSchema, clockSchema } from "../../loop/arguments.ts";
 import { BoundedArchive } from "../bounded-archive.ts";
 import type { Cluster } from "../format/clusters.ts";
-import { findFork, type Fork } from "../format/forks.ts";
+import { findDivergence, type Divergence } from "../format/diverged-histories.ts";
 import { type Listed, objectsFrom } from "../format/keys.ts";
 import { type Period, periodsOf } from "../format/periods.ts";
-import { addToRuns, segmentsFrom } from "../format/runs.ts";
+import { addToRanges, segmentsFrom } from "../format/segment-ranges.ts";
 
 /** The options of all functions that read an archive. */
 export type ArchiveOptions = {
@@ -25,13 +25,13 @@ export type ArchiveOptions = {
 /** The clusters among which a restore chooses, oldest first. */
 export type Scope = { readonly archive: Archive; readonly clusters: readonly Cluster[] };
 
-/** The objects of one cluster, with runs in place of segments: see format/runs.ts. */
+/** The objects of one cluster, with ranges in place of segments: format/segment-ranges.ts. */
 export type Outline = {
   readonly clusterId: string;
-  readonly runs: readonly Listed[];
+  readonly ranges: readonly Listed[];
   readonly objectCount: number;
   readonly periods: readonly Period[];
-  readonly fork: Fork | undefined;
+  readonly divergence: Divergence | undefined;
 };
 
 export type Filter = (object: Listed) => boolean;
@@ -68,14 +68,20 @@ export async function outlineOf(
   clusterId: string,
   isIncluded: Filter = () => true,
 ): Promise<Outline> {
-  const runs: Listed[] = [];
+  const ranges: Listed[] = [];
   let objectCount = 0;
   for await (const object of objectsOf(archive, clusterId)) {
     if (!isIncluded(object)) continue;
-    addToRuns(runs, object);
+    addToRanges(ranges, object);
     objectCount += 1;
   }
-  return { clusterId, runs, objectCount, periods: periodsOf(runs), fork: findFork(runs) };
+  return {
+    clusterId,
+    ranges,
+    objectCount,
+    periods: periodsOf(ranges),
+    divergence: findDivergence(ranges),
+  };
 }
 
 export function sizeOf(objects: readonly Listed[]): number {

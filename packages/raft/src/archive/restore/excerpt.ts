@@ -2,16 +2,16 @@
 // snapshots, and not on the retention.
 
 import type { Cluster } from "../format/clusters.ts";
-import { findFork, type Fork } from "../format/forks.ts";
+import { findDivergence, type Divergence } from "../format/diverged-histories.ts";
 import type { Listed } from "../format/keys.ts";
 import { type Period, periodsOf } from "../format/periods.ts";
-import { segmentsFrom } from "../format/runs.ts";
+import { segmentsFrom } from "../format/segment-ranges.ts";
 import type { Scope } from "./contents.ts";
 
 export type Excerpt = Scope & {
   readonly clusterId: string;
   readonly periods: readonly Period[];
-  readonly fork: Fork | undefined;
+  readonly divergence: Divergence | undefined;
 };
 
 export type IndexRange = { readonly firstIndex: number; readonly lastIndex: number };
@@ -30,14 +30,14 @@ export async function excerptOf(
       objects.push(segment);
     } else if (!hasPassedRange) {
       hasPassedRange = true;
-      // This segment tells a lost object from the end of a period.
+      // Without one later segment, a lost object would look like the end of the archive.
       objects.push(segment);
       // Keys sort by their last index, so a long segment that closes a gap may still follow.
       const [period] = periodsOf(objects);
       if (period !== undefined && period.last.index >= lastIndex) break;
     }
   }
-  // A second history stops the snapshots, so it shows in the tail even if it began earlier.
-  const fork = findFork([...snapshots, ...objects, ...tail]);
-  return { ...scope, clusterId, periods: periodsOf(objects), fork };
+  // No snapshot is uploaded after a divergence, so the segments after the latest one show it.
+  const divergence = findDivergence([...snapshots, ...objects, ...tail]);
+  return { ...scope, clusterId, periods: periodsOf(objects), divergence };
 }

@@ -21,7 +21,7 @@ export function rangeAround({ snapshots, tail }: Cluster, atMs: number): IndexRa
   const times = [...snapshots, ...tail.slice(-1)].map(({ lastMs }) => lastMs);
   const goesBack = times.some((timeMs, at) => timeMs < (times[at - 1] ?? 0) - TOLERATED_SLACK_MS);
   if (goesBack) return { firstIndex: 0, lastIndex: Infinity };
-  // The time of a snapshot may be later than that of its entry, so both sides get one more.
+  // A snapshot's time may be later than its entry's, so include one more snapshot on both sides.
   const before = snapshots.findLastIndex(({ lastMs }) => lastMs <= atMs);
   const firstIndex = snapshots[before - 1]?.index ?? 0;
   return { firstIndex, lastIndex: snapshots[before + 2]?.index ?? Infinity };

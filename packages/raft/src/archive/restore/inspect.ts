@@ -4,7 +4,7 @@ import type { Archive } from "@quorate/contracts";
 import type { Descent } from "../../members/identity/descent.ts";
 import { clustersIn } from "../format/clusters.ts";
 import type { Listed } from "../format/keys.ts";
-import { findCluster, forksOf } from "../format/line.ts";
+import { findCluster, forksOf } from "../format/lineage.ts";
 import { readBody, readHeader } from "../format/object.ts";
 import { readSegment } from "../format/segment.ts";
 import { type ArchivePeriod, choicesOf, isDamage, problemsOf } from "./choices.ts";
@@ -67,7 +67,7 @@ export async function verifyArchive(
   const all = { archive: bounded, clusters: await clustersIn(bounded) };
   const outlines = await outlinesOf(all, options);
   if (outlines.length === 0) throw await noCluster(all, options.clusterId);
-  const totalBytes = sizeOf(outlines.flatMap(({ runs }) => runs));
+  const totalBytes = sizeOf(outlines.flatMap(({ ranges }) => ranges));
   let doneBytes = 0;
   const onBytes = (bytes: number): void => {
     // A running cluster adds objects meanwhile.
@@ -133,7 +133,7 @@ async function describeCluster(
   outline: Outline,
   isIncluded?: Filter,
 ): Promise<ArchivedCluster> {
-  const { clusterId, runs } = outline;
+  const { clusterId, ranges } = outline;
   const forks = forksOf(clusters).filter((fork) => fork.clusterId === clusterId);
   return {
     clusterId,
@@ -142,14 +142,14 @@ async function describeCluster(
     forks: forks.map(({ problem }) => problem),
     periods: await choicesOf(archive, outline, isIncluded),
     objects: outline.objectCount,
-    snapshots: runs.filter(({ folder }) => folder === "snapshots").length,
-    sizeBytes: sizeOf(runs),
+    snapshots: ranges.filter(({ folder }) => folder === "snapshots").length,
+    sizeBytes: sizeOf(ranges),
     problems: problemsOf(outline),
   };
 }
 
-async function nameOfCluster(archive: Archive, { runs }: Outline): Promise<string | undefined> {
-  const latest = runs.at(-1);
+async function nameOfCluster(archive: Archive, { ranges }: Outline): Promise<string | undefined> {
+  const latest = ranges.at(-1);
   try {
     return latest && (await readHeader(archive, latest.key)).cluster;
   } catch (error) {

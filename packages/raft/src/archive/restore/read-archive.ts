@@ -3,11 +3,11 @@
 import { type Archive, systemClock } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 import { type Cluster, clustersIn } from "../format/clusters.ts";
-import { describeForks, findCluster, forksOf, headsOf, lineTo } from "../format/line.ts";
+import { describeForks, findCluster, forksOf, headsOf, lineageOf } from "../format/lineage.ts";
 import type { Period } from "../format/periods.ts";
 import {
   choicesIn,
-  describeFork,
+  describeDivergence,
   describeLoss,
   describeLostStart,
   notRestorable,
@@ -16,7 +16,7 @@ import {
 import { type ArchiveOptions, openArchive, type Scope } from "./contents.ts";
 import { type ArchivedData, dataAt } from "./data.ts";
 import { type Excerpt, excerptOf } from "./excerpt.ts";
-import { placeOfIndex, placeOfTime } from "./follow-line.ts";
+import { placeOfIndex, placeOfTime } from "./follow-lineage.ts";
 
 export type ReadArchiveOptions = ArchiveOptions & {
   /** The index of the last entry, or the time of the last write. Default: the end. */
@@ -33,7 +33,7 @@ const atSchema = schema.is(
  * and the entries are downloaded and verified while that function reads them.
  *
  * After earlier restores, it begins at the latest cluster, and follows its ancestors back to `at`.
- * If that line has a fork, `clusterId` must name the cluster at which to begin.
+ * If that lineage has a fork, `clusterId` must name the cluster at which to begin.
  *
  * Both functions reject with `QUORATE_NOT_RESTORABLE`, whose `details.choices` lists the periods
  * that can be restored instead, or with `QUORATE_ARCHIVE_FAILED`.
@@ -45,15 +45,15 @@ export async function readArchive(
   const bounded = openArchive(archive, options, { at: schema.optional(atSchema) });
   const clusters = await clustersIn(bounded);
   const head = await chooseHead({ archive: bounded, clusters }, options.clusterId);
-  const line = { archive: bounded, clusters: lineTo(head, clusters) };
-  // The end of the last period would silently omit the entries behind a lost object.
+  const lineage = { archive: bounded, clusters: lineageOf(head, clusters) };
+  // The default is the highest index, so that a lost object is an error, not a shorter history.
   const { at = head.endIndex, clock = systemClock } = options;
   try {
     const { cluster, index } =
       typeof at === "number"
-        ? await placeOfIndex(line, head, at)
-        : await placeOfTime(line, head, at.getTime());
-    const excerpt = await excerptOf(line, cluster, { firstIndex: index, lastIndex: index });
+        ? await placeOfIndex(lineage, head, at)
+        : await placeOfTime(lineage, head, at.getTime());
+    const excerpt = await excerptOf(lineage, cluster, { firstIndex: index, lastIndex: index });
     const period = await periodAt(excerpt, index);
     const data = await dataAt({ excerpt, period, index }, options.onProgress);
     const descent = {
@@ -65,7 +65,7 @@ export async function readArchive(
     };
     return { ...data, descent };
   } catch (error) {
-    throw await withChoices(error, line);
+    throw await withChoices(error, lineage);
   }
 }
 
@@ -79,11 +79,8 @@ async function chooseHead(all: Scope, clusterId: string | undefined): Promise<Cl
   const { archive, clusters } = all;
   const forks = forksOf(clusters);
   if (clusterId === undefined && forks.length > 0) {
-    throw notRestorable(
-      "severalClusters",
-      describeForks(archive.name, forks),
-      await choicesIn(all),
-    );
+    const problem = describeForks(archive.name, forks);
+    throw notRestorable("severalClusters", problem, await choicesIn(all));
   }
   const head = clusterId === undefined ? headsOf(clusters)[0] : findCluster(clusters, clusterId);
   if (head === undefined) throw await noCluster(all, clusterId);
@@ -91,9 +88,10 @@ async function chooseHead(all: Scope, clusterId: string | undefined): Promise<Cl
 }
 
 async function periodAt(excerpt: Excerpt, index: number): Promise<Period> {
-  const { clusterId, fork, periods } = excerpt;
-  if (fork !== undefined && index > fork.index) {
-    throw notRestorable("diverged", describeFork(clusterId, fork), await choicesIn(excerpt));
+  const { clusterId, divergence, periods } = excerpt;
+  if (divergence !== undefined && index > divergence.index) {
+    const problem = describeDivergence(clusterId, divergence);
+    throw notRestorable("diverged", problem, await choicesIn(excerpt));
   }
   const period = periods.findLast(({ first }) => first.firstIndex <= index);
   if (period !== undefined && index <= period.last.index) return period;

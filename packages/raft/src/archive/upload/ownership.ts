@@ -1,5 +1,5 @@
-// Keeps a cluster out of the archive of another line. A laptop with old data would otherwise spoil
-// the restore of production, and a drill would count as its successor, and let its objects expire.
+// Keeps a cluster out of another cluster's archive. A laptop with old data would otherwise make a
+// fork there. A test restore would count as production's successor, and let its objects expire.
 
 import { type Archive, QuorateError, reasonOf } from "@quorate/contracts";
 import type { Descent } from "../../members/identity/descent.ts";
@@ -14,14 +14,15 @@ type Newcomer = {
 };
 
 /**
- * Rejects with `QUORATE_ARCHIVE_FAILED/foreign`, unless the archive is empty, already knows the
+ * Rejects with `QUORATE_ARCHIVE_FAILED/foreign`, unless the archive is empty, already has the
  * newcomer, or the newcomer was restored under the name of the archive's cluster.
  */
 export async function checkOwnership(archive: Archive, newcomer: Newcomer): Promise<void> {
   const { cluster, clusterId, descent } = newcomer;
-  // A long line takes many listings, and each failure among them would delay the first upload.
+  // Look only at the parent first. After many restores, a listing of all clusters takes many
+  // requests, and each failure would delay the first upload.
   const ofParent = descent && (await anyObjectOf(archive, descent.parentId));
-  const object = ofParent ?? (await objectOfStranger(archive, clusterId));
+  const object = ofParent ?? (await foreignObject(archive, clusterId));
   if (object === undefined) return;
   const owner = (await clusterNameIn(archive, object)) ?? cluster;
   if (descent !== undefined && owner === cluster) return;
@@ -31,7 +32,7 @@ export async function checkOwnership(archive: Archive, newcomer: Newcomer): Prom
   throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "foreign", message });
 }
 
-async function objectOfStranger(archive: Archive, ownId: string): Promise<Listed | undefined> {
+async function foreignObject(archive: Archive, ownId: string): Promise<Listed | undefined> {
   const clusters = await clustersIn(archive);
   const ids = clusters.flatMap(({ clusterId, descent }) => [clusterId, descent?.parentId]);
   return ids.includes(ownId) ? undefined : clusters.at(-1)?.last;

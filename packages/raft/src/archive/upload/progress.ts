@@ -1,5 +1,5 @@
-// How far the archive has come. Followers ask their leader, so that they keep the entries that the
-// archive lacks. Otherwise a failover while the archive is away would leave a gap.
+// The last index that is in the archive. Followers request it from their leader, and keep the later
+// entries. Otherwise a failover while the archive is unreachable would leave a gap.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
@@ -13,7 +13,7 @@ type Reached = {
   readonly intervalMs: number;
   /** The last index that can be restored, or 0. */
   readonly archivedIndex: number;
-  /** The lag begins after this index. It includes the idle entries after `archivedIndex`. */
+  /** `archivedIndex`, plus the idle entries after it (uploader.ts), which do not count as lag. */
   readonly settledIndex: number;
   /** The log is needed from this index on: the next leader compares this entry with the archive. */
   readonly neededIndex: number;
@@ -55,7 +55,7 @@ export class Progress {
     this.reached = { ...this.reached, settledIndex };
   }
 
-  /** Called before the upload of the snapshot with which a period begins. */
+  /** Called when the uploads begin anew at a snapshot, so that the entries after it are kept. */
   onPeriodBegins(neededIndex: number): void {
     this.reached = { ...this.reached, neededIndex };
   }
@@ -69,7 +69,7 @@ export class Progress {
     // `decodeJson` has checked the value against the schema.
     const reached = decodeJson(response, reachedSchema) as Reached | undefined;
     this.leaderWithoutArchive = reached === undefined ? leaderId : undefined;
-    // A leader that has just started has not surveyed the archive yet.
+    // A leader that has just started has not listed the archive yet.
     if (reached !== undefined && reached.neededIndex > 0) this.reached = reached;
   }
 }

@@ -7,11 +7,11 @@ import type { Progress } from "./progress.ts";
 import { DEFAULT_INTERVAL_MS } from "./segment-plan.ts";
 
 /** The checks and tasks that fail independently of each other. */
-type Subject = "access" | "log" | "snapshot" | "upkeep" | "line" | "lag";
+type Subject = "access" | "log" | "snapshot" | "upkeep" | "lineage" | "lag";
 
 /** Object stores fail now and then, so a shorter failure of an upload needs no attention. */
 const TOLERATED_FAILURE_MS = 5000;
-/** `diverged` is not among them: a leader that was just deposed finds later entries too. */
+/** Reported at once. Not `diverged`, which a deposed leader sees in the next leader's uploads. */
 const URGENT_REASONS = new Set<string | undefined>([
   "denied",
   "missing",

@@ -45,7 +45,7 @@ export class Retention {
     for await (const { key } of this.#objectsBefore({ clusterId, index }, snapshots)) {
       await archive.delete(key);
     }
-    // The rest goes from its end, or a crash would leave segments without their beginning.
+    // Delete the rest backwards, or a crash would leave segments without their beginning.
     const tail = await listFolder(archive, { clusterId, folder: "log", index });
     const rest = [...snapshots.filter((snapshot) => snapshot.index === index), ...tail];
     for (const { key } of rest.toReversed()) await archive.delete(key);
@@ -58,11 +58,8 @@ export class Retention {
     snapshots: readonly Listed[],
   ) {
     let older = snapshots.filter((snapshot) => snapshot.index < index);
-    for await (const segment of objectsFrom(this.#archive, {
-      clusterId,
-      folder: "log",
-      index: 0,
-    })) {
+    const segments = objectsFrom(this.#archive, { clusterId, folder: "log", index: 0 });
+    for await (const segment of segments) {
       if (segment.index >= index) break;
       yield* older.filter((snapshot) => snapshot.index < segment.index);
       older = older.filter((snapshot) => snapshot.index >= segment.index);

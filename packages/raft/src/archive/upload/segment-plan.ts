@@ -8,7 +8,7 @@ import { ROUND_MS } from "./pause.ts";
 export const DEFAULT_INTERVAL_MS = 1000;
 /** Fits one segment. A longer wait would save few requests, and prolong a `close`. */
 const MAX_WAITING_BYTES = 3 * 2 ** 20;
-/** Added for each entry, so that the timeline keeps the exact times of many small entries. */
+/** Added for each entry. If too many small entries waited, timeline.ts would merge their times. */
 const ENTRY_OVERHEAD_BYTES = 200;
 const MAX_HEAD_START_MS = 2000;
 
@@ -17,8 +17,8 @@ export class SegmentPlan {
   /** The time between two decisions. It divides the interval. */
   readonly roundMs: number;
   /**
-   * For this long, a new leader leaves the waiting entries to its predecessor. In a rolling
-   * restart, only the predecessor still has their times.
+   * For this long, a new leader leaves the waiting entries to the previous leader. In a rolling
+   * restart, only that node still has their commit times.
    */
   readonly headStartMs: number;
   /** Once the node leaves, no entry waits: the other steps of `close` may use up its time. */
@@ -38,7 +38,7 @@ export class SegmentPlan {
   isDue({ endIndex, nowMs }: Record<"endIndex" | "nowMs", number>): boolean {
     if (this.isLeaving || nowMs >= this.#dueAtMs) return true;
     const { latestIndex = 0, maxPinnedBytes = Infinity } = this.#snapshots ?? {};
-    // A node that receives this snapshot lacks the entries before it, and may lead next.
+    // A follower that installs the latest snapshot could not upload the entries before it.
     if (latestIndex > endIndex) return true;
     return this.#waitingBytes >= Math.min(MAX_WAITING_BYTES, maxPinnedBytes / 4);
   }
@@ -47,7 +47,7 @@ export class SegmentPlan {
     for (const { data } of entries) this.#waitingBytes += data.length + ENTRY_OVERHEAD_BYTES;
   }
 
-  /** The entries that a survey finds missing have already waited. */
+  /** Entries that the archive lacks after an election or a loss are uploaded at once. */
   onSurvey(): void {
     this.#dueAtMs = -Infinity;
   }

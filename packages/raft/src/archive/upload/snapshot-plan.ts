@@ -1,5 +1,5 @@
-// Decides when a snapshot in the archive pays: when a restore would spend more time on the segments
-// than on the snapshot, or when the retention needs a snapshot before it can delete anything.
+// Decides when to upload a snapshot: when a restore would spend more time on the segments than on
+// the snapshot, or when the retention needs a snapshot before it can delete anything.
 
 import type { Survey } from "./survey.ts";
 

@@ -25,8 +25,8 @@ export class Source {
   readonly clusterId: string;
   /** The commit index of this leader. It stays when the leadership ends. */
   commitIndex = 0;
-  /** See `markDiverged`. A copy of a busy cluster would otherwise leave a mark at each retry. */
-  hasLeftMark = false;
+  /** See `markDiverged`. A leader uploads one marker, and no further one at each retry. */
+  hasPutMarker = false;
   readonly #parts: SourceParts;
   /** The monotonic time at which `elapsedMs` was 0. */
   #originMs: number;
@@ -66,16 +66,16 @@ export class Source {
 
   /**
    * Uploads one segment, and returns its last index and its size. The segment ends before
-   * `stranded`, whose exact times this node may have forgotten.
+   * `afterLoss`, an existing segment whose commit times may be more exact than this node's.
    */
   async putSegment(
     archive: Archive,
     firstIndex: number,
-    stranded: KeyFields | undefined,
+    afterLoss: KeyFields | undefined,
   ): Promise<{ readonly index: number; readonly sizeBytes: number }> {
     const { loop, timeline } = this.#parts;
     const configuration = loop.raft.configurationAt(firstIndex);
-    const { firstIndex: endIndex = Infinity, firstMs: latestMs = Infinity } = stranded ?? {};
+    const { firstIndex: endIndex = Infinity, firstMs: latestMs = Infinity } = afterLoss ?? {};
     const lastIndex = Math.min(this.commitIndex, endIndex - 1, firstIndex + SEGMENT_ENTRIES - 1);
     const entries = await this.read(firstIndex, lastIndex);
     const noted = timeline.between({ firstIndex, lastIndex: firstIndex + entries.length - 1 });
@@ -95,7 +95,7 @@ export class Source {
 
   async putSnapshot(archive: Archive, reader: SnapshotReader): Promise<void> {
     const { index, term, configuration, sizeBytes } = reader.snapshot;
-    // A snapshot with entries of a later leader would look like a second history: see forks.ts.
+    // A snapshot with entries of a later leader would look like diverged histories.
     if (index > this.commitIndex) throw new Error("the leadership has ended");
     const times = this.#parts.timeline.between({ firstIndex: index, lastIndex: index });
     const [, atMs] = required(times[0]);
@@ -106,8 +106,8 @@ export class Source {
   }
 
   /**
-   * Removes the slack that concerns no write. A restart loses the times of the idle entries that
-   * waited, and a restore would reject that whole quiet time as ambiguous.
+   * Reduces the uncertainty (`slackMs`) of entries that are no writes. A restart loses their times,
+   * and a restore would reject every time in a quiet night as ambiguous.
    *
    * A restore reads only the first slack after its time. So the slack of entries without a write
    * must still cover the next write, or that write would be omitted silently.

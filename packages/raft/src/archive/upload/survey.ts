@@ -1,9 +1,10 @@
-// Finds the end of an archive, and checks that the archive has the history of this leader.
+// A *survey* lists the latest objects of a cluster. It finds the index at which the uploads
+// continue, and checks that the archive has the same history as the leader's log.
 
 import { type Archive, codeOf, QuorateError, reasonOf } from "@quorate/contracts";
-import { findFork } from "../format/forks.ts";
+import { findDivergence } from "../format/diverged-histories.ts";
 import { type Listed, listFolder } from "../format/keys.ts";
-import { putNote } from "../format/object.ts";
+import { putMarker } from "../format/object.ts";
 import { periodsOf } from "../format/periods.ts";
 import { isSameEntry, readSegment } from "../format/segment.ts";
 import type { Source } from "./source.ts";
@@ -16,7 +17,7 @@ export type Survey = {
   /** The last index of the latest period, or 0 if there is no period. */
   readonly endIndex: number;
   /** The first segment behind a lost object. */
-  readonly stranded: Listed | undefined;
+  readonly afterLoss: Listed | undefined;
   /** One of the last segments, if it is corrupted. No restore reaches the entries after it. */
   readonly corrupted: Listed | undefined;
 };
@@ -37,10 +38,10 @@ export async function surveyArchive(archive: Archive, source: Source): Promise<S
   const endIndex = last?.index ?? 0;
 
   const own = { writer, firstIndex: writer.inheritedIndex + 1, index: source.commitIndex };
-  if (findFork([...objects, own]) !== undefined) {
+  if (findDivergence([...objects, own]) !== undefined) {
     throw await markDiverged(archive, source, endIndex);
   }
-  // This proves no fork: a leader that was just deposed finds the objects of its successor.
+  // Upload no marker here: a leader that was just deposed finds the next leader's objects too.
   if (objects.some((object) => object.index > source.commitIndex)) throw diverged(archive, source);
 
   const isOwnEnd = last === undefined || last.writer.id === writer.id;
@@ -52,7 +53,7 @@ export async function surveyArchive(archive: Archive, source: Source): Promise<S
     snapshots,
     segments: segments.filter((segment) => segment.index > index),
     endIndex,
-    stranded: recent.find(({ firstIndex }) => firstIndex > endIndex + 1),
+    afterLoss: recent.find(({ firstIndex }) => firstIndex > endIndex + 1),
     corrupted: corrupted !== undefined && corrupted.index > index ? corrupted : undefined,
   };
 }
@@ -69,7 +70,7 @@ async function checkTail(
   const comparisons = await Promise.all(tail.map((segment) => compare(archive, source, segment)));
   if (comparisons.includes("different")) throw await markDiverged(archive, source, endIndex);
   if (!comparisons.includes("same")) {
-    for await (const _ of archive.list(markFolder(source, endIndex))) {
+    for await (const _ of archive.list(markerFolder(source, endIndex))) {
       throw diverged(archive, source);
     }
   }
@@ -97,21 +98,21 @@ async function compare(archive: Archive, source: Source, segment: Listed): Promi
 }
 
 /**
- * Leaves a mark for later leaders, and returns the error. After a compaction they could compare
- * nothing, would begin a new period, and would let the other history expire.
+ * Uploads a marker that stops later leaders too, and returns the error. After a compaction they
+ * have no entries to compare. They would upload a snapshot, and let the other history expire.
  *
- * The mark applies only to this end, so that a copy cannot stop the uploads of its original.
+ * It applies only while the archive ends at `endIndex`, so a copy cannot stop its original.
  */
 async function markDiverged(archive: Archive, source: Source, endIndex: number): Promise<Error> {
-  if (!source.hasLeftMark) {
-    const key = `${markFolder(source, endIndex)}mark`;
-    const [put] = await Promise.allSettled([putNote(archive, key, { endIndex })]);
-    source.hasLeftMark = put.status === "fulfilled";
+  if (!source.hasPutMarker) {
+    const key = `${markerFolder(source, endIndex)}mark`;
+    const [put] = await Promise.allSettled([putMarker(archive, key, { endIndex })]);
+    source.hasPutMarker = put.status === "fulfilled";
   }
   return diverged(archive, source);
 }
 
-function markFolder({ clusterId }: Source, endIndex: number): string {
+function markerFolder({ clusterId }: Source, endIndex: number): string {
   return `${clusterId}/diverged/${endIndex}/`;
 }
 

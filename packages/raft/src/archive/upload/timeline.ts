@@ -7,18 +7,18 @@
 import type { Clock } from "@quorate/contracts";
 import type { CommitTime } from "../format/object.ts";
 
-type Mark = {
+type Sample = {
   readonly index: number;
   /** The wall time at which this node learned that the entries up to `index` were committed. */
   readonly atMs: number;
   /** The same moment on the monotonic clock. */
   readonly seenMs: number;
-  /** The monotonic time before which no entry after the previous mark was committed. */
+  /** The monotonic time before which no entry after the previous sample was committed. */
   readonly notBeforeMs: number;
 };
 
-/** Beyond this number, neighbours are merged. That happens only while the archive is away. */
-const MAX_MARKS = 50_000;
+/** Beyond this number, neighbours are merged. That happens only while uploads fail. */
+const MAX_SAMPLES = 50_000;
 /** The latest time that a `Date` can have. */
 const MAX_TIME_MS = 8.64e15;
 
@@ -26,7 +26,7 @@ export class Timeline {
   readonly #clock: Clock;
   readonly #wallClock: () => number;
   /** Ascending by index. */
-  #marks: Mark[] = [];
+  #samples: Sample[] = [];
   /** The last moment at which this node had the commit index of the leader. */
   #currentAtMs = -Infinity;
 
@@ -37,17 +37,17 @@ export class Timeline {
 
   /** Notes that the entries up to `index` have been committed. */
   onCommitted(index: number): void {
-    const last = this.#marks.at(-1);
+    const last = this.#samples.at(-1);
     if (index <= (last?.index ?? 0)) return;
     const atMs = Math.min(Math.max(0, Math.floor(this.#wallClock())), MAX_TIME_MS);
-    const mark = { index, atMs, seenMs: this.#clock.now(), notBeforeMs: this.#currentAtMs };
-    // The commits of one millisecond share a mark, unless that would make their time inexact.
-    if (last?.atMs === atMs && mark.seenMs - last.notBeforeMs < 2) {
-      this.#marks[this.#marks.length - 1] = { ...last, index };
+    const sample = { index, atMs, seenMs: this.#clock.now(), notBeforeMs: this.#currentAtMs };
+    // The commits of one millisecond share a sample, unless that would make their time inexact.
+    if (last?.atMs === atMs && sample.seenMs - last.notBeforeMs < 2) {
+      this.#samples[this.#samples.length - 1] = { ...last, index };
     } else {
-      this.#marks.push(mark);
+      this.#samples.push(sample);
     }
-    if (this.#marks.length > MAX_MARKS) this.#thin();
+    if (this.#samples.length > MAX_SAMPLES) this.#thin();
   }
 
   /** Notes that no entry after the recorded entries was committed before this moment. */
@@ -57,8 +57,8 @@ export class Timeline {
 
   /** Returns the time since the entry after `index` was committed, or 0 if there is none. */
   ageAfter(index: number): number {
-    const mark = this.#marks.find((each) => each.index > index);
-    return mark === undefined ? 0 : Math.round(this.#clock.now() - mark.seenMs);
+    const sample = this.#samples.find((each) => each.index > index);
+    return sample === undefined ? 0 : Math.round(this.#clock.now() - sample.seenMs);
   }
 
   /**
@@ -68,7 +68,7 @@ export class Timeline {
   between({ firstIndex, lastIndex }: Record<"firstIndex" | "lastIndex", number>): CommitTime[] {
     const times: CommitTime[] = [];
     let previousMs = 0;
-    for (const { index, atMs, seenMs, notBeforeMs } of this.#marks) {
+    for (const { index, atMs, seenMs, notBeforeMs } of this.#samples) {
       if (index < firstIndex) continue;
       if (atMs < previousMs) break;
       const slackMs = Math.min(Math.floor(seenMs - notBeforeMs), atMs);
@@ -79,22 +79,22 @@ export class Timeline {
     return times;
   }
 
-  /** Drops the exact times up to `index`. An archive that loses objects may need those entries. */
+  /** Merges the samples up to `index` into one, which serves if a lost object is uploaded again. */
   forget(index: number): void {
-    const position = this.#marks.findLastIndex((mark) => mark.index <= index);
-    const last = this.#marks[position];
+    const position = this.#samples.findLastIndex((sample) => sample.index <= index);
+    const last = this.#samples[position];
     if (last === undefined) return;
-    this.#marks.splice(0, position + 1, { ...last, notBeforeMs: -Infinity });
+    this.#samples.splice(0, position + 1, { ...last, notBeforeMs: -Infinity });
   }
 
   #thin(): void {
-    for (let stepMs = 8; this.#marks.length > MAX_MARKS / 2; stepMs *= 4) {
-      const groups = Map.groupBy(this.#marks, ({ seenMs }) => Math.floor(seenMs / stepMs));
-      this.#marks = Array.from(groups.values(), (group) => group.reduce(merge));
+    for (let stepMs = 8; this.#samples.length > MAX_SAMPLES / 2; stepMs *= 4) {
+      const groups = Map.groupBy(this.#samples, ({ seenMs }) => Math.floor(seenMs / stepMs));
+      this.#samples = Array.from(groups.values(), (group) => group.reduce(merge));
     }
   }
 }
 
-function merge(earlier: Mark, later: Mark): Mark {
+function merge(earlier: Sample, later: Sample): Sample {
   return { ...later, notBeforeMs: earlier.notBeforeMs };
 }

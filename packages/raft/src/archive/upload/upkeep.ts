@@ -12,7 +12,7 @@ type Parts = {
   readonly clock: Clock;
   readonly retentionMs: number;
   /** The longest time between two snapshots. A short retention needs a frequent upkeep. */
-  readonly intervalMs: number;
+  readonly snapshotIntervalMs: number;
   readonly uploadIntervalMs: number;
 };
 
@@ -20,16 +20,16 @@ const IDLE_INTERVAL_MS = 3_600_000;
 const BUSY_INTERVAL_MS = 60_000;
 /** A survey lists all segments since the latest snapshot, so a long list makes it rarer. */
 const INTERVAL_PER_SEGMENT_MS = 10;
-/** A listing has the price of an upload, so frequent surveys would undo a long interval. */
+/** A listing has the price of an upload, so surveys stay rare if `archiveIntervalMs` is long. */
 const MIN_UPLOADS_PER_SURVEY = 30;
 
 export class Upkeep {
-  /** True if the uploads must not continue without a new survey. */
-  isEndInDoubt = false;
+  /** True if the archive has lost objects or diverged, so the uploader must find its end again. */
+  needsSurvey = false;
   readonly #parts: Parts;
   readonly #retention: Retention;
-  /** Undefined until the uploader has reached the archive. Until then, it reports all failures. */
-  #lastRun: Record<"atMs" | "endIndex" | "segments", number> | undefined;
+  /** Undefined before the uploader's first survey, so that a failure is not reported twice. */
+  #lastCheck: Record<"atMs" | "endIndex" | "segments", number> | undefined;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -38,8 +38,8 @@ export class Upkeep {
 
   /** Called after each survey of the uploader. */
   onSurvey(): void {
-    this.isEndInDoubt = false;
-    this.#lastRun ??= { atMs: -Infinity, endIndex: 0, segments: 0 };
+    this.needsSurvey = false;
+    this.#lastCheck ??= { atMs: -Infinity, endIndex: 0, segments: 0 };
   }
 
   /** It also runs while uploads fail, because only its deletions can help a full archive. */
@@ -48,29 +48,29 @@ export class Upkeep {
     if (!this.#isDue(endIndex)) return;
     const { snapshots, segments } = await this.checkEnd(endIndex);
     await this.#retention.deleteExpired(snapshots, source.elapsedMs - retentionMs);
-    this.#lastRun = { atMs: clock.now(), endIndex, segments: segments.length };
+    this.#lastCheck = { atMs: clock.now(), endIndex, segments: segments.length };
   }
 
   /** Rejects unless the archive has this leader's history up to `endIndex`. */
   async checkEnd(endIndex: number): Promise<Survey> {
     const { archive, source } = this.#parts;
     const survey = await surveyArchive(archive, source).catch((error: unknown) => {
-      this.isEndInDoubt ||= reasonOf(error) === "diverged";
+      this.needsSurvey ||= reasonOf(error) === "diverged";
       throw error;
     });
     if (survey.endIndex >= endIndex) return survey;
-    this.isEndInDoubt = true;
+    this.needsSurvey = true;
     const message = `the archive ${archive.name} has lost objects that index ${endIndex} needs`;
     throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "missing", message });
   }
 
   #isDue(endIndex: number): boolean {
-    const { clock, intervalMs, uploadIntervalMs } = this.#parts;
-    const last = this.#lastRun;
+    const { clock, snapshotIntervalMs, uploadIntervalMs } = this.#parts;
+    const last = this.#lastCheck;
     if (last === undefined) return false;
     const busyMs = BUSY_INTERVAL_MS + last.segments * INTERVAL_PER_SEGMENT_MS;
     const usualMs = endIndex === last.endIndex ? IDLE_INTERVAL_MS : busyMs;
     const affordableMs = Math.max(usualMs, MIN_UPLOADS_PER_SURVEY * uploadIntervalMs);
-    return clock.now() - last.atMs >= Math.min(affordableMs, intervalMs);
+    return clock.now() - last.atMs >= Math.min(affordableMs, snapshotIntervalMs);
   }
 }

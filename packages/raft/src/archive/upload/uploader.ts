@@ -2,17 +2,17 @@
 // snapshot nor many deletions delay the entries:
 //
 //   log        uploads the entries that were committed since its last upload
-//   snapshot   uploads a snapshot when that pays
+//   snapshot   uploads a snapshot when snapshot-plan.ts says so
 //   upkeep     checks that the archive is still complete, and deletes expired objects
-//   line       looks for a fork among the clusters of the archive, and deletes expired ancestors
+//   lineage    looks for a fork among the clusters of the archive, and deletes expired ancestors
 //
-// Only committed entries are uploaded, and each leader has keys of its own. So an old leader that
-// still uploads adds duplicates, and does no harm.
+// An *idle entry* changes none of the user's data: see the option `isIdleEntry`. It waits for the
+// next write, so that a cluster without writes pays for no requests.
 
 import { type Archive, QuorateError, reasonOf, type SnapshotReader } from "@quorate/contracts";
 import { BoundedArchive } from "../bounded-archive.ts";
 import type { Listed, Writer } from "../format/keys.ts";
-import { LineKeeper } from "./line-keeper.ts";
+import { LineageKeeper } from "./lineage-keeper.ts";
 import { pause, ROUND_MS } from "./pause.ts";
 import type { Progress } from "./progress.ts";
 import type { Reports } from "./reports.ts";
@@ -33,29 +33,29 @@ export type UploaderParts = SourceParts & {
 };
 
 /** The longest pause of each task after repeated failures. */
-const MAX_RETRY_MS = { log: 4000, snapshot: 120_000, upkeep: 30_000, line: 30_000 };
+const MAX_RETRY_MS = { log: 4000, snapshot: 120_000, upkeep: 30_000, lineage: 30_000 };
 const MAX_WAITING_ROUNDS = 300;
-/** The first pause between the last uploads. It is short, because `close` waits for them. */
+/** The first pause after a failure in `finish`. It is short, because `close` waits for them. */
 const LAST_RETRY_MS = 100;
 
 export class Uploader {
   readonly source: Source;
   readonly #parts: UploaderParts;
-  readonly #plan: SnapshotPlan;
+  readonly #snapshotPlan: SnapshotPlan;
   readonly #upkeep: Upkeep;
-  readonly #line: LineKeeper;
+  readonly #lineage: LineageKeeper;
   readonly #leading = new AbortController();
   readonly #finishing = new AbortController();
-  /** The log has its own calls, because only its uploads outlast the leadership. */
+  /** For the task `log`, whose requests go on after the leadership has ended. */
   readonly #logArchive: Archive;
   #logTask: Promise<void> = Promise.resolve();
   /** The last index that is in the archive. Undefined while the archive needs a survey. */
   #endIndex: number | undefined;
-  /** Defined while this leader replaces a lost object. */
-  #stranded: Listed | undefined;
+  /** The first segment after a lost object, while this leader uploads the lost entries again. */
+  #afterLoss: Listed | undefined;
   /** The entries after `#endIndex` up to this index are idle entries, which wait for a write. */
   #idleIndex = 0;
-  /** This entry is worth an upload. While it waits for the interval, no round checks it again. */
+  /** The last entry for which `#needsUpload` was true, so that no round reads it again. */
   #dueIndex = 0;
   /** A snapshot waits for the entries up to this index, even if they are idle entries. */
   #snapshotIndex = 0;
@@ -63,21 +63,21 @@ export class Uploader {
   constructor(parts: UploaderParts, writer: Writer) {
     this.source = new Source(parts, writer);
     this.#parts = parts;
-    this.#plan = new SnapshotPlan(parts.retentionMs);
+    this.#snapshotPlan = new SnapshotPlan(parts.retentionMs);
     this.#logArchive = this.#bounded(this.#finishing);
     this.#upkeep = new Upkeep({
       archive: this.#bounded(this.#leading),
       source: this.source,
       clock: parts.loop.clock,
       retentionMs: parts.retentionMs,
-      intervalMs: this.#plan.intervalMs,
+      snapshotIntervalMs: this.#snapshotPlan.intervalMs,
       uploadIntervalMs: parts.segmentPlan.intervalMs,
     });
-    this.#line = new LineKeeper({
+    this.#lineage = new LineageKeeper({
       ...parts,
       archive: this.#bounded(this.#leading),
       source: this.source,
-      intervalMs: this.#plan.intervalMs,
+      snapshotIntervalMs: this.#snapshotPlan.intervalMs,
     });
   }
 
@@ -86,7 +86,7 @@ export class Uploader {
     this.#logTask = this.#runLogTask();
     void this.#repeat("snapshot", () => this.#uploadSnapshotIfDue(archive));
     void this.#repeat("upkeep", () => this.#upkeep.runIfDue(this.#endIndex ?? 0));
-    void this.#repeat("line", () => this.#line.runIfDue(this.#endIndex ?? 0));
+    void this.#repeat("lineage", () => this.#lineage.runIfDue(this.#endIndex ?? 0));
   }
 
   /** The last index that is in the archive, if this leader knows it. */
@@ -102,7 +102,7 @@ export class Uploader {
     const { loop, progress, reports } = this.#parts;
     const { signal } = this.#finishing;
     this.#leading.abort();
-    reports.end("log", "snapshot", "upkeep", "line");
+    reports.end("log", "snapshot", "upkeep", "lineage");
     await this.#logTask;
     for (let retryMs = LAST_RETRY_MS; !signal.aborted; retryMs = Math.min(2 * retryMs, ROUND_MS)) {
       try {
@@ -138,35 +138,35 @@ export class Uploader {
     // Later commits wait for the next round. Otherwise a steady load would cause tiny segments.
     const { commitIndex } = source;
     let endIndex = this.#endIndex;
-    if (endIndex === undefined || this.#upkeep.isEndInDoubt) endIndex = await this.#findEnd();
+    if (endIndex === undefined || this.#upkeep.needsSurvey) endIndex = await this.#findEnd();
     if (endIndex >= commitIndex || (await this.#isIdleAfter(endIndex))) return;
     if (!this.#leading.signal.aborted && !segmentPlan.isDue({ endIndex, nowMs })) return;
     segmentPlan.onUploadBegins();
     while (endIndex < commitIndex) {
-      if (endIndex + 1 < source.firstIndex || endIndex + 1 === this.#stranded?.firstIndex) {
+      if (endIndex + 1 < source.firstIndex || endIndex + 1 === this.#afterLoss?.firstIndex) {
         endIndex = await this.#findEnd();
         continue;
       }
-      const segment = await source.putSegment(this.#logArchive, endIndex + 1, this.#stranded);
-      this.#plan.onSegment(segment.sizeBytes, source.elapsedMs);
+      const segment = await source.putSegment(this.#logArchive, endIndex + 1, this.#afterLoss);
+      this.#snapshotPlan.onSegment(segment.sizeBytes, source.elapsedMs);
       endIndex = this.#reach(segment.index);
     }
     segmentPlan.onUploaded(nowMs);
   }
 
-  /** Returns the index after which the log continues the archive. It may begin a new period. */
+  /** Returns the last archived index. If the log cannot continue there, it uploads a snapshot. */
   async #findEnd(): Promise<number> {
     const { source } = this;
     this.#endIndex = undefined;
     this.#idleIndex = 0;
-    this.#stranded = undefined;
+    this.#afterLoss = undefined;
     const survey = await surveyArchive(this.#logArchive, source);
     this.#parts.segmentPlan.onSurvey();
-    this.#plan.onSurvey(survey);
+    this.#snapshotPlan.onSurvey(survey);
     this.#upkeep.onSurvey();
-    if (survey.endIndex === 0) await this.#line.enter(this.#logArchive);
+    if (survey.endIndex === 0) await this.#lineage.enter(this.#logArchive);
     if (survey.corrupted === undefined && survey.endIndex + 1 >= source.firstIndex) {
-      this.#stranded = survey.stranded;
+      this.#afterLoss = survey.afterLoss;
       return this.#reach(survey.endIndex);
     }
     const endIndex = survey.corrupted ? survey.corrupted.firstIndex - 1 : survey.endIndex;
@@ -178,35 +178,44 @@ export class Uploader {
     return this.#reach(nextIndex);
   }
 
-  /**
-   * Returns true if the log has no entry after `endIndex` that is worth an upload of its own. In a
-   * cluster with a successor, only a write is: a mere start or stop must not make a fork.
-   */
+  /** Returns true if all entries after `endIndex` can wait for a later write. */
   async #isIdleAfter(endIndex: number): Promise<boolean> {
-    const { isIdleEntry = () => false } = this.#parts;
     const { source } = this;
-    const isReplaced = async () => endIndex > 0 && this.#line.isReplaced(this.#logArchive);
     if (endIndex + 1 < source.firstIndex || endIndex < this.#snapshotIndex) return false;
     if (this.#dueIndex > endIndex) return false;
     // Single entries are read, because under load the first of them already decides.
-    for (let index = Math.max(endIndex, this.#idleIndex); index < source.commitIndex; ) {
-      index += 1;
-      const entries = await source.read(index, index);
-      const hasWrite = entries.some((entry) => source.isWrite(entry));
-      if (hasWrite || !(entries.every(isIdleEntry) || (await isReplaced()))) {
+    const firstIndex = Math.max(endIndex, this.#idleIndex) + 1;
+    for (let index = firstIndex; index <= source.commitIndex; index += 1) {
+      if (await this.#needsUpload(index, endIndex)) {
         this.#dueIndex = index;
         return false;
       }
       this.#idleIndex = index;
       this.#progress?.onIdleUpTo(index);
     }
-    return !this.#leading.signal.aborted || isReplaced();
+    // No write follows the end of the leadership, so idle entries wait only to avoid a fork.
+    return this.#leading.signal.aborted ? this.#isReplaced(endIndex) : true;
+  }
+
+  /** Returns true if this entry is uploaded even if no other entry follows it. */
+  async #needsUpload(index: number, endIndex: number): Promise<boolean> {
+    const { isIdleEntry = () => false } = this.#parts;
+    const entries = await this.source.read(index, index);
+    if (entries.some((entry) => this.source.isWrite(entry))) return true;
+    if (entries.every(isIdleEntry)) return false;
+    // The entry begins a term or changes the members. If a restore has replaced this cluster, its
+    // upload would make a fork, although the user has written nothing.
+    return !(await this.#isReplaced(endIndex));
+  }
+
+  async #isReplaced(endIndex: number): Promise<boolean> {
+    return endIndex > 0 && this.#lineage.isReplaced(this.#logArchive);
   }
 
   async #uploadSnapshotIfDue(archive: Archive): Promise<void> {
     const { openSnapshot } = this.#parts;
     const endIndex = this.#endIndex;
-    if (endIndex === undefined || openSnapshot === undefined || !this.#plan.isDue) return;
+    if (endIndex === undefined || openSnapshot === undefined || !this.#snapshotPlan.isDue) return;
     // Later surveys begin at this snapshot, and would miss a second history before it.
     await this.#upkeep.checkEnd(endIndex);
     await this.#uploadSnapshot(archive, endIndex, (index) => this.#untilUploaded(index));
@@ -236,7 +245,7 @@ export class Uploader {
       const { index, sizeBytes } = reader.snapshot;
       await prepare(index);
       await this.source.putSnapshot(archive, reader);
-      this.#plan.onSnapshot(sizeBytes, this.source.elapsedMs);
+      this.#snapshotPlan.onSnapshot(sizeBytes, this.source.elapsedMs);
       return index;
     } finally {
       await reader.close();

@@ -42,7 +42,7 @@ test("the end, an index and a time are found across three lives", async () => {
   expect(cluster.reports).toEqual([]);
 });
 
-test("a return to a moment of an ancestor continues the line, and can be undone", async () => {
+test("a return to a moment of an ancestor continues the lineage, and can be undone", async () => {
   const cluster = await archived("abc");
   const beforeReturn = cluster.now;
   await nextLife(cluster, "x", { at: 2 });
@@ -102,7 +102,7 @@ test("a successor whose log outgrows the pin before its first upload leaves a ga
   expect(await cluster.restore()).toBe("abcdefgxyz");
 });
 
-test("the first upload of a successor does not depend on a listing of the whole line", async () => {
+test("the first upload of a successor does not depend on a listing of the whole lineage", async () => {
   const cluster = await archived("a");
   cluster.before = (_, key) => {
     if (key === "") throw new Error("connection reset");
@@ -167,7 +167,7 @@ test("two successors of one parent are a fork, until one folder is moved away", 
   expect(cluster.node("n1").currentStatus().archive?.conditions).toEqual([]);
 });
 
-test("a cluster with data uploads nothing to the archive of another line", async () => {
+test("a cluster with data uploads nothing to the archive of another lineage", async () => {
   const cluster = await archived("a");
   await cluster.stop("n1");
   cluster.disks.set("n1", memoryDisk());
@@ -233,7 +233,7 @@ test("a parent that only starts and stops makes no fork, and reports its success
   expect(await cluster.restore()).toBe("ab");
 });
 
-test("a line stays one line without a cluster in its middle", async () => {
+test("a lineage stays one lineage without a cluster in its middle", async () => {
   const cluster = await archived("a");
   await nextLife(cluster, "b");
   const { clusterId = "" } = cluster.node("n1");

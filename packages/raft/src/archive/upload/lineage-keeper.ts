@@ -1,12 +1,12 @@
-// A leader's duties towards the other clusters in its archive: it stays out of a foreign line,
-// records its own descent, reports a fork, and deletes the ancestors that have expired.
+// A leader's duties towards the other clusters in its archive (format/lineage.ts). It records which
+// cluster it replaces, reports a fork or a successor, and deletes the ancestors that have expired.
 
 import { type Archive, QuorateError } from "@quorate/contracts";
 import type { Loop } from "../../loop/loop.ts";
 import { anyObjectOf, type Cluster, clustersIn } from "../format/clusters.ts";
 import { descentKeyOf, descentsIn } from "../format/descents.ts";
-import { describeForks, findCluster, forksOf, headsOf, lineTo } from "../format/line.ts";
-import { putNote } from "../format/object.ts";
+import { describeForks, findCluster, forksOf, headsOf, lineageOf } from "../format/lineage.ts";
+import { putMarker } from "../format/object.ts";
 import { checkOwnership } from "./ownership.ts";
 import { Retention } from "./retention.ts";
 import type { SegmentPlan } from "./segment-plan.ts";
@@ -19,22 +19,25 @@ type Parts = {
   readonly cluster: string;
   readonly retentionMs: number;
   /** The longest time between two snapshots. A short retention needs frequent checks. */
-  readonly intervalMs: number;
+  readonly snapshotIntervalMs: number;
   readonly segmentPlan: SegmentPlan;
 };
 
 /** Most forks show soon after a restore, so the pause between two checks doubles from here. */
 const FIRST_PAUSE_MS = 2000;
 const MAX_PAUSE_MS = 600_000;
-/** A check has five listings or more, which must not undo the savings of a long interval. */
+/** A check costs five requests or more, so it stays rare if `archiveIntervalMs` is long. */
 const UPLOADS_PER_CHECK = 150;
 
-export class LineKeeper {
+export class LineageKeeper {
   readonly #parts: Parts;
   readonly #retention: Retention;
   #pauseMs = FIRST_PAUSE_MS;
   #dueAtMs = 0;
-  /** A cluster without relatives causes no fork while its uploads stay at this index. */
+  /**
+   * The last uploaded index at which the archive had no other cluster. Until this cluster uploads
+   * more, it cannot cause a fork, so the check is skipped.
+   */
   #aloneAtIndex: number | undefined;
   #conflict: QuorateError | undefined;
 
@@ -43,14 +46,11 @@ export class LineKeeper {
     this.#retention = new Retention(parts.archive);
   }
 
-  /** Must precede the cluster's first object. Rejects if the archive belongs to another line. */
+  /** Called before the first upload. Rejects if the archive belongs to another lineage. */
   async enter(archive: Archive): Promise<void> {
     const { source, loop, cluster } = this.#parts;
-    await checkOwnership(archive, {
-      cluster,
-      clusterId: source.clusterId,
-      descent: loop.descent(),
-    });
+    const { clusterId } = source;
+    await checkOwnership(archive, { cluster, clusterId, descent: loop.descent() });
     await this.#putDescent(archive);
   }
 
@@ -63,13 +63,13 @@ export class LineKeeper {
     return false;
   }
 
-  /** Rejects while there is a fork or a successor. `endIndex` is 0 until the uploads work. */
+  /** Rejects while there is a fork or a successor. `endIndex` is 0 before the first upload. */
   async runIfDue(endIndex: number): Promise<void> {
-    const { loop, intervalMs, segmentPlan } = this.#parts;
+    const { loop, snapshotIntervalMs, segmentPlan } = this.#parts;
     const isNeeded = endIndex > 0 && endIndex !== this.#aloneAtIndex;
     if (isNeeded && loop.clock.now() >= this.#dueAtMs) {
       await this.#check(endIndex);
-      this.#dueAtMs = loop.clock.now() + Math.min(this.#pauseMs, intervalMs);
+      this.#dueAtMs = loop.clock.now() + Math.min(this.#pauseMs, snapshotIntervalMs);
       const maxPauseMs = Math.max(MAX_PAUSE_MS, UPLOADS_PER_CHECK * segmentPlan.intervalMs);
       this.#pauseMs = Math.min(2 * this.#pauseMs, maxPauseMs);
     }
@@ -82,7 +82,7 @@ export class LineKeeper {
     const own = findCluster(clusters, source.clusterId);
     if (own === undefined) return;
     if (own.descent === undefined && loop.descent() !== undefined) {
-      // Another program has deleted the record, and the line would seem to have a fork.
+      // Another program has deleted the descent, and the lineage would seem to have a fork.
       await this.#putDescent(archive);
       return;
     }
@@ -95,8 +95,8 @@ export class LineKeeper {
     const { source, retentionMs } = this.#parts;
     const kept = own.snapshots.findLast(({ index }) => index > (own.descent?.index ?? 0));
     if (kept === undefined || source.elapsedMs < retentionMs) return;
-    // The oldest go first, because a line with a missing middle would look like a fork.
-    for (const ancestor of lineTo(own, clusters).slice(0, -1)) {
+    // The oldest go first, because a lineage with a missing middle would look like a fork.
+    for (const ancestor of lineageOf(own, clusters).slice(0, -1)) {
       await this.#retention.deleteAncestor(ancestor, kept);
     }
   }
@@ -105,7 +105,7 @@ export class LineKeeper {
     const { source, loop } = this.#parts;
     const descent = loop.descent();
     if (descent === undefined) return;
-    await putNote(archive, descentKeyOf(source.clusterId, descent), descent);
+    await putMarker(archive, descentKeyOf(source.clusterId, descent), descent);
   }
 }
 

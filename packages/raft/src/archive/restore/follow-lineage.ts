@@ -1,8 +1,8 @@
-// Finds the cluster of a line that has a requested index or time.
+// Finds the cluster of a lineage that has a requested index or time.
 
 import type { Cluster } from "../format/clusters.ts";
 import { firstIn } from "../format/keys.ts";
-import { findCluster } from "../format/line.ts";
+import { findCluster } from "../format/lineage.ts";
 import { choicesIn, formatTime, notRestorable } from "./choices.ts";
 import type { Scope } from "./contents.ts";
 import { excerptOf } from "./excerpt.ts";
@@ -10,39 +10,43 @@ import { findTime, rangeAround, TOLERATED_SLACK_MS } from "./find-time.ts";
 
 export type Place = { readonly cluster: Cluster; readonly index: number };
 
-/** An inherited index that a cluster has not uploaded itself is read from the cluster's source. */
-export async function placeOfIndex(line: Scope, cluster: Cluster, index: number): Promise<Place> {
+/** A restored entry that a cluster has not uploaded is read from the cluster that it came from. */
+export async function placeOfIndex(
+  lineage: Scope,
+  cluster: Cluster,
+  index: number,
+): Promise<Place> {
   const { clusterId, descent, snapshots, last } = cluster;
-  const source = findCluster(ancestorsOf(line, cluster), descent?.sourceId);
+  const source = findCluster(ancestorsOf(lineage, cluster), descent?.sourceId);
   if (source === undefined || index > (descent?.index ?? 0)) return { cluster, index };
-  const segment = await firstIn(line.archive, { clusterId, folder: "log" });
+  const segment = await firstIn(lineage.archive, { clusterId, folder: "log" });
   const firstIndex = segment?.firstIndex === 1 ? 1 : (snapshots[0]?.index ?? Infinity);
   const isUploaded = firstIndex <= index && index <= last.index;
-  return isUploaded ? { cluster, index } : placeOfIndex(line, source, index);
+  return isUploaded ? { cluster, index } : placeOfIndex(lineage, source, index);
 }
 
 /** A time belongs to the cluster that ran then, even if a later restore has undone its writes. */
-export async function placeOfTime(line: Scope, cluster: Cluster, atMs: number): Promise<Place> {
+export async function placeOfTime(lineage: Scope, cluster: Cluster, atMs: number): Promise<Place> {
   const { descent, link } = cluster;
-  const parent = ancestorsOf(line, cluster).at(-1);
+  const parent = ancestorsOf(lineage, cluster).at(-1);
   if (parent !== undefined && link !== undefined) {
-    if (atMs < (await firstTimeOf(line, cluster))) {
-      // Between the loss of the parent and its restore, nobody could write.
+    if (atMs < (await firstTimeOf(lineage, cluster))) {
+      // Between the loss of the parent and its restore, no write was possible.
       const isInOutage = parent.last.lastMs < atMs && atMs <= link.restoredAtMs;
       const isAtEnd = isInOutage && parent.endIndex === link.parentEndIndex;
       return isAtEnd
-        ? placeOfIndex(line, parent, parent.endIndex)
-        : placeOfTime(line, parent, atMs);
+        ? placeOfIndex(lineage, parent, parent.endIndex)
+        : placeOfTime(lineage, parent, atMs);
     }
     if (atMs < link.restoredAtMs - TOLERATED_SLACK_MS) {
       const problem = `a clock was wrong, so ${formatTime(atMs)} may be before or after a restore`;
-      throw notRestorable("ambiguousTime", problem, await choicesIn(line));
+      throw notRestorable("ambiguousTime", problem, await choicesIn(lineage));
     }
   }
-  const excerpt = await excerptOf(line, cluster, rangeAround(cluster, atMs));
+  const excerpt = await excerptOf(lineage, cluster, rangeAround(cluster, atMs));
   const index = await findTime(excerpt, atMs);
-  // The inherited entries have the times of the first start, but the cluster never lacked them.
-  return placeOfIndex(line, cluster, Math.max(index, descent?.index ?? 0));
+  // Restored entries get the time of the first start, but belong to every moment of the cluster.
+  return placeOfIndex(lineage, cluster, Math.max(index, descent?.index ?? 0));
 }
 
 function ancestorsOf({ clusters }: Scope, cluster: Cluster): readonly Cluster[] {

@@ -1,27 +1,27 @@
 // Detects two histories under one cluster id. They arise if a copy of the disks runs beside the
 // original, or if all nodes return to older disks. A restore must never join parts of both.
 //
-// In one history, a term has one leader (Election Safety), and each leader has inherited all the
+// In one history, a term has one leader (Election Safety), and each leader is elected with all
 // entries that earlier leaders commit (Leader Completeness). Figure 3.2. The keys show both.
 
 import { type KeyFields, nameOf, type Writer } from "./keys.ts";
 
-export type Fork = {
+export type Divergence = {
   /** The histories may differ after this index. */
   readonly index: number;
-  /** The ends of the keys of two leaders that contradict each other. */
+  /** The names of two leaders that contradict each other. Their keys end in these names. */
   readonly writers: readonly [string, string];
 };
 
 type Written = Pick<KeyFields, "writer" | "firstIndex" | "index">;
 
-export function findFork(objects: readonly Written[]): Fork | undefined {
+export function findDivergence(objects: readonly Written[]): Divergence | undefined {
   let previous: Written | undefined;
   let furthest: Written | undefined;
   for (const range of rangesByWriter(objects)) {
-    if (previous?.writer.term === range.writer.term) return forkOf(previous.writer, range);
+    if (previous?.writer.term === range.writer.term) return divergenceOf(previous.writer, range);
     if (furthest !== undefined && furthest.index > range.writer.inheritedIndex) {
-      return forkOf(furthest.writer, range);
+      return divergenceOf(furthest.writer, range);
     }
     previous = range;
     if (range.index > (furthest?.index ?? 0)) furthest = range;
@@ -29,7 +29,7 @@ export function findFork(objects: readonly Written[]): Fork | undefined {
   return undefined;
 }
 
-function forkOf(earlier: Writer, { writer, firstIndex }: Written): Fork {
+function divergenceOf(earlier: Writer, { writer, firstIndex }: Written): Divergence {
   const limits = [writer.inheritedIndex, firstIndex - 1];
   if (earlier.term === writer.term) limits.push(earlier.inheritedIndex);
   return { index: Math.min(...limits), writers: [nameOf(earlier), nameOf(writer)] };

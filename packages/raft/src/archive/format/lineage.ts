@@ -1,10 +1,17 @@
-// An archive belongs to one *line* of clusters: each was restored after its parent had ended. If
-// two clusters have writes that the other lacks, the line has a fork, and a person must choose.
+// Each restore creates a *successor*: a cluster with a new id, which replaces its *parent*. Such a
+// chain of clusters is a *lineage*, and its *head* is the cluster without a successor.
+//
+// A restore begins at the head. The archive has a *fork* if that could omit writes:
+//
+// 1. A parent has uploaded more after the restore. Example: A was only cut off when B replaced it.
+// 2. There are several heads. Example: both B and C were restored from A.
+//
+// Leaders report a fork and keep uploading. A restore fails until a person chooses a cluster.
 
 import type { Cluster } from "./clusters.ts";
 
-/** `clusterId` is the later one of the two clusters. */
-export type LineFork = { readonly clusterId: string; readonly problem: string };
+/** `clusterId` is the successor (case 1), or the head that has written later (case 2). */
+export type Fork = { readonly clusterId: string; readonly problem: string };
 
 export function findCluster(
   clusters: readonly Cluster[],
@@ -14,10 +21,10 @@ export function findCluster(
 }
 
 /** Returns a cluster and its ancestors, oldest first. */
-export function lineTo(head: Cluster, clusters: readonly Cluster[]): readonly Cluster[] {
+export function lineageOf(head: Cluster, clusters: readonly Cluster[]): readonly Cluster[] {
   const others = clusters.filter((cluster) => cluster !== head);
   const parent = findCluster(others, head.link?.parentId);
-  return parent === undefined ? [head] : [...lineTo(parent, others), head];
+  return parent === undefined ? [head] : [...lineageOf(parent, others), head];
 }
 
 /** Returns the clusters that have no successor. */
@@ -26,8 +33,8 @@ export function headsOf(clusters: readonly Cluster[]): readonly Cluster[] {
   return clusters.filter(({ clusterId }) => !parentIds.has(clusterId));
 }
 
-export function forksOf(clusters: readonly Cluster[]): readonly LineFork[] {
-  const forks: LineFork[] = [];
+export function forksOf(clusters: readonly Cluster[]): readonly Fork[] {
+  const forks: Fork[] = [];
   for (const { clusterId, link } of clusters) {
     const parent = findCluster(clusters, link?.parentId);
     if (link === undefined || parent === undefined) continue;
@@ -45,6 +52,6 @@ export function forksOf(clusters: readonly Cluster[]): readonly LineFork[] {
   return forks;
 }
 
-export function describeForks(archiveName: string, forks: readonly LineFork[]): string {
+export function describeForks(archiveName: string, forks: readonly Fork[]): string {
   return `the archive ${archiveName} has a fork: ${forks.map(({ problem }) => problem).join("; ")}`;
 }
