@@ -2,7 +2,7 @@
 import { byDepth } from "@quorate/repo/depth";
 import { expect, test } from "vitest";
 import { simulateArchive } from "./archive/simulate-archive.ts";
-import { simulateLine } from "./archive/simulate-line.ts";
+import { simulateLineage } from "./archive/simulate-lineage.ts";
 import { sumOf } from "./support/sums.ts";
 
 const seeds = byDepth({ normal: 30, deep: 300 });
@@ -23,7 +23,7 @@ test("a restore to a random index equals the state at that index, whatever the u
 test("lost clusters and their successors keep every archived write, and a fork is found", async () => {
   const runs: Readonly<Record<string, number>>[] = [];
 
-  for (let seed = 1; seed <= seeds; seed += 1) runs.push(await simulateLine(seed));
+  for (let seed = 1; seed <= seeds; seed += 1) runs.push(await simulateLineage(seed));
 
   const rare = ["moments", "returns", "lostEarly", "expired", "forks"];
   expect(rare.filter((name) => sumOf(runs, (run) => run[name] ?? 0) === 0)).toEqual([]);

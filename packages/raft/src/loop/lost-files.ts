@@ -2,7 +2,7 @@
 // still succeed, but the next start would lack those entries and votes.
 //
 // The node then stores nothing more (log-work.ts), and leaves the work to its peers
-// (members/forks/suspension.ts). It does not stop, because its state may be the only copy.
+// (members/suspension/suspension.ts). It does not stop, because its state may be the only copy.
 
 import { isQuorateError, type LogStorage, type QuorateError } from "@quorate/contracts";
 import { storageLost } from "../errors.ts";

@@ -20,7 +20,7 @@
 //   announcements/  the exchange of announcements, and the admission of messages
 //   identity/       the cluster id, the history of the store, and the detection of older copies
 //   bootstrap/      the rules by which empty nodes bootstrap a cluster or join one
-//   forks/          the suspension of a node that meets a copy of itself, or a second cluster
+//   suspension/     the suspension of a node that meets a copy of itself, or a second cluster
 //   peers/          the addresses of peers, and their discovery through DNS
 //   changes/        adding, promoting and removing members; readiness and departure
 //   conditions/     the reports for operators
@@ -47,13 +47,13 @@ import { AutomaticChanges } from "./changes/automatic-changes.ts";
 import { Departure } from "./changes/departure.ts";
 import { Conditions } from "./conditions/conditions.ts";
 import { Duplicates } from "./conditions/duplicates.ts";
-import { Suspension } from "./forks/suspension.ts";
+import { Suspension } from "./suspension/suspension.ts";
 import type { Descent } from "./identity/descent.ts";
 import { Identity, type IdentityOptions } from "./identity/identity.ts";
 import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./identity/lost-writes.ts";
-import { Notebook, type Metadata } from "./identity/metadata.ts";
+import { MetadataStore, type Metadata } from "./identity/metadata.ts";
 import { currentRun, stampOf } from "./identity/store-history.ts";
-import { isPromise, Succession } from "./identity/succession.ts";
+import { isPromise, RunClaims } from "./identity/run-claims.ts";
 import { peerAddressIn } from "./peers/addresses.ts";
 import { Deployment, type DeploymentOptions } from "./peers/deployment.ts";
 import type { DiscoveryMode } from "./peers/peer-discovery.ts";
@@ -81,7 +81,7 @@ const FORK_CODES = ["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"];
  */
 export class Members {
   readonly #loop: Loop;
-  readonly #notebook: Notebook;
+  readonly #metadataStore: MetadataStore;
   readonly #peers: PeerRegistry;
   readonly #contacts: Contacts;
   readonly #deployment: Deployment;
@@ -91,7 +91,7 @@ export class Members {
   readonly #changes: AutomaticChanges;
   readonly #receiver: Receiver;
   readonly #conditions: Conditions;
-  readonly #succession: Succession;
+  readonly #runClaims: RunClaims;
   readonly #suspension: Suspension;
   readonly #waiting = new WaitingMessages();
   readonly #disconnected = new Set<NodeId>();
@@ -109,12 +109,12 @@ export class Members {
   constructor(loop: Loop, options: MembersOptions) {
     const { raft } = loop;
     const { metadata, voters } = options;
-    const notebook = new Notebook(loop, metadata);
+    const metadataStore = new MetadataStore(loop, metadata);
     const peers = new PeerRegistry(loop, peerAddressIn);
     const onChange = () => this.#reviewSoon();
     const deployment = new Deployment({ loop, options: options.deployment, peers, onChange });
     const contacts = new Contacts((id) => peers.isMember(id));
-    const identity = new Identity({ ...options, loop, notebook, contacts, peers, deployment });
+    const identity = new Identity({ ...options, loop, metadataStore, contacts, peers, deployment });
     const clusterId = () => this.clusterId;
     const run = currentRun(metadata.history);
     const localNode = { raft, contacts, clusterId, voters, run, checkedAtMs: -Infinity };
@@ -124,28 +124,28 @@ export class Members {
     const shared = { loop, identity, contacts, peers, duplicates, changes };
 
     this.#loop = loop;
-    this.#notebook = notebook;
+    this.#metadataStore = metadataStore;
     this.#peers = peers;
     this.#contacts = contacts;
     this.#deployment = deployment;
     this.#identity = identity;
     this.#departure = departure;
     this.#changes = changes;
-    this.#receiver = { identity, notebook, peers };
+    this.#receiver = { identity, metadataStore, peers };
     this.#sentTerm = raft.status().term;
-    this.#succession = new Succession(notebook, contacts);
-    this.#suspension = new Suspension({ ...shared, deployment, notebook, onChange });
+    this.#runClaims = new RunClaims(metadataStore, contacts);
+    this.#suspension = new Suspension({ ...shared, deployment, metadataStore, onChange });
     this.#conditions = new Conditions({ ...shared, deployment, suspension: this.#suspension });
     this.#announcements = new AnnouncementExchange({
       ...shared,
       incarnation: options.incarnation,
       random: options.random,
-      notebook,
+      metadataStore,
       hasPeers: deployment.peerDiscovery !== undefined,
       sentTerm: () => this.#sentTerm,
       hasTakenPart: () => this.#hasTakenPart,
       hasPromised: () => this.#hasPromised,
-      succession: this.#succession,
+      runClaims: this.#runClaims,
       suspension: this.#suspension,
     });
     loop.raft.allowBootstrap(false);
@@ -164,11 +164,11 @@ export class Members {
    * change it once the first chunk of a snapshot has arrived.
    */
   get storedClusterId(): string {
-    return this.#notebook.durable.clusterId;
+    return this.#metadataStore.durable.clusterId;
   }
 
   get descent(): Descent | undefined {
-    return this.#notebook.durable.descent;
+    return this.#metadataStore.durable.descent;
   }
 
   /** The current conditions of this node's membership. */
@@ -220,7 +220,7 @@ export class Members {
   send(message: Admitted): void {
     this.#sentTerm = Math.max(this.#sentTerm, message.term);
     this.#hasPromised ||= isPromise(message);
-    const stamp = stampOf(this.#notebook.durable.history);
+    const stamp = stampOf(this.#metadataStore.durable.history);
     this.#loop.transport.send({ ...message, stamp });
   }
 
@@ -291,7 +291,7 @@ export class Members {
   perform({ events }: Ready, nowMs: number): void {
     for (const event of events) {
       const { type } = event;
-      checkTruncation(this.#notebook, event);
+      checkTruncation(this.#metadataStore, event);
       if (type === "configurationChanged") {
         this.#peers.followConfiguration(nowMs);
         this.#peers.updateTransport();
@@ -304,7 +304,7 @@ export class Members {
   /** Throws `QUORATE_WRITES_LOST`. Called if a leader's entries contradict committed entries. */
   onContradiction(leaderId: NodeId): never {
     const { commitIndex } = this.#loop.raft.status();
-    return stopForLostWrites(this.#notebook, { leaderId, commitIndex });
+    return stopForLostWrites(this.#metadataStore, { leaderId, commitIndex });
   }
 
   /** Throws `QUORATE_LOG_CORRUPT`. Called if this store lacks entries that it has acknowledged. */
@@ -334,12 +334,12 @@ export class Members {
 
   /** Begins a last write of the metadata. Closing the storage waits for it. */
   close(): void {
-    const metadata = withCommittedIndex(this.#notebook.latest, this.#loop.raft);
-    if (metadata !== this.#notebook.latest) this.#notebook.changeAtOnce(metadata);
+    const metadata = withCommittedIndex(this.#metadataStore.latest, this.#loop.raft);
+    if (metadata !== this.#metadataStore.latest) this.#metadataStore.changeAtOnce(metadata);
   }
 
   onMetadataStored(metadata: Metadata): void {
-    this.#notebook.onStored(metadata);
+    this.#metadataStore.onStored(metadata);
     this.#reviewSoon();
   }
 
@@ -357,7 +357,7 @@ export class Members {
       // A new connection may lead to another process, or to a machine that was set back.
       this.#peers.get(event.peer)?.announcementTimer.sendNow(nowMs);
     } else if (event.type === "brokerConnected") {
-      this.#succession.isOverBroker = true;
+      this.#runClaims.isOverBroker = true;
       for (const { announcementTimer } of this.#peers.all()) announcementTimer.sendNow(nowMs);
     } else if (event.type === "peerUnreachable" || event.type === "peerDisconnected") {
       this.#peers.get(event.peer)?.route.onFailure();

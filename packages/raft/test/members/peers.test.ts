@@ -89,9 +89,9 @@ describe("a list", () => {
     const startedAtMs = fleet.clock.now();
     for (const instance of lost) {
       await instance.close();
-      const successor = await fleet.start(instance.number, options);
-      await fleet.until(() => voterIdsOf(one).includes(successor.id));
-      await fleet.ready([successor]);
+      const replacement = await fleet.start(instance.number, options);
+      await fleet.until(() => voterIdsOf(one).includes(replacement.id));
+      await fleet.ready([replacement]);
     }
     expect(fleet.clock.now() - startedAtMs).toBeLessThan(10_000);
   });

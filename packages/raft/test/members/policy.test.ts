@@ -258,14 +258,14 @@ describe("close", () => {
     expect(members()).toBe("abd/");
   });
 
-  test("a voter without a successor stops at once, and keeps its vote", async () => {
+  test("a voter without a replacement stops at once, and keeps its vote", async () => {
     const [, , c] = await bootstrap();
     expect(await durationOf(c.close(graceful))).toBeLessThan(200);
     await site.run(3000);
     expect(members()).toBe("abc/");
   });
 
-  test("a voter waits while the others need its vote, until a successor starts", async () => {
+  test("a voter waits while the others need its vote, until a replacement starts", async () => {
     const [, b, c] = await bootstrap();
     await site.settle(c.close(graceful));
     const closed = b.close(graceful);
@@ -289,7 +289,7 @@ describe("close", () => {
     expect(members()).toBe("abc/");
   });
 
-  test("a late announcement of a closing voter does not remove its successor on a new disk", async () => {
+  test("a late announcement of a closing voter does not remove its replacement on a new disk", async () => {
     const [a, , c] = await bootstrap();
     await site.settle(c.close(graceful));
     const announcements = site.messages.filter(

@@ -1,4 +1,4 @@
-// One cluster of a line: a single node that appends words to a text until its machine is lost.
+// One cluster of a lineage: a single node that appends words to a text until its machine is lost.
 
 import { text } from "node:stream/consumers";
 import type { CommittedCommand } from "@quorate/contracts";

@@ -39,7 +39,7 @@ export async function simulateArchive(seed: number): Promise<Readonly<Record<str
     seed,
     nodes: random.pick([1, 3, 3, 5]),
     durationMs: DURATION_MS,
-    // Empty nodes do not bootstrap beside their archive. simulate-line.ts restores them.
+    // Empty nodes do not bootstrap beside their archive. simulate-lineage.ts restores them.
     mayLoseCluster: false,
     snapshots: { everyEntries: random.pick([20, 150]), retainEntries: 5 },
     shrinkRuns: 0,

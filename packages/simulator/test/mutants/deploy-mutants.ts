@@ -88,7 +88,7 @@ const mistakes: readonly Mutant[] = [
     deploys: { steps: ["crashes"], voters: 3 },
   },
   {
-    name: "demotes a voter that has no successor",
+    name: "demotes a voter that has no replacement",
     edits: [
       inPolicy(
         "const demoted = ranking.slice(seats).filter(({ isVoter }) => isVoter);",
@@ -99,9 +99,9 @@ const mistakes: readonly Mutant[] = [
     deploys: { steps: ["restartAll"], voters: 3 },
   },
   {
-    name: "closes without waiting for the successor of its vote",
+    name: "closes without waiting for its replacement",
     edits: [
-      inPolicy("return hasSuccessor || 2 * remaining.length <= voters.length;", "return false;"),
+      inPolicy("return hasReplacement || 2 * remaining.length <= voters.length;", "return false;"),
     ],
     deploys: { steps: ["blueGreen"], voters: 3 },
   },

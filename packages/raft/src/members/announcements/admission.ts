@@ -7,7 +7,7 @@
 import type { Message } from "@quorate/contracts";
 import { areSameInitialVoters } from "../bootstrap/bootstrap.ts";
 import type { Identity } from "../identity/identity.ts";
-import { findKnownStore, type Notebook } from "../identity/metadata.ts";
+import { findKnownStore, type MetadataStore } from "../identity/metadata.ts";
 import { currentRun } from "../identity/store-history.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import type { Contact } from "./contacts.ts";
@@ -23,7 +23,7 @@ export type Admission = "accept" | "needsDisk" | "needsAnnouncement" | "reject";
 
 export type Receiver = {
   readonly identity: Identity;
-  readonly notebook: Notebook;
+  readonly metadataStore: MetadataStore;
   readonly peers: PeerRegistry;
 };
 
@@ -38,7 +38,7 @@ const voteMessages = new Set<Message["type"]>([
 export function admissionOf(
   message: Message,
   sender: Contact | undefined,
-  { identity, notebook, peers }: Receiver,
+  { identity, metadataStore, peers }: Receiver,
 ): Admission {
   if (sender === undefined) return "needsAnnouncement";
   const { clusterId } = identity;
@@ -56,9 +56,9 @@ export function admissionOf(
   if (!mayBeMember) return "reject";
   // The sender's current run must be on this node's disk first. Then this node can detect any older
   // copy of the sender's store, even after its own crash.
-  const stored = findKnownStore(notebook.durable, sender);
+  const stored = findKnownStore(metadataStore.durable, sender);
   if (stored?.run === currentRun(sender.announcement.history)) return "accept";
-  return notebook.latest === notebook.durable ? "needsAnnouncement" : "needsDisk";
+  return metadataStore.latest === metadataStore.durable ? "needsAnnouncement" : "needsDisk";
 }
 
 /**

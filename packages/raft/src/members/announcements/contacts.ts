@@ -1,6 +1,6 @@
 // Stores the latest announcement of each process that has contacted this node.
 //
-// Several processes can claim one node id: a member and its successor on an empty disk, or the
+// Several processes can claim one node id: a member and its replacement on an empty disk, or the
 // members "n1" of two clusters. So announcements are stored by node id and incarnation, and no
 // process can replace the announcement of another.
 

@@ -10,11 +10,11 @@ import type { AutomaticChanges } from "../changes/automatic-changes.ts";
 import type { Duplicates } from "../conditions/duplicates.ts";
 import { peerWasOlderCopy } from "../conditions/messages.ts";
 import { isOfOtherCluster } from "../conditions/other-clusters.ts";
-import type { Suspension } from "../forks/suspension.ts";
+import type { Suspension } from "../suspension/suspension.ts";
 import type { Identity } from "../identity/identity.ts";
-import { findKnownStore, type Notebook, withKnownStore } from "../identity/metadata.ts";
+import { findKnownStore, type MetadataStore, withKnownStore } from "../identity/metadata.ts";
 import { continues, currentRun, versionOf } from "../identity/store-history.ts";
-import type { Succession } from "../identity/succession.ts";
+import type { RunClaims } from "../identity/run-claims.ts";
 import type { Peer, PeerRegistry } from "../peers/peer-registry.ts";
 import {
   decodeAnnouncement,
@@ -33,10 +33,10 @@ type Dependencies = {
   readonly incarnation: string;
   readonly random: Random;
   readonly identity: Identity;
-  readonly notebook: Notebook;
+  readonly metadataStore: MetadataStore;
   readonly contacts: Contacts;
   readonly duplicates: Duplicates;
-  readonly succession: Succession;
+  readonly runClaims: RunClaims;
   readonly suspension: Suspension;
   readonly peers: PeerRegistry;
   /** True with the option `peers`. Nodes then also report the nodes that are not members. */
@@ -74,7 +74,7 @@ export class AnnouncementExchange {
    * older copy.
    */
   receive(message: Received & { readonly type: "announcement" }, nowMs: number): void {
-    const { loop, identity, notebook, peers } = this.#dependencies;
+    const { loop, identity, metadataStore, peers } = this.#dependencies;
     const { from: nodeId, incarnation } = message;
     const announcement = decodeAnnouncement(message.data);
     if (announcement === undefined) {
@@ -93,7 +93,7 @@ export class AnnouncementExchange {
       peer.route.onReply();
     }
     const received = { nodeId, incarnation, announcement, isReply };
-    if (identity.hasData && isOfOtherCluster(announcement, notebook.durable.clusterId)) {
+    if (identity.hasData && isOfOtherCluster(announcement, metadataStore.durable.clusterId)) {
       this.#onForeignNode(peer, received, nowMs);
       return;
     }
@@ -159,20 +159,20 @@ export class AnnouncementExchange {
 
   /** True if the sender has seen a version of this store that the store has forgotten. */
   #namesForgottenVersion({ known }: Announcement): boolean {
-    const { incarnation, notebook } = this.#dependencies;
+    const { incarnation, metadataStore } = this.#dependencies;
     const version = known.find((each) => each.incarnation === incarnation);
-    return version !== undefined && !continues(notebook.latest.history, version);
+    return version !== undefined && !continues(metadataStore.latest.history, version);
   }
 
   #stopAsOlderCopy({ from: peer, term }: Received, nowMs: number): never {
-    const { loop, notebook, hasTakenPart } = this.#dependencies;
+    const { loop, metadataStore, hasTakenPart } = this.#dependencies;
     // A term above the sender's means that this copy may have helped to elect a leader, perhaps
     // before its last restart.
     const writesMayBeLost = hasTakenPart() || loop.raft.status().term > term;
     const rejection = { nodeId: loop.raft.options.id, peer, writesMayBeLost };
     // Store the rejection. A supervisor will restart this node, and the peer that has detected the
     // copy may be down by then. Closing the storage waits for this write.
-    notebook.changeAtOnce({ ...notebook.latest, rejection });
+    metadataStore.changeAtOnce({ ...metadataStore.latest, rejection });
     this.announceOlderCopy(nowMs);
     throw storeOutdated(rejection);
   }
@@ -183,23 +183,23 @@ export class AnnouncementExchange {
    * stops an older copy.
    */
   #checkSender(peer: Peer, received: ReceivedAnnouncement, nowMs: number): boolean {
-    const { loop, duplicates, succession } = this.#dependencies;
+    const { loop, duplicates, runClaims } = this.#dependencies;
     const { nodeId, announcement } = received;
     if (announcement.isOlderCopy) {
-      succession.onCopyStopped(received);
+      runClaims.onCopyStopped(received);
       loop.publish({ type: "incident", ...peerWasOlderCopy(nodeId) });
       return false;
     }
     duplicates.onAnnouncement(nodeId, currentRun(announcement.history), nowMs);
     this.#learnAddress(peer, received, nowMs);
-    const verdict = succession.judge(received, nowMs);
+    const verdict = runClaims.judge(received, nowMs);
     if (verdict === "contested") peer.announcementTimer.sendNow(nowMs);
     if (verdict === "rejected") peer.announcementTimer.sendSoon(nowMs);
     return verdict === "accepted";
   }
 
   #onPeer(peer: Peer, received: ReceivedAnnouncement, nowMs: number): void {
-    const { loop, identity, notebook, contacts } = this.#dependencies;
+    const { loop, identity, metadataStore, contacts } = this.#dependencies;
     const { nodeId, incarnation, announcement } = received;
     const { history, initialVoters } = announcement;
     const earlier = contacts.of(nodeId).find((each) => each.incarnation === incarnation);
@@ -218,8 +218,8 @@ export class AnnouncementExchange {
     if (needsReply) peer.announcementTimer.sendSoon(nowMs);
     const store = { nodeId, ...versionOf(incarnation, history), initialVoters };
     // The first run that is stored must have replied too, or a copy could come before its original.
-    const isVerified = hasReplied || findKnownStore(notebook.latest, received) !== undefined;
-    if (isVerified) notebook.change(withKnownStore(notebook.latest, store));
+    const isVerified = hasReplied || findKnownStore(metadataStore.latest, received) !== undefined;
+    if (isVerified) metadataStore.change(withKnownStore(metadataStore.latest, store));
     if (announcement.stage === "member" || this.#dependencies.hasPeers) {
       this.#learnMembers(announcement, nowMs);
     }
@@ -256,7 +256,7 @@ export class AnnouncementExchange {
   }
 
   #sendTo({ id: to, announcementTimer }: Peer, introduction: Introduction, nowMs: number): void {
-    const { loop, identity, succession, peers, changes, sentTerm } = this.#dependencies;
+    const { loop, identity, runClaims, peers, changes, sentTerm } = this.#dependencies;
     const { raft, transport } = loop;
     const { id } = raft.options;
     const sequence = this.#nextSequence;
@@ -271,7 +271,7 @@ export class AnnouncementExchange {
       mayHaveCommitted: identity.mayHaveCommitted,
       isOlderCopy: this.#isOlderCopy,
       hasPromised: this.#dependencies.hasPromised(),
-      contestedMark: succession.contestedMark(to),
+      contestedMark: runClaims.contestedMark(to),
       routes: this.#routesFor(to, nowMs),
       known: this.#storesOf(to),
       recordedIncarnation: incarnationOf(raft.latestConfiguration.configuration, to),
@@ -300,7 +300,7 @@ export class AnnouncementExchange {
   }
 
   #storesOf(receiver: NodeId): Announcement["known"] {
-    const { peers } = this.#dependencies.notebook.latest;
+    const { peers } = this.#dependencies.metadataStore.latest;
     const stores = peers.filter(({ nodeId }) => nodeId === receiver);
     const latest = stores.slice(-MAX_LISTED);
     return latest.map(({ incarnation, generation, run, mark }) => ({

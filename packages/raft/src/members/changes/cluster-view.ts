@@ -69,7 +69,7 @@ export function clusterView(
 
 /**
  * Returns the contact of this cluster that speaks for a node id: the store that the configuration
- * records, or else the latest. A late farewell of an earlier store must not remove its successor.
+ * records, or else the latest. A late farewell of an earlier store must not remove its replacement.
  */
 export function contactOf(node: LocalNode, id: NodeId): Contact | undefined {
   const own = node.contacts

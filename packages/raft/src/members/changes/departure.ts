@@ -2,7 +2,7 @@
 //
 // The node reports its departure in its announcements, and transfers its leadership. With the
 // option `voters`, it then waits until the leader reports that its vote is no longer needed. It
-// does not wait if no successor can exist, such as when all members are leaving. The caller sets
+// does not wait if no node can replace it, such as when all members are leaving. The caller sets
 // the timeout.
 
 import type { NodeId, RaftStatus } from "@quorate/core";
@@ -119,11 +119,11 @@ export class Departure {
     // Choose the voter that was promoted last, which the core lists last. A deploy stops the oldest
     // node next, and a second transfer would pause the writes again.
     const caughtUp = candidates.filter(({ isCaughtUp }) => isCaughtUp).map(({ id }) => id);
-    const successor = status.configuration.voters.findLast((id) => caughtUp.includes(id));
-    if (successor !== undefined) {
-      this.#offeredInTerm.set(successor, term);
+    const nextLeader = status.configuration.voters.findLast((id) => caughtUp.includes(id));
+    if (nextLeader !== undefined) {
+      this.#offeredInTerm.set(nextLeader, term);
       this.#offeredAtMs = nowMs;
-      raft.transferLeadership(successor, nowMs);
+      raft.transferLeadership(nextLeader, nowMs);
     }
     return true;
   }
@@ -133,7 +133,7 @@ export class Departure {
     const { leaderId, lastIndex, commitIndex, contactTimeoutMs, electionBackoffMs } = status;
     const isMember = lastIndex > 0 && !status.isRemoved;
     const needsRelease = this.#node.voters !== undefined && isMember;
-    // A former leader waits for the first commit of its successor, which responds to its callers.
+    // A former leader waits for the first commit of the new leader, which responds to its callers.
     const awaitsCommit = this.#ledUntilIndex !== undefined && commitIndex <= this.#ledUntilIndex;
     if (leaderId === undefined) {
       const timeoutMs = TIMEOUTS_WITHOUT_LEADER * (contactTimeoutMs + electionBackoffMs);

@@ -67,7 +67,7 @@ export function voteChanges(view: ClusterView): readonly MembershipChange[] {
   const target = voterTarget(view);
   const dropsLast = unfit.length > 0 && ranking.length < target && ranking.length % 2 === 0;
   const wanted = dropsLast ? ranking.length - 1 : target;
-  // A leader never demotes itself, because it would stop before its successor has its last entries.
+  // A leader never demotes itself, because it would stop before the next leader has its entries.
   // It transfers the leadership first, and needs a second voter for that.
   const seats = Math.max(wanted, leader.leaving === undefined ? 1 : 2);
   const promoted = ranking.slice(0, seats).filter(({ isVoter }) => !isVoter);
@@ -103,10 +103,10 @@ export function isNeeded(member: MemberView, view: ClusterView): boolean {
   if (!member.isVoter) {
     return member.leaving === "cluster";
   }
-  const hasSuccessor = view.joiners.length > 0 || staying.some(({ isVoter }) => !isVoter);
+  const hasReplacement = view.joiners.length > 0 || staying.some(({ isVoter }) => !isVoter);
   const voters = members.filter(({ isVoter }) => isVoter);
   const remaining = staying.filter(({ isVoter, isCaughtUp }) => isVoter && isCaughtUp);
-  return hasSuccessor || 2 * remaining.length <= voters.length;
+  return hasReplacement || 2 * remaining.length <= voters.length;
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Loop } from "../../loop/loop.ts";
 import type { Contacts } from "../announcements/contacts.ts";
 import { isRecent } from "../announcements/timer.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
-import type { Suspension } from "../forks/suspension.ts";
+import type { Suspension } from "../suspension/suspension.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
@@ -67,7 +67,7 @@ export class Conditions {
    */
   review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
     const { identity, duplicates, suspension } = this.#dependencies;
-    const ofForks = suspension.conditions;
+    const ofSuspension = suspension.conditions;
     const ofOtherClusters = this.#watchOtherClusters(nowMs);
     const ofLists = this.#watchLists(nowMs, leaderlessMs);
     const ofDuplicates = duplicates.find(nowMs).map(duplicate);
@@ -75,7 +75,7 @@ export class Conditions {
     const ofElections = lacksLeader ? this.#explainNoLeader(nowMs) : [];
     const ofEmptyStore = identity.conditions();
     this.#report(
-      [ofForks, ofOtherClusters, ofEmptyStore, ofLists, ofDuplicates, ofElections].flat(),
+      [ofSuspension, ofOtherClusters, ofEmptyStore, ofLists, ofDuplicates, ofElections].flat(),
     );
     const isListConditionDue = this.#shortListSinceMs !== undefined && ofLists.length === 0;
     return ofOtherClusters.length + ofDuplicates.length > 0 || isListConditionDue;

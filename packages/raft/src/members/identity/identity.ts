@@ -28,7 +28,7 @@ import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import type { Descent } from "./descent.ts";
 import { withCommittedIndex } from "./lost-writes.ts";
-import type { Notebook } from "./metadata.ts";
+import type { MetadataStore } from "./metadata.ts";
 import { randomId } from "./random-id.ts";
 import { withNewGeneration } from "./store-history.ts";
 
@@ -45,7 +45,7 @@ export type IdentityOptions = {
 
 type Dependencies = IdentityOptions & {
   readonly loop: Loop;
-  readonly notebook: Notebook;
+  readonly metadataStore: MetadataStore;
   readonly contacts: Contacts;
   readonly peers: PeerRegistry;
   readonly deployment: Deployment;
@@ -111,7 +111,7 @@ export class Identity {
 
   /** The id of the cluster whose messages this node admits; undefined while a new id is written. */
   get clusterId(): string | undefined {
-    const { latest, durable } = this.#dependencies.notebook;
+    const { latest, durable } = this.#dependencies.metadataStore;
     return latest.clusterId === durable.clusterId ? durable.clusterId : undefined;
   }
 
@@ -119,8 +119,8 @@ export class Identity {
    * The voters that the options of this node list. With `peers`, the initial voters of its choice.
    */
   get listed(): readonly NodeId[] {
-    const { loop, notebook, deployment } = this.#dependencies;
-    if (deployment.peerDiscovery !== undefined) return notebook.durable.choice ?? [];
+    const { loop, metadataStore, deployment } = this.#dependencies;
+    if (deployment.peerDiscovery !== undefined) return metadataStore.durable.choice ?? [];
     return loop.raft.options.configuration.voters;
   }
 
@@ -147,8 +147,8 @@ export class Identity {
   }
 
   introduction(): Introduction {
-    const { loop, notebook, deployment } = this.#dependencies;
-    const { clusterId, descent, history, choice } = notebook.durable;
+    const { loop, metadataStore, deployment } = this.#dependencies;
+    const { clusterId, descent, history, choice } = metadataStore.durable;
     const announcesChoice = this.#stage !== "member" && deployment.peerDiscovery !== undefined;
     return {
       clusterId,
@@ -168,7 +168,7 @@ export class Identity {
    * cluster.
    */
   initialVotersByMember(): ReadonlyMap<NodeId, readonly NodeId[]> {
-    const { loop, notebook, deployment } = this.#dependencies;
+    const { loop, metadataStore, deployment } = this.#dependencies;
     const { configuration } = loop.raft.latestConfiguration;
     const byMember = new Map<NodeId, readonly NodeId[]>();
     const note = (id: NodeId, initialVoters: readonly NodeId[] | undefined): void => {
@@ -176,7 +176,7 @@ export class Identity {
       else byMember.set(id, initialVoters);
     };
     // Skip nodes whose address another node has taken. Their reports would never be updated.
-    const peers = notebook.latest.peers.filter(
+    const peers = metadataStore.latest.peers.filter(
       ({ nodeId }) => deployment.peerDiscovery?.isReplaced(nodeId) !== true,
     );
     for (const { nodeId, initialVoters } of peers) note(nodeId, initialVoters);
@@ -198,7 +198,7 @@ export class Identity {
 
   /** Begins a generation if the present one is contested. That makes every copy an older copy. */
   onContest(mark: number | undefined): void {
-    const { clusterId, history } = this.#dependencies.notebook.latest;
+    const { clusterId, history } = this.#dependencies.metadataStore.latest;
     if (mark === history.marks.at(-1)) this.#beginGeneration(clusterId);
   }
 
@@ -211,10 +211,10 @@ export class Identity {
    * have filled the store.
    */
   review(nowMs: number): void {
-    const { loop, notebook } = this.#dependencies;
+    const { loop, metadataStore } = this.#dependencies;
     if (nowMs >= this.#nextGenerationMs) {
       this.#nextGenerationMs = nowMs + GENERATION_MS;
-      this.#beginGeneration(notebook.latest.clusterId);
+      this.#beginGeneration(metadataStore.latest.clusterId);
     }
     if (this.#stage === "member") return;
     if (!this.hasData) {
@@ -312,8 +312,8 @@ export class Identity {
    * elections.
    */
   #changeInitialVoters(choice: readonly NodeId[] | undefined): void {
-    const { notebook, random } = this.#dependencies;
-    if (choice === undefined || isSameList(choice, notebook.latest.choice)) return;
+    const { metadataStore, random } = this.#dependencies;
+    if (choice === undefined || isSameList(choice, metadataStore.latest.choice)) return;
     this.#beginGeneration(randomId(random), choice);
   }
 
@@ -321,22 +321,29 @@ export class Identity {
    * Changes the id in a new generation. Its new stamp shows peers which cluster a message is for.
    */
   #changeClusterId(clusterId: string): void {
-    if (clusterId !== this.#dependencies.notebook.latest.clusterId) {
+    if (clusterId !== this.#dependencies.metadataStore.latest.clusterId) {
       this.#beginGeneration(clusterId);
     }
   }
 
   #beginGeneration(clusterId: string, choice?: readonly NodeId[]): void {
-    const { loop, notebook, random } = this.#dependencies;
-    const history = withNewGeneration(notebook.latest.history, random, loop.clock.now());
+    const { loop, metadataStore, random } = this.#dependencies;
+    const history = withNewGeneration(metadataStore.latest.history, random, loop.clock.now());
     const cluster = { clusterId, descent: this.#descentOf(clusterId) };
-    const metadata = { ...withCommittedIndex(notebook.latest, loop.raft), ...cluster, history };
-    notebook.change(choice === undefined ? metadata : { ...metadata, choice });
+    const metadata = {
+      ...withCommittedIndex(metadataStore.latest, loop.raft),
+      ...cluster,
+      history,
+    };
+    metadataStore.change(choice === undefined ? metadata : { ...metadata, choice });
   }
 
   #descentOf(clusterId: string): Descent | undefined {
-    const { notebook, contacts } = this.#dependencies;
-    const known = [notebook.latest, ...contacts.latest().map(({ announcement }) => announcement)];
+    const { metadataStore, contacts } = this.#dependencies;
+    const known = [
+      metadataStore.latest,
+      ...contacts.latest().map(({ announcement }) => announcement),
+    ];
     return known.find((cluster) => cluster.clusterId === clusterId)?.descent;
   }
 

@@ -9,7 +9,7 @@
 
 import type { NodeId, Raft, RaftEvent } from "@quorate/core";
 import { writesLost } from "../../errors.ts";
-import type { Notebook, Metadata } from "./metadata.ts";
+import type { MetadataStore, Metadata } from "./metadata.ts";
 
 /**
  * Returns the metadata with the current commit index, or `metadata` itself if that has not
@@ -25,17 +25,17 @@ export function withCommittedIndex(metadata: Metadata, raft: Raft): Metadata {
 }
 
 /** Throws `QUORATE_WRITES_LOST` if the core is about to delete committed entries. */
-export function checkTruncation(notebook: Notebook, event: RaftEvent): void {
-  const { committedIndex = 0 } = notebook.latest;
+export function checkTruncation(metadataStore: MetadataStore, event: RaftEvent): void {
+  const { committedIndex = 0 } = metadataStore.latest;
   if (event.type !== "entriesTruncated" || event.fromIndex > committedIndex) return;
-  stopForLostWrites(notebook, { leaderId: event.leaderId, commitIndex: committedIndex });
+  stopForLostWrites(metadataStore, { leaderId: event.leaderId, commitIndex: committedIndex });
 }
 
 /** Throws `QUORATE_WRITES_LOST`, and stores that error so that a restart fails with it too. */
 export function stopForLostWrites(
-  notebook: Notebook,
+  metadataStore: MetadataStore,
   lostWrites: { readonly leaderId: NodeId; readonly commitIndex: number },
 ): never {
-  notebook.changeAtOnce({ ...notebook.latest, lostWrites });
+  metadataStore.changeAtOnce({ ...metadataStore.latest, lostWrites });
   throw writesLost(lostWrites);
 }

@@ -12,13 +12,13 @@ import type { Condition } from "../../api.ts";
 import { copyOfMember } from "../../errors.ts";
 import type { Contact, Contacts } from "../announcements/contacts.ts";
 import { copies, forked } from "../conditions/messages.ts";
-import type { Notebook } from "../identity/metadata.ts";
+import type { MetadataStore } from "../identity/metadata.ts";
 import { Copies, type CopiesDependencies } from "./copies.ts";
 import { rivalsOf } from "./rivals.ts";
 
 type Dependencies = CopiesDependencies & {
   readonly contacts: Contacts;
-  readonly notebook: Notebook;
+  readonly metadataStore: MetadataStore;
 };
 
 /** How long a starting node waits for addresses that neither respond nor refuse the connection. */
@@ -108,10 +108,10 @@ export class Suspension {
    * A process that has spoken may have acknowledged writes of its own, so it is only suspended.
    */
   #stopIfCopy(): void {
-    const { notebook } = this.#dependencies;
+    const { metadataStore } = this.#dependencies;
     const originalAt = this.#copies.addressOfOriginal;
     if (originalAt === undefined || this.#hasSpoken) return;
-    notebook.changeAtOnce({ ...notebook.latest, originalAt });
+    metadataStore.changeAtOnce({ ...metadataStore.latest, originalAt });
     throw copyOfMember(originalAt);
   }
 

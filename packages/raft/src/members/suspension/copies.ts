@@ -124,7 +124,7 @@ export class Copies {
     const found = await this.#identify(home);
     this.#probeAtMs = loop.clock.now() + RETRY_MS;
     this.#sightingsAtHome = found?.isCopy === true ? (this.#sightingsAtHome ?? 0) + 1 : 0;
-    // A name may also belong to a successor with another store. A random id may not.
+    // A name may also belong to a replacement with another store. A random id may not.
     const hasRandomId = deployment.peerDiscovery !== undefined;
     this.#isMember ||= hasRandomId && found?.nodeId === loop.raft.options.id && !found.isCopy;
     onChange();

@@ -13,7 +13,7 @@
 import type { Message } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { Contacts, ReceivedAnnouncement } from "../announcements/contacts.ts";
-import { findKnownStore, type KnownStore, type Notebook, withKnownStore } from "./metadata.ts";
+import { findKnownStore, type KnownStore, type MetadataStore, withKnownStore } from "./metadata.ts";
 import { continues, currentRun } from "./store-history.ts";
 
 /**
@@ -33,21 +33,21 @@ type Claim = { readonly run: number; readonly predecessor: KnownStore; readonly 
  */
 const CONTEST_MS = 1000;
 
-export class Succession {
+export class RunClaims {
   isOverBroker = false;
-  readonly #notebook: Notebook;
+  readonly #metadataStore: MetadataStore;
   readonly #contacts: Contacts;
   /** The latest claim to each node id. */
   readonly #claims = new Map<NodeId, Claim>();
 
-  constructor(notebook: Notebook, contacts: Contacts) {
-    this.#notebook = notebook;
+  constructor(metadataStore: MetadataStore, contacts: Contacts) {
+    this.#metadataStore = metadataStore;
     this.#contacts = contacts;
   }
 
   judge(received: ReceivedAnnouncement, nowMs: number): Verdict {
     const { nodeId, announcement, isReply } = received;
-    const known = findKnownStore(this.#notebook.latest, received);
+    const known = findKnownStore(this.#metadataStore.latest, received);
     if (known === undefined) return "accepted";
     if (!continues(announcement.history, known)) return "rejected";
     const run = currentRun(announcement.history);
@@ -66,19 +66,19 @@ export class Succession {
   /** Returns the field `contestedMark` of an announcement to this peer. */
   contestedMark(id: NodeId): number | undefined {
     const predecessor = this.#claims.get(id)?.predecessor;
-    return this.#notebook.latest.peers.find((known) => known === predecessor)?.mark;
+    return this.#metadataStore.latest.peers.find((known) => known === predecessor)?.mark;
   }
 
   /** Handles the last announcement of an older copy. */
   onCopyStopped(received: ReceivedAnnouncement): void {
     const { nodeId, announcement } = received;
-    const metadata = this.#notebook.latest;
+    const metadata = this.#metadataStore.latest;
     const claim = this.#claims.get(nodeId);
     const run = currentRun(announcement.history);
     const wasAccepted = claim?.run === run && findKnownStore(metadata, received)?.run === run;
     if (!wasAccepted || announcement.hasPromised) return;
     this.#claims.delete(nodeId);
-    this.#notebook.change(withKnownStore(metadata, claim.predecessor));
+    this.#metadataStore.change(withKnownStore(metadata, claim.predecessor));
   }
 
   #hasLeft({ nodeId, run }: KnownStore): boolean {
@@ -89,7 +89,7 @@ export class Succession {
   }
 
   #forgetUnknownNodes(): void {
-    const { peers } = this.#notebook.latest;
+    const { peers } = this.#metadataStore.latest;
     for (const id of this.#claims.keys()) {
       if (!peers.some(({ nodeId }) => nodeId === id)) this.#claims.delete(id);
     }

@@ -15,18 +15,18 @@ const LIVES = 6;
 const OUTAGE_MS = 8000;
 
 /** Returns how often the rare situations occurred. */
-export async function simulateLine(seed: number): Promise<Readonly<Record<string, number>>> {
-  const line = new Line(seed);
+export async function simulateLineage(seed: number): Promise<Readonly<Record<string, number>>> {
+  const lineage = new Lineage(seed);
   try {
-    for (let life = 0; life < LIVES; life += 1) await line.liveAndLose();
-    await line.fork();
-    return line.counts;
+    for (let life = 0; life < LIVES; life += 1) await lineage.liveAndLose();
+    await lineage.fork();
+    return lineage.counts;
   } catch (cause) {
     throw new Error(`seed ${seed}`, { cause });
   }
 }
 
-class Line {
+class Lineage {
   readonly counts = { moments: 0, returns: 0, lostEarly: 0, expired: 0, forks: 0 };
   readonly #site: Site;
   /** The lives that have reached the archive. */
