@@ -2,28 +2,34 @@
 // same node with the same disk. In production, volumes get lost, restored and mixed up. This
 // layer passes on only the messages for which that assumption holds. Start reading here.
 //
-// The normal life of a node:
+// - A *store* is the data of one node. Its random id is its *incarnation*.
+// - A *run* is one start of a store. A *generation* is a counter in the store, which grows at each
+//   start and every minute. An *older copy*, such as a restored disk, lacks a generation.
+// - An *announcement* reports a node's cluster id, generation and address to a peer. A *reply* is
+//   an announcement that responds to one. A *contact* is a process with its latest announcement.
+// - A *stamp* is a number on every other message, which identifies its sender's generation.
+// - A *fork* is two clusters, or two copies of one store, that could serve the same callers.
+// - A *review* (`#review` below) does the work that is not about a single message. It follows each
+//   relevant event, and each deadline.
 //
-// 1. Announce. The node sends each peer an "announcement" with its cluster id, the version of its
-//    store and its address. It sends another announcement whenever one of them changes.
-// 2. Bootstrap or join. An empty node adopts the cluster id of a leader. If all initial voters are
-//    empty, they hold a first election, and the id of the winner becomes the cluster id.
-// 3. Exchange messages. Each message carries a "stamp", a number that links it to an announcement.
-//    The receiver admits the message only if it has checked that announcement (`takeAdmitted`
-//    below).
-// 4. Leave. The node announces its departure, transfers its leadership, and waits until the
-//    cluster no longer needs its vote.
+// The rules, in the order of a node's life:
 //
-// Work that is not about a single message happens in a "review" (`#review` below). A review runs
-// after each relevant event, and at deadlines.
+// 1. A node finds its peers through its options, its log, DNS or a broker. It keeps an address for
+//    as long as the peer replies there (peers/route.ts).
+// 2. It announces itself to each peer, and again after each change (announcements/exchange.ts).
+// 3. An empty node adopts the id of an existing cluster. Only if all initial voters are empty do
+//    they bootstrap a new one. A store with data never changes that id (bootstrap/bootstrap.ts).
+// 4. A message is admitted only if its stamp belongs to an accepted announcement. After the first
+//    election, the sender must have the same cluster id (announcements/admission.ts).
+// 5. A node stops if a peer has seen a generation that its store lacks (identity/store-history.ts),
+//    or if a leader would delete its committed entries (identity/lost-writes.ts).
+// 6. A new run of a peer may be a copy, so it counts only once it replies (identity/run-claims.ts).
+// 7. A node that may be on the wrong side of a fork rejects writes (suspension/suspension.ts).
+// 8. With the option `voters`, the leader adds, promotes and removes members (changes/policy.ts).
+// 9. A leaving node transfers its leadership. With `voters`, it also waits until the cluster no
+//    longer needs its vote (changes/departure.ts).
 //
-//   announcements/  the exchange of announcements, and the admission of messages
-//   identity/       the cluster id, the history of the store, and the detection of older copies
-//   bootstrap/      the rules by which empty nodes bootstrap a cluster or join one
-//   suspension/     the suspension of a node that meets a copy of itself, or a second cluster
-//   peers/          the addresses of peers, and their discovery through DNS
-//   changes/        adding, promoting and removing members; readiness and departure
-//   conditions/     the reports for operators
+// If a rule makes a node wait, conditions/conditions.ts reports the cause and the remedy.
 
 import type {
   PeerCallRequest,
@@ -53,13 +59,12 @@ import { Identity, type IdentityOptions } from "./identity/identity.ts";
 import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./identity/lost-writes.ts";
 import { MetadataStore, type Metadata } from "./identity/metadata.ts";
 import { currentRun, stampOf } from "./identity/store-history.ts";
-import { isPromise, RunClaims } from "./identity/run-claims.ts";
-import { peerAddressIn } from "./peers/addresses.ts";
+import { makesPromise, RunClaims } from "./identity/run-claims.ts";
 import { Deployment, type DeploymentOptions } from "./peers/deployment.ts";
 import type { DiscoveryMode } from "./peers/peer-discovery.ts";
 import { PeerRegistry } from "./peers/peer-registry.ts";
 
-export type MembersOptions = IdentityOptions & {
+type Options = IdentityOptions & {
   /** The metadata, including the run that this start added. Already on disk. */
   readonly metadata: Metadata;
   readonly deployment: DeploymentOptions;
@@ -69,16 +74,11 @@ export type MembersOptions = IdentityOptions & {
 /** A message for the core, or for the calls between nodes. */
 export type Admitted = RaftMessage | PeerCallRequest | PeerCallResponse;
 
-/**
- * The time between two reviews while there is no leader, a condition lasts, or an address in the
- * log is outdated.
- */
-const UNSETTLED_REVIEW_MS = 250;
+/** The time between two reviews while something can change without an event. */
+const POLL_MS = 250;
 const FORK_CODES = ["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"];
 
-/**
- * The membership of one node. The driver calls `takeAdmitted`, `tick` and `perform` in each turn.
- */
+/** The driver calls `takeAdmitted`, `tick` and `perform` in each turn. */
 export class Members {
   readonly #loop: Loop;
   readonly #metadataStore: MetadataStore;
@@ -99,18 +99,17 @@ export class Members {
   #admitted: Admitted[] = [];
   /** The highest term that this node has sent, or has loaded from its store. */
   #sentTerm: number;
-  /** True once this process has admitted a message. */
-  #hasTakenPart = false;
+  #hasAdmittedMessage = false;
   /** See `Announcement.hasPromised`. */
   #hasPromised = false;
   #leaderlessSinceMs: number | undefined;
   #reviewAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(loop: Loop, options: MembersOptions) {
+  constructor(loop: Loop, options: Options) {
     const { raft } = loop;
     const { metadata, voters } = options;
     const metadataStore = new MetadataStore(loop, metadata);
-    const peers = new PeerRegistry(loop, peerAddressIn);
+    const peers = new PeerRegistry(loop);
     const onChange = () => this.#reviewSoon();
     const deployment = new Deployment({ loop, options: options.deployment, peers, onChange });
     const contacts = new Contacts((id) => peers.isMember(id));
@@ -141,9 +140,9 @@ export class Members {
       incarnation: options.incarnation,
       random: options.random,
       metadataStore,
-      hasPeers: deployment.peerDiscovery !== undefined,
+      usesDiscovery: deployment.peerDiscovery !== undefined,
       sentTerm: () => this.#sentTerm,
-      hasTakenPart: () => this.#hasTakenPart,
+      hasAdmittedMessage: () => this.#hasAdmittedMessage,
       hasPromised: () => this.#hasPromised,
       runClaims: this.#runClaims,
       suspension: this.#suspension,
@@ -151,10 +150,7 @@ export class Members {
     loop.raft.allowBootstrap(false);
   }
 
-  /**
-   * The id of this node's cluster. It is undefined while the store is empty, and then never
-   * changes.
-   */
+  /** The id of this node's cluster. Undefined while the store is empty, and constant afterwards. */
   get clusterId(): string | undefined {
     return this.#identity.hasData ? this.#identity.clusterId : undefined;
   }
@@ -171,7 +167,6 @@ export class Members {
     return this.#metadataStore.durable.descent;
   }
 
-  /** The current conditions of this node's membership. */
   get conditions(): readonly Condition[] {
     return this.#conditions.conditions;
   }
@@ -219,7 +214,7 @@ export class Members {
   /** Sends a message with the stamp of this node. */
   send(message: Admitted): void {
     this.#sentTerm = Math.max(this.#sentTerm, message.term);
-    this.#hasPromised ||= isPromise(message);
+    this.#hasPromised ||= makesPromise(message);
     const stamp = stampOf(this.#metadataStore.durable.history);
     this.#loop.transport.send({ ...message, stamp });
   }
@@ -313,7 +308,7 @@ export class Members {
     throw lostEntries(leaderId, this.#loop.raft.status());
   }
 
-  /** Announces a step of the departure. Resolves when it is complete, or when the node stops. */
+  /** Announces a step of the departure. Resolves when that step ends, or the node stops. */
   leave(step: Leaving, nowMs: number): Promise<void> {
     const complete = this.#departure.begin(step, nowMs);
     // Send the announcement now. A node that does not have to wait stops before its next turn.
@@ -376,10 +371,10 @@ export class Members {
       if (message.type === "snapshotRequest") this.#identity.onSnapshotChunk(nowMs);
       // The sender may be a leader that this node's log does not contain yet.
       if (!this.#peers.isMember(message.from)) this.#peers.keep(message.from, nowMs);
-      this.#hasTakenPart = true;
+      this.#hasAdmittedMessage = true;
       this.#admitted.push(message);
     } else if (admission !== "needsDisk") {
-      // An announcement requests the sender's announcement, or tells the sender why it is rejected.
+      // The sender replies with its own announcement, or reads in this one why it is rejected.
       this.#peers.keep(message.from, nowMs)?.announcementTimer.sendSoon(nowMs);
       this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#announcements.nextDeadline());
     }
@@ -407,20 +402,20 @@ export class Members {
     identity.review(nowMs);
     this.#suspension.review(nowMs);
     raft.reportInitialVoters(identity.initialVotersByMember());
-    const isSearching = this.#searchWithoutLeader(nowMs);
+    const isLeaderless = this.#announceWithoutLeader(nowMs);
     const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
-    const hasPassingConditions = this.#conditions.review(nowMs, { leaderlessMs });
+    const canConditionsChange = this.#conditions.review(nowMs, { leaderlessMs });
     this.#peers.expire(nowMs);
     this.#announcements.send(nowMs);
-    const isMoving = this.#proposeAddressChanges();
-    const isUnsettled =
-      isSearching || hasPassingConditions || isMoving || this.#suspension.isUnsettled;
+    const hasAddressChanges = this.#proposeAddressChanges();
+    const needsPolling =
+      isLeaderless || canConditionsChange || hasAddressChanges || this.#suspension.needsPolling;
     // The steps above may have requested another review.
     const requestedAtMs = this.#reviewAtMs;
     const discoveryAtMs = this.#deployment.peerDiscovery?.review(nowMs, this.#discoveryMode());
     this.#reviewAtMs = Math.min(
       requestedAtMs,
-      isUnsettled ? nowMs + UNSETTLED_REVIEW_MS : Number.POSITIVE_INFINITY,
+      needsPolling ? nowMs + POLL_MS : Number.POSITIVE_INFINITY,
       discoveryAtMs ?? Number.POSITIVE_INFINITY,
       identity.nextDeadline(nowMs),
       this.#peers.nextDeadline(),
@@ -435,7 +430,7 @@ export class Members {
    * The peers of a node with data may have lost their disks. They must learn that data exists
    * before they bootstrap a new cluster. An empty node needs recent replies to decide what to do.
    */
-  #searchWithoutLeader(nowMs: number): boolean {
+  #announceWithoutLeader(nowMs: number): boolean {
     const { hasData } = this.#identity;
     const hasLeader = hasData && this.#loop.raft.status().leaderId !== undefined;
     this.#leaderlessSinceMs = hasLeader ? undefined : (this.#leaderlessSinceMs ?? nowMs);
@@ -450,7 +445,9 @@ export class Members {
   #discoveryMode(): DiscoveryMode {
     const mayBeForked = this.conditions.some(({ code }) => FORK_CODES.includes(code));
     if (this.#leaderlessSinceMs !== undefined || mayBeForked) return "searching";
-    return this.#loop.raft.isLeader && this.#identity.mayBootstrapThroughDns ? "guarding" : "idle";
+    return this.#loop.raft.isLeader && this.#identity.mayBootstrapThroughDns
+      ? "preventingBootstrap"
+      : "idle";
   }
 
   /**

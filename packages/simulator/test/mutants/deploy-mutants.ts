@@ -11,7 +11,9 @@ const inPolicy = (find: string, replace: string) =>
 const mistakes: readonly Mutant[] = [
   {
     name: "bootstraps a cluster although some addresses do not respond",
-    edits: [inRaft("members/peers/peer-discovery.ts", "gap: this.#gap(),", "gap: undefined,")],
+    edits: [
+      inRaft("members/peers/peer-discovery.ts", "problem: this.#problem(),", "problem: undefined,"),
+    ],
     deploys: { steps: ["partition"], voters: 3 },
   },
   {
@@ -48,8 +50,8 @@ const mistakes: readonly Mutant[] = [
     edits: [
       inRaft(
         "members/bootstrap/initial-voters.ts",
-        "FIRST_START_MS = 20_000",
-        "FIRST_START_MS = 1e12",
+        "FIRST_ELECTION_MS = 20_000",
+        "FIRST_ELECTION_MS = 1e12",
       ),
     ],
     deploys: { steps: [], voters: 3 },
@@ -91,9 +93,9 @@ const mistakes: readonly Mutant[] = [
     name: "demotes a voter that has no replacement",
     edits: [
       inPolicy(
-        "const demoted = ranking.slice(seats).filter(({ isVoter }) => isVoter);",
+        "const demoted = ranking.slice(votes).filter(({ isVoter }) => isVoter);",
         "const demoted = ranking.filter((each, at) => " +
-          "each.isVoter && (at >= seats || unfit.includes(each)));",
+          "each.isVoter && (at >= votes || leavingOrSilent.includes(each)));",
       ),
     ],
     deploys: { steps: ["restartAll"], voters: 3 },

@@ -1,8 +1,8 @@
 // Decides whether a message from another process may reach this node's core or its calls.
 //
-// The stamp of each message links it to an announcement, and that announcement decides. The
-// decision does not depend on connections. So it works for every transport, and for a machine that
-// is set back while its connections stay open.
+// The decision depends on the announcement that has the stamp of the message, and not on
+// connections. So it works for every transport, and for a virtual machine that is set back to an
+// earlier state while its connections stay open.
 
 import type { Message } from "@quorate/contracts";
 import { areSameInitialVoters } from "../bootstrap/bootstrap.ts";
@@ -52,7 +52,8 @@ export function admissionOf(
   // A removed node must not disrupt elections (thesis 4.2.3). But a node with a later
   // configuration may be a new member that this node's log does not contain yet (thesis 4.1).
   const mayBeMember =
-    peers.isMember(sender.nodeId) || sender.announcement.configurationIndex > peers.committedIndex;
+    peers.isMember(sender.nodeId) ||
+    sender.announcement.configurationIndex > peers.oldestConfigurationIndex;
   if (!mayBeMember) return "reject";
   // The sender's current run must be on this node's disk first. Then this node can detect any older
   // copy of the sender's store, even after its own crash.
@@ -61,9 +62,7 @@ export function admissionOf(
   return metadataStore.latest === metadataStore.durable ? "needsAnnouncement" : "needsDisk";
 }
 
-/**
- * True for a vote between initial voters. They have no common cluster id until one of them has won.
- */
+/** True for a vote between initial voters, which have no common cluster id until one has won. */
 function isOfFirstElection(
   message: Message,
   { announcement }: Contact,
@@ -72,6 +71,6 @@ function isOfFirstElection(
   if (identity.stage !== "bootstrap" || announcement.stage !== "bootstrap") return false;
   return (
     voteMessages.has(message.type) &&
-    areSameInitialVoters(initialVotersOf(announcement), identity.listed)
+    areSameInitialVoters(initialVotersOf(announcement), identity.listedVoters)
   );
 }

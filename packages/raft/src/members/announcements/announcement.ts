@@ -27,10 +27,10 @@ export type Stage = "bootstrap" | "waiting" | "member";
  */
 export type Leaving = "drain" | "cluster";
 
-/** The facts that a node reports to all peers. It sends new announcements when they change. */
+/** The part of an announcement that is equal for all peers. Each change is announced at once. */
 export type Introduction = {
   readonly clusterId: string;
-  /** It changes only together with `clusterId`. */
+  /** The origin of a restored cluster. It changes only together with `clusterId`. */
   readonly descent?: Descent | undefined;
   readonly stage: Stage;
   readonly history: StoreHistory;
@@ -67,9 +67,9 @@ export type Announcement = Introduction & {
   readonly mayHaveCommitted: boolean;
   /** True if the sender is stopping because its store is an older copy. */
   readonly isOlderCopy: boolean;
-  /** True if the sending process has voted, or has acknowledged entries. */
+  /** True if the sending process has voted, has led, or has acknowledged entries or a snapshot. */
   readonly hasPromised: boolean;
-  /** The mark of a generation of the receiver's store that another process claims to continue. */
+  /** Set while a new run claims the receiver's store. See rule 2 of identity/run-claims.ts. */
   readonly contestedMark?: number | undefined;
   /** The other nodes, with the peer addresses that the sender uses. */
   readonly routes: readonly { readonly id: NodeId; readonly address: string }[];
@@ -169,7 +169,7 @@ export function isSameList<Id>(
  * Encodes an announcement, and shortens its lists until it has at most `maxBytes`. The transport
  * would drop a larger announcement, and the receiver would then admit no message of this node.
  *
- * Routes go first, because they are only hints. The latest known store always stays.
+ * Routes are dropped first, because they are only hints. The last element of `known` always stays.
  */
 export function encodeAnnouncement(announcement: Announcement, maxBytes: number): Uint8Array {
   const data = encodeJson(announcement);

@@ -8,7 +8,7 @@ import type { NodeId } from "@quorate/core";
 import { currentRun, stampOf } from "../identity/store-history.ts";
 import type { Announcement } from "./announcement.ts";
 
-/** Another process. Times are those of this node's monotonic clock. */
+/** Another process, with its latest announcement. Times are from this node's monotonic clock. */
 export type Contact = {
   readonly nodeId: NodeId;
   readonly incarnation: string;
@@ -46,10 +46,7 @@ export class Contacts {
     this.#isMember = isMember;
   }
 
-  /**
-   * Records an announcement and returns its contact. Returns undefined if a later announcement has
-   * overtaken it.
-   */
+  /** Returns the updated contact, or undefined if a later announcement has arrived first. */
   record(
     { nodeId, incarnation, announcement, isReply }: ReceivedAnnouncement,
     nowMs: number,

@@ -13,7 +13,7 @@ import { isOfOtherCluster } from "../conditions/other-clusters.ts";
 import type { Suspension } from "../suspension/suspension.ts";
 import type { Identity } from "../identity/identity.ts";
 import { findKnownStore, type MetadataStore, withKnownStore } from "../identity/metadata.ts";
-import { continues, currentRun, versionOf } from "../identity/store-history.ts";
+import { containsVersion, currentRun, versionOf } from "../identity/store-history.ts";
 import type { RunClaims } from "../identity/run-claims.ts";
 import type { Peer, PeerRegistry } from "../peers/peer-registry.ts";
 import {
@@ -39,22 +39,19 @@ type Dependencies = {
   readonly runClaims: RunClaims;
   readonly suspension: Suspension;
   readonly peers: PeerRegistry;
-  /** True with the option `peers`. Nodes then also report the nodes that are not members. */
-  readonly hasPeers: boolean;
+  /** True with `peers` or a broker. Announcements then also have the addresses of non-members. */
+  readonly usesDiscovery: boolean;
   readonly changes: AutomaticChanges;
   /** Returns the highest term that the core has sent. The current term may not be durable yet. */
   readonly sentTerm: () => number;
-  /** Returns true if this process has admitted a message. */
-  readonly hasTakenPart: () => boolean;
+  readonly hasAdmittedMessage: () => boolean;
   /** See `Announcement.hasPromised`. */
   readonly hasPromised: () => boolean;
 };
 
 export class AnnouncementExchange {
   readonly #dependencies: Dependencies;
-  /**
-   * Random, so that a reply to an earlier process of this node is not taken for a current reply.
-   */
+  /** Random, so that a reply to an earlier run of this node does not count for this run. */
   readonly #firstSequence: number;
   #nextSequence: number;
   /** For each peer that wants a reply, the sequence number of its latest announcement. */
@@ -98,16 +95,19 @@ export class AnnouncementExchange {
       return;
     }
     identity.onContest(announcement.contestedMark);
-    // The sender is checked first. A copy knows of other copies, and must not stop their originals.
+    // Check the sender first. If it is a copy, it may name a version from a copy of this store, and
+    // this node would stop although it is the original.
     if (!this.#checkSender(peer, received, nowMs)) return;
-    if (!this.#namesForgottenVersion(announcement)) this.#onPeer(peer, received, nowMs);
-    else if (isReply) this.#stopAsOlderCopy(message, nowMs);
-    // Any process can send an announcement. Only a reply comes from the peer that this node has
-    // asked.
-    else peer.announcementTimer.sendSoon(nowMs);
+    if (!this.#namesForgottenVersion(announcement)) {
+      this.#onAccepted(peer, received, nowMs);
+      return;
+    }
+    // Any process can send an announcement, so stop only if the peer confirms it in a reply.
+    if (isReply) this.#stopAsOlderCopy(message, nowMs);
+    peer.announcementTimer.sendSoon(nowMs);
   }
 
-  /** Tells all peers that this node stops, because its store lacks what it had promised. */
+  /** Reports to all peers that this node stops, because its store is an older copy. */
   announceOlderCopy(nowMs: number): void {
     const { identity, peers } = this.#dependencies;
     this.#isOlderCopy = true;
@@ -119,11 +119,11 @@ export class AnnouncementExchange {
     const { identity, peers, changes, suspension } = this.#dependencies;
     if (suspension.isMuted) return;
     const introduction = { ...identity.introduction(), ...changes.introduction() };
-    const hasNews =
+    const hasChanged =
       this.#announced === undefined || !isSameIntroduction(introduction, this.#announced);
     this.#announced = introduction;
     for (const { announcementTimer, route } of peers.all()) {
-      if (hasNews) announcementTimer.sendNow(nowMs);
+      if (hasChanged) announcementTimer.sendNow(nowMs);
       if (announcementTimer.waitingSinceMs !== undefined) {
         route.onSilence(announcementTimer.waitingSinceMs, nowMs);
       }
@@ -161,14 +161,14 @@ export class AnnouncementExchange {
   #namesForgottenVersion({ known }: Announcement): boolean {
     const { incarnation, metadataStore } = this.#dependencies;
     const version = known.find((each) => each.incarnation === incarnation);
-    return version !== undefined && !continues(metadataStore.latest.history, version);
+    return version !== undefined && !containsVersion(metadataStore.latest.history, version);
   }
 
   #stopAsOlderCopy({ from: peer, term }: Received, nowMs: number): never {
-    const { loop, metadataStore, hasTakenPart } = this.#dependencies;
+    const { loop, metadataStore, hasAdmittedMessage } = this.#dependencies;
     // A term above the sender's means that this copy may have helped to elect a leader, perhaps
     // before its last restart.
-    const writesMayBeLost = hasTakenPart() || loop.raft.status().term > term;
+    const writesMayBeLost = hasAdmittedMessage() || loop.raft.status().term > term;
     const rejection = { nodeId: loop.raft.options.id, peer, writesMayBeLost };
     // Store the rejection. A supervisor will restart this node, and the peer that has detected the
     // copy may be down by then. Closing the storage waits for this write.
@@ -178,9 +178,9 @@ export class AnnouncementExchange {
   }
 
   /**
-   * Returns true if the sender speaks for its store. Otherwise its announcement is not recorded, so
-   * no message with its stamp is admitted. The next announcement names the known generation, which
-   * stops an older copy.
+   * Returns true if identity/run-claims.ts accepts the sender. Otherwise its announcement is not
+   * recorded, so no message with its stamp is admitted. This node's next announcement names the
+   * version that it has stored for the sender, which stops an older copy.
    */
   #checkSender(peer: Peer, received: ReceivedAnnouncement, nowMs: number): boolean {
     const { loop, duplicates, runClaims } = this.#dependencies;
@@ -192,13 +192,13 @@ export class AnnouncementExchange {
     }
     duplicates.onAnnouncement(nodeId, currentRun(announcement.history), nowMs);
     this.#learnAddress(peer, received, nowMs);
-    const verdict = runClaims.judge(received, nowMs);
-    if (verdict === "contested") peer.announcementTimer.sendNow(nowMs);
-    if (verdict === "rejected") peer.announcementTimer.sendSoon(nowMs);
-    return verdict === "accepted";
+    const status = runClaims.check(received, nowMs);
+    if (status === "contested") peer.announcementTimer.sendNow(nowMs);
+    if (status === "rejected") peer.announcementTimer.sendSoon(nowMs);
+    return status === "accepted";
   }
 
-  #onPeer(peer: Peer, received: ReceivedAnnouncement, nowMs: number): void {
+  #onAccepted(peer: Peer, received: ReceivedAnnouncement, nowMs: number): void {
     const { loop, identity, metadataStore, contacts } = this.#dependencies;
     const { nodeId, incarnation, announcement } = received;
     const { history, initialVoters } = announcement;
@@ -217,10 +217,10 @@ export class AnnouncementExchange {
     const needsReply = identity.hasData ? !hasReplied : nowMs - contact.repliedAtMs >= RETRY_MS;
     if (needsReply) peer.announcementTimer.sendSoon(nowMs);
     const store = { nodeId, ...versionOf(incarnation, history), initialVoters };
-    // The first run that is stored must have replied too, or a copy could come before its original.
+    // Store a peer's first version only after a reply, or a copy could displace its original.
     const isVerified = hasReplied || findKnownStore(metadataStore.latest, received) !== undefined;
     if (isVerified) metadataStore.change(withKnownStore(metadataStore.latest, store));
-    if (announcement.stage === "member" || this.#dependencies.hasPeers) {
+    if (announcement.stage === "member" || this.#dependencies.usesDiscovery) {
       this.#learnMembers(announcement, nowMs);
     }
   }
@@ -245,10 +245,10 @@ export class AnnouncementExchange {
     { configurationIndex, routes, excludedAtIndex }: Announcement,
     nowMs: number,
   ): void {
-    const { loop, identity, peers, hasPeers } = this.#dependencies;
+    const { loop, identity, peers, usesDiscovery } = this.#dependencies;
     if (excludedAtIndex !== undefined) loop.raft.reportRemoval(excludedAtIndex);
     const isNewer = configurationIndex > loop.raft.latestConfiguration.index;
-    const addsNodes = isNewer || (hasPeers && !identity.hasData);
+    const addsNodes = isNewer || (usesDiscovery && !identity.hasData);
     for (const { id, address } of routes) {
       const peer = addsNodes ? peers.keep(id, nowMs) : peers.get(id);
       peer?.route.learn("reported", address);
@@ -275,7 +275,7 @@ export class AnnouncementExchange {
       routes: this.#routesFor(to, nowMs),
       known: this.#storesOf(to),
       recordedIncarnation: incarnationOf(raft.latestConfiguration.configuration, to),
-      excludedAtIndex: peers.isMember(to) ? undefined : peers.committedIndex,
+      excludedAtIndex: peers.isMember(to) ? undefined : peers.oldestConfigurationIndex,
       released: changes.released(to, nowMs),
     };
     if (announcement.wantsReply) announcementTimer.onSent(announcement.sequence, nowMs);
@@ -289,11 +289,11 @@ export class AnnouncementExchange {
   }
 
   #routesFor(receiver: NodeId, nowMs: number): Announcement["routes"] {
-    const { peers, hasPeers } = this.#dependencies;
+    const { peers, usesDiscovery } = this.#dependencies;
     const routes: Announcement["routes"][number][] = [];
     for (const { id, route } of peers.all()) {
       const { address } = route;
-      const isReported = peers.isMember(id) || (hasPeers && peers.isReplying(id, nowMs));
+      const isReported = peers.isMember(id) || (usesDiscovery && peers.isReplying(id, nowMs));
       if (id !== receiver && isReported && address) routes.push({ id, address });
     }
     return routes.slice(0, MAX_LISTED);

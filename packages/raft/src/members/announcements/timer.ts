@@ -10,7 +10,7 @@ const MIN_PAUSE_MS = 100;
  * True if a process whose last announcement arrived at `announcementAtMs` counts as running.
  *
  * The nodes for which this matters send an announcement every {@link RETRY_MS}: empty nodes, nodes
- * of other clusters, and duplicates. A few of those announcements may be lost.
+ * of other clusters, and second processes with one id. A few of those announcements may be lost.
  */
 export function isRecent(announcementAtMs: number, nowMs: number): boolean {
   return nowMs - announcementAtMs < 5 * RETRY_MS;
@@ -38,19 +38,13 @@ export class AnnouncementTimer {
     return this.#dueAtMs;
   }
 
-  /**
-   * Makes an announcement due at once, because it has news. Replies to earlier announcements no
-   * longer count.
-   */
+  /** Makes an announcement due at once. Replies to earlier announcements no longer end the wait. */
   sendNow(nowMs: number): void {
     this.#firstSequence = undefined;
     this.#schedule(nowMs, nowMs);
   }
 
-  /**
-   * Makes an announcement due after a short pause. Many calls within that pause cause one
-   * announcement.
-   */
+  /** Makes an announcement due after a short pause. All calls during the pause share it. */
   sendSoon(nowMs: number): void {
     this.#schedule(this.#sentAtMs + MIN_PAUSE_MS, nowMs);
   }

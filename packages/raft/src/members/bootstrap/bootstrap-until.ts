@@ -6,10 +6,7 @@
 
 import { schema } from "@quorate/contracts/adapter-kit";
 
-/**
- * Bootstrapping is permitted only for this long before `bootstrapUntil`, so a distant date permits
- * nothing.
- */
+/** The permission begins this long before `bootstrapUntil`, so a distant date permits nothing. */
 const PERMISSION_MS = 24 * 60 * 60 * 1000;
 const SUGGESTED_MS = 2 * 60 * 60 * 1000;
 

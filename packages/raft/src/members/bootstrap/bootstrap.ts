@@ -1,13 +1,13 @@
 // The rules by which an empty store gets its cluster id. They are pure functions, which
 // identity/identity.ts applies.
 //
-// Every empty store draws a random id. If all initial voters are empty, they hold the first
+// Every empty store generates a random id. If all initial voters are empty, they hold the first
 // election, and the id of the winner becomes the id of the cluster. Every other empty store adopts
 // the id from a node that has data. A store with data never changes its id, so the logs of two
 // clusters never mix.
 //
-// An empty store has promised nothing but its votes, and it keeps them. It can therefore change its
-// id as often as needed, and an interrupted first start leaves nothing to clean up.
+// An empty store has only its term and its vote, and keeps both when its id changes. So it can
+// change its id as often as needed, and an interrupted first start leaves nothing to clean up.
 
 import type { NodeId } from "@quorate/core";
 import type { Contact } from "../announcements/contacts.ts";
@@ -21,13 +21,11 @@ import {
   waitReasonOfDiscovery,
 } from "./initial-voters.ts";
 
-/**
- * The input of the rules: the state of an empty node, and the announcements that it has received.
- */
+/** The input of the rules: the state of an empty node, and the announcements of its peers. */
 export type EmptyNode = {
   readonly id: NodeId;
   readonly incarnation: string;
-  /** The voters that the node's options list. With `peers`, its choice: see initial-voters.ts. */
+  /** The voters in the option `members`. With `peers`, the voters that initial-voters.ts chose. */
   readonly initialVoters: readonly NodeId[];
   /** Undefined without `peers`. */
   readonly discovered: DiscoveredNodes | undefined;
@@ -38,10 +36,10 @@ export type EmptyNode = {
   /** The most recent contact of each node id. */
   readonly contacts: readonly Contact[];
   /**
-   * A node with committed data that this process has met at any time. If that node returns empty,
-   * its volume may only be missing.
+   * A peer that has reported committed data at any time during this run. If that peer restarts
+   * empty, its data may still exist on a volume that is not mounted.
    */
-  readonly metHolder: Contact | undefined;
+  readonly peerThatHadData: Contact | undefined;
   readonly startedAtMs: number;
   readonly nowMs: number;
 };
@@ -57,7 +55,7 @@ export type WaitReason =
   | DiscoveryWaitReason
   | ArchiveWaitReason
   | { readonly type: "twoClusters"; readonly leaders: readonly Contact[] }
-  | { readonly type: "dataExists"; readonly holder: Contact }
+  | { readonly type: "dataExists"; readonly contact: Contact }
   | { readonly type: "notAdded" }
   | { readonly type: "notAnInitialVoter" }
   | { readonly type: "notPermitted" }
@@ -77,24 +75,23 @@ const WAIT_FOR_INITIAL_VOTERS_MS = 1000;
 
 /** Returns the id that an empty store must adopt now, if there is one. */
 export function clusterIdToAdopt(node: EmptyNode): string | undefined {
-  // A cluster that records this store has had its vote in the first election, or has readmitted it.
-  // That cluster may need this vote to elect a leader, so this store must not wait for a leader.
-  const recording = sourcesOf(node).filter(
+  // A configuration has this incarnation if this store voted in its first election, or was
+  // readmitted. That cluster may need this vote to elect a leader, so do not wait for a leader.
+  const recordingThisStore = replyingPeersWithData(node).filter(
     ({ announcement }) => announcement.recordedIncarnation === node.incarnation,
   );
   // The first leader that replies may belong to another cluster of the same name.
   const hasWaited = haveAllReplied(node) || node.nowMs >= waitEndMs(node);
   const leaders = leadersOf(node);
-  // With `peers`, the other initial voters may have abandoned the recording cluster and
-  // bootstrapped a new one. The vote of this store would then give the abandoned cluster a majority
-  // too.
+  // With `peers`, the other initial voters may have abandoned that cluster and bootstrapped a new
+  // one. The vote of this store would then give the abandoned cluster a majority too.
   const mayBeAbandoned = node.discovered !== undefined && (!hasWaited || leaders.length > 0);
-  if (recording.length > 0 && !mayBeAbandoned) return onlyClusterId(recording);
+  if (recordingThisStore.length > 0 && !mayBeAbandoned) return onlyClusterId(recordingThisStore);
   return hasWaited ? onlyClusterId(leaders) : undefined;
 }
 
 /** True if the leader whose id this store adopts has reported that this node is not a member. */
-export function isLeftOut(node: EmptyNode): boolean {
+export function isNotAdded(node: EmptyNode): boolean {
   const adopted = clusterIdToAdopt(node);
   return leadersOf(node).some(
     ({ announcement }) =>
@@ -107,11 +104,9 @@ export function waitEndMs({ startedAtMs }: Pick<EmptyNode, "startedAtMs">): numb
   return startedAtMs + WAIT_FOR_INITIAL_VOTERS_MS;
 }
 
-/**
- * True if the cluster of an adopted id is lost: all initial voters have replied, and none has data.
- */
+/** True if the adopted id is of a lost cluster: all initial voters reply, and none has data. */
 export function isClusterGone(node: EmptyNode): boolean {
-  return holdersOf(node).length === 0 && haveAllReplied(node);
+  return peersWithData(node).length === 0 && haveAllReplied(node);
 }
 
 /** Returns why this node must not even vote in a first election. */
@@ -119,10 +114,9 @@ export function ownWaitReason(node: EmptyNode): WaitReason | undefined {
   const leaders = leadersOf(node);
   const hasTwoLeaders = leaders.length > 1 && onlyClusterId(leaders) === undefined;
   if (hasTwoLeaders) return { type: "twoClusters", leaders };
-  // A node with data blocks bootstrapping even if it no longer replies, because its data still
-  // exists.
-  const holder = holdersOf(node)[0] ?? node.metHolder;
-  if (holder !== undefined) return { type: "dataExists", holder };
+  // A peer with data blocks bootstrapping even if it no longer replies: its data still exists.
+  const contact = peersWithData(node)[0] ?? node.peerThatHadData;
+  if (contact !== undefined) return { type: "dataExists", contact };
   if (node.discovered !== undefined) return waitReasonWithPeers(node, node.discovered);
   if (!node.initialVoters.includes(node.id)) return { type: "notAnInitialVoter" };
   return waitReasonOfPermission(node);
@@ -130,14 +124,14 @@ export function ownWaitReason(node: EmptyNode): WaitReason | undefined {
 
 /** Returns the initial voters that a node with `peers` should change to, if there are any. */
 export function newInitialVoters(node: EmptyNode): readonly NodeId[] | undefined {
-  if (node.discovered === undefined || holdersOf(node).length > 0) return undefined;
+  if (node.discovered === undefined || peersWithData(node).length > 0) return undefined;
   return chooseInitialVoters(node.discovered);
 }
 
 function waitReasonWithPeers(node: EmptyNode, discovered: DiscoveredNodes): WaitReason | undefined {
-  // Report a gap first. The missing node may have data, and the advice to set `bootstrapUntil`
-  // would then be dangerous.
-  if (discovered.gap !== undefined) return { type: "gap", gap: discovered.gap };
+  // Report an incomplete discovery first. The missing node may have data, and the advice to set
+  // `bootstrapUntil` would then be dangerous.
+  if (discovered.problem !== undefined) return { type: "discovery", problem: discovered.problem };
   const reason = waitReasonOfPermission(node) ?? waitReasonOfDiscovery(discovered);
   if (reason !== undefined) return reason;
   return isSameList(chooseInitialVoters(discovered), node.initialVoters)
@@ -157,7 +151,7 @@ export function waitReasonOfInitialVoters(node: EmptyNode): WaitReason | undefin
     const { nodeId: peer, announcement } = contact;
     // With `peers`, every node counts. A node that is not an initial voter in this node's
     // choice may be an initial voter in the choice of another node.
-    const isOtherNode = node.discovered !== undefined && isCurrent(contact, node);
+    const isOtherNode = node.discovered !== undefined && hasRecentReply(contact, node);
     if (!node.initialVoters.includes(peer) && !isOtherNode) continue;
     if (announcement.stage !== "bootstrap") return { type: "peerWaits", peer };
     // With different lists, one initial voter could vote in the first elections of two clusters.
@@ -174,32 +168,30 @@ export function areSameInitialVoters(one: readonly NodeId[], other: readonly Nod
   return one.every((id) => other.includes(id)) && other.every((id) => one.includes(id));
 }
 
-/** Returns the nodes that have reported data. */
-function holdersOf({ contacts }: EmptyNode): readonly Contact[] {
+function peersWithData({ contacts }: EmptyNode): readonly Contact[] {
   return contacts.filter(({ announcement }) => announcement.stage === "member");
 }
 
-/** Returns the running nodes whose cluster this node could join. */
-function sourcesOf(node: EmptyNode): readonly Contact[] {
-  return holdersOf(node).filter((each) => isCurrent(each, node));
+function replyingPeersWithData(node: EmptyNode): readonly Contact[] {
+  return peersWithData(node).filter((each) => hasRecentReply(each, node));
 }
 
 function leadersOf(node: EmptyNode): readonly Contact[] {
-  return sourcesOf(node).filter(({ announcement }) => announcement.isLeader);
+  return replyingPeersWithData(node).filter(({ announcement }) => announcement.isLeader);
 }
 
 function haveAllReplied(node: EmptyNode): boolean {
-  return node.discovered?.gap === undefined && silentInitialVoters(node).length === 0;
+  return node.discovered?.problem === undefined && silentInitialVoters(node).length === 0;
 }
 
 /** Returns the initial voters without a recent reply. With `peers`, all nodes must reply. */
 export function silentInitialVoters(node: EmptyNode): readonly NodeId[] {
-  const replied = node.contacts.filter((contact) => isCurrent(contact, node));
+  const replied = node.contacts.filter((contact) => hasRecentReply(contact, node));
   const isSilent = (id: NodeId) => id !== node.id && !replied.some(({ nodeId }) => nodeId === id);
   return (node.discovered?.ids ?? node.initialVoters).filter(isSilent);
 }
 
-function isCurrent({ repliedAtMs }: Contact, { nowMs }: EmptyNode): boolean {
+function hasRecentReply({ repliedAtMs }: Contact, { nowMs }: EmptyNode): boolean {
   return isRecent(repliedAtMs, nowMs);
 }
 

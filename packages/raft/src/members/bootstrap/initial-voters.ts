@@ -1,16 +1,15 @@
-// Chooses the initial voters of a cluster whose nodes have random ids. They are the lowest `voters`
-// ids among the nodes that `peers` leads to. Every node announces its choice, and the first
-// election begins only if all choices are equal. So six new nodes bootstrap one cluster, not
-// two.
+// Chooses the initial voters of a cluster whose nodes have random ids. With `voters: 3`, they are
+// the three lowest ids among the discovered nodes. Every node announces its *choice*, and the first
+// election begins only if all choices are equal. So six new nodes bootstrap one cluster, not two.
 //
-// An initial voter that has voted keeps its choice. The election may have a winner that it has not
-// heard of, and an election with other initial voters would then bootstrap a second cluster. If no
-// leader appears for 20 s, an initial voter has probably crashed, and the node chooses again.
+// A node that has voted keeps its choice. The election may have a winner whose messages are late,
+// and an election with other initial voters would then bootstrap a second cluster. If no leader
+// appears for 20 s, an initial voter has probably crashed, and the node chooses again.
 
 import type { NodeId, RaftStatus } from "@quorate/core";
-import type { DiscoveryResult, Gap } from "../peers/peer-discovery.ts";
+import type { DiscoveryProblem, DiscoveryResult } from "../peers/peer-discovery.ts";
 
-/** The nodes that `peers` leads to, and the number of initial voters to choose among them. */
+/** The nodes found through `peers`, and the number of initial voters to choose among them. */
 export type DiscoveredNodes = DiscoveryResult & {
   readonly voters: number;
   readonly usesBroker?: boolean;
@@ -18,7 +17,7 @@ export type DiscoveredNodes = DiscoveryResult & {
 
 /** Why the nodes are not ready to choose initial voters. */
 export type DiscoveryWaitReason =
-  | { readonly type: "gap"; readonly gap: Gap }
+  | { readonly type: "discovery"; readonly problem: DiscoveryProblem }
   | { readonly type: "tooFew"; readonly found: number; readonly voters: number }
   | { readonly type: "dnsChanges" }
   | { readonly type: "hasVoted" };
@@ -28,16 +27,16 @@ export type DiscoveryWaitReason =
  * nodes that have the data.
  */
 export const STABLE_DNS_MS = 5000;
-/** How long the initial voters of an interrupted first start may still complete it. */
-export const FIRST_START_MS = 20_000;
+/** How long an empty node waits for the winner of a first election before it chooses again. */
+export const FIRST_ELECTION_MS = 20_000;
 
 /** Returns undefined unless all nodes have replied and there are at least `voters` of them. */
 export function chooseInitialVoters({
   ids,
-  gap,
+  problem,
   voters,
 }: DiscoveredNodes): readonly NodeId[] | undefined {
-  return gap === undefined && ids.length >= voters ? ids.slice(0, voters) : undefined;
+  return problem === undefined && ids.length >= voters ? ids.slice(0, voters) : undefined;
 }
 
 /** Returns why the nodes that have replied must not bootstrap a cluster yet. */
@@ -64,6 +63,6 @@ export class LatestVote {
 
   /** True while the node must keep its initial voters. */
   isBinding(nowMs: number): boolean {
-    return nowMs - this.#atMs < FIRST_START_MS;
+    return nowMs - this.#atMs < FIRST_ELECTION_MS;
   }
 }

@@ -42,7 +42,7 @@ export class AutomaticChanges {
     this.#readyLearners = new ReadyLearners(node);
   }
 
-  /** The members that list less than a majority of the voters, and so block a change of voters. */
+  /** The members whose options list no majority of the voters, and so block a change of voters. */
   get listingTooFew(): readonly NodeId[] {
     return this.#listingTooFew;
   }
@@ -63,15 +63,13 @@ export class AutomaticChanges {
     return announcement === undefined || (announcement.voters !== undefined && !isConfirmed);
   }
 
-  /** The part of this node's announcements that concerns the policy. */
+  /** The fields of this node's announcements that concern joining and leaving. */
   introduction(): Pick<Introduction, "voters" | "leaving" | "readyRuns"> {
     const { voters } = this.#node;
     return { voters, leaving: this.#departure.leaving, readyRuns: this.#readyLearners.runs };
   }
 
-  /**
-   * Returns the step of a peer's departure if that step is complete. See `Announcement.released`.
-   */
+  /** Returns the step of a peer's departure once the peer need not wait for that step. */
   released(id: NodeId, nowMs: number): Leaving | undefined {
     const { raft, voters } = this.#node;
     const leaving = contactOf(this.#node, id)?.announcement.leaving;
@@ -95,10 +93,7 @@ export class AutomaticChanges {
     this.#dueAtMs = Number.NEGATIVE_INFINITY;
   }
 
-  /**
-   * Proposes the change that is due. Returns true if the announcements or the conditions are
-   * outdated.
-   */
+  /** Proposes the due change. Returns true if `readyRuns` or `listingTooFew` has changed. */
   tick(nowMs: number): boolean {
     if (this.#node.voters === undefined || nowMs < this.#dueAtMs) {
       return false;

@@ -58,9 +58,9 @@ export function clusterView(
   };
   const byLog = status.peers.toSorted((one, other) => other.matchIndex - one.matchIndex);
   const isVoter = configuration.voters.includes(id);
-  const present = { silentMs: 0, lastContactMs: 0, responds: true, isCaughtUp: true };
+  const upToDate = { silentMs: 0, lastContactMs: 0, responds: true, isCaughtUp: true };
   return {
-    leader: { id, isVoter, voters, leaving, ...present },
+    leader: { id, isVoter, voters, leaving, ...upToDate },
     followers: byLog.map(viewOf),
     joiners: joinersOf(node, nowMs),
     contactTimeoutMs,
@@ -68,8 +68,8 @@ export function clusterView(
 }
 
 /**
- * Returns the contact of this cluster that speaks for a node id: the store that the configuration
- * records, or else the latest. A late farewell of an earlier store must not remove its replacement.
+ * Returns the contact with this id in this cluster: the store in the configuration, or else the
+ * latest. A late `leaving` from a node's old disk must not remove that node on its new disk.
  */
 export function contactOf(node: LocalNode, id: NodeId): Contact | undefined {
   const own = node.contacts

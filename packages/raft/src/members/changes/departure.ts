@@ -24,10 +24,8 @@ import { isNeeded } from "./policy.ts";
  * vote. After that, it assumes that no majority is left.
  */
 const TIMEOUTS_WITHOUT_LEADER = 3;
-/**
- * If all transfers have failed and the cluster needs this leader, it tries again after this time.
- */
-const REPEAT_OFFERS_MS = 1000;
+/** The pause after all transfers have failed, if the cluster still needs this leader. */
+const RETRY_TRANSFERS_MS = 1000;
 
 export class Departure {
   readonly #node: LocalNode;
@@ -40,8 +38,8 @@ export class Departure {
    * The term of the last transfer to each voter. A failed transfer pauses the writes, so each voter
    * is normally tried once in a term.
    */
-  readonly #offeredInTerm = new Map<NodeId, number>();
-  #offeredAtMs = Number.NEGATIVE_INFINITY;
+  readonly #transferTerms = new Map<NodeId, number>();
+  #lastTransferAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(node: LocalNode, peers: PeerRegistry) {
     this.#node = node;
@@ -101,7 +99,7 @@ export class Departure {
         isVoter &&
         leaving === undefined &&
         silentMs < contactTimeoutMs &&
-        this.#offeredInTerm.get(id) !== term,
+        this.#transferTerms.get(id) !== term,
     );
     const isChanging = raft.configurationsInUse.length > 1 || "outgoing" in status.configuration;
     if (voters !== undefined && isChanging) {
@@ -111,8 +109,8 @@ export class Departure {
       const mustStay = voters !== undefined && isNeeded(view.leader, view);
       // Try all voters again. Otherwise one lost message would end a cluster that has no majority
       // without this node.
-      if (mustStay && nowMs - this.#offeredAtMs >= REPEAT_OFFERS_MS) {
-        this.#offeredInTerm.clear();
+      if (mustStay && nowMs - this.#lastTransferAtMs >= RETRY_TRANSFERS_MS) {
+        this.#transferTerms.clear();
       }
       return mustStay;
     }
@@ -121,8 +119,8 @@ export class Departure {
     const caughtUp = candidates.filter(({ isCaughtUp }) => isCaughtUp).map(({ id }) => id);
     const nextLeader = status.configuration.voters.findLast((id) => caughtUp.includes(id));
     if (nextLeader !== undefined) {
-      this.#offeredInTerm.set(nextLeader, term);
-      this.#offeredAtMs = nowMs;
+      this.#transferTerms.set(nextLeader, term);
+      this.#lastTransferAtMs = nowMs;
       raft.transferLeadership(nextLeader, nowMs);
     }
     return true;
@@ -133,7 +131,7 @@ export class Departure {
     const { leaderId, lastIndex, commitIndex, contactTimeoutMs, electionBackoffMs } = status;
     const isMember = lastIndex > 0 && !status.isRemoved;
     const needsRelease = this.#node.voters !== undefined && isMember;
-    // A former leader waits for the first commit of the new leader, which responds to its callers.
+    // A former leader waits for the new leader's first commit, which decides its open proposals.
     const awaitsCommit = this.#ledUntilIndex !== undefined && commitIndex <= this.#ledUntilIndex;
     if (leaderId === undefined) {
       const timeoutMs = TIMEOUTS_WITHOUT_LEADER * (contactTimeoutMs + electionBackoffMs);

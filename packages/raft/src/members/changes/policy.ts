@@ -18,7 +18,7 @@ export type MemberView = {
   readonly silentMs: number;
   /** The time since the member's last response, including the pauses between idle heartbeats. */
   readonly lastContactMs: number;
-  /** True if the member has responded to this leader, and no response is overdue. */
+  /** True if the member has acknowledged entries, and `silentMs` is below `contactTimeoutMs`. */
   readonly responds: boolean;
   /** True if the member responds, has the latest configuration, and lacks only a few entries. */
   readonly isCaughtUp: boolean;
@@ -51,7 +51,7 @@ export function voteChanges(view: ClusterView): readonly MembershipChange[] {
   const { leader, followers } = view;
   const voters = followers.filter(({ isVoter }) => isVoter);
   const learners = followers.filter(({ isVoter }) => !isVoter);
-  const unfit = voters.filter((voter) => !stays(voter, view));
+  const leavingOrSilent = voters.filter((voter) => !stays(voter, view));
   // A leaving or silent voter ranks last, but keeps its vote until a learner can take it. Otherwise
   // a shutdown of all nodes would leave a single voter, and the loss of that one disk would end
   // the cluster.
@@ -59,19 +59,20 @@ export function voteChanges(view: ClusterView): readonly MembershipChange[] {
     leader,
     ...voters.filter((voter) => stays(voter, view)),
     ...learners.filter((learner) => stays(learner, view) && learner.isCaughtUp),
-    ...unfit.toSorted((one, other) => one.silentMs - other.silentMs),
+    ...leavingOrSilent.toSorted((one, other) => one.silentMs - other.silentMs),
   ];
   // Suppose that a growing cluster has the voters A and B, and B is leaving. If B kept its vote, A
   // would have no majority afterwards. So the last of an even number of voters is demoted, which
   // does not reduce the failures that the cluster tolerates.
   const target = voterTarget(view);
-  const dropsLast = unfit.length > 0 && ranking.length < target && ranking.length % 2 === 0;
+  const dropsLast =
+    leavingOrSilent.length > 0 && ranking.length < target && ranking.length % 2 === 0;
   const wanted = dropsLast ? ranking.length - 1 : target;
   // A leader never demotes itself, because it would stop before the next leader has its entries.
   // It transfers the leadership first, and needs a second voter for that.
-  const seats = Math.max(wanted, leader.leaving === undefined ? 1 : 2);
-  const promoted = ranking.slice(0, seats).filter(({ isVoter }) => !isVoter);
-  const demoted = ranking.slice(seats).filter(({ isVoter }) => isVoter);
+  const votes = Math.max(wanted, leader.leaving === undefined ? 1 : 2);
+  const promoted = ranking.slice(0, votes).filter(({ isVoter }) => !isVoter);
+  const demoted = ranking.slice(votes).filter(({ isVoter }) => isVoter);
   return [
     ...promoted.map(({ id }) => ({ type: "promote", id }) as const),
     ...demoted.map(({ id }) => ({ type: "demote", id }) as const),

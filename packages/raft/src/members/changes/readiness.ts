@@ -10,7 +10,7 @@ import { Waiting } from "../../loop/waiting.ts";
 type Wait = {
   readonly statuses: () => AsyncIterable<NodeStatus>;
   readonly id: string;
-  /** The signal of the node. It has the cause of a failure. */
+  /** Aborted when the node stops. Its reason is the cause of a failure. */
   readonly ending: AbortSignal;
   /**
    * The node must have applied this index. While it catches up, it passes through earlier

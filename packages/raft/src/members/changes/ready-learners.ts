@@ -24,7 +24,7 @@ export class ReadyLearners {
     return this.#runs;
   }
 
-  /** Call it while no voter is missing, silent or leaving. It checks the peers for new learners. */
+  /** Call it while no voter is missing, silent or leaving. */
   update({ followers }: ClusterView, nowMs: number): void {
     const checks = new Map<number, number>();
     for (const { id, isVoter, isCaughtUp } of followers) {

@@ -29,15 +29,15 @@ type Dependencies = {
 };
 
 /**
- * How long a majority of another cluster must last. Over a broker, a foreign node can reply just
- * before the real member with the same node id does.
+ * How long most listed nodes must belong to another cluster before this node stops. Over a broker,
+ * a node of that cluster can reply just before the real member with the same node id does.
  */
 const WRONG_DISK_MS = 1000;
 /** How long a node may be without a leader before it warns. An election usually takes less. */
 const NO_LEADER_MS = 5000;
 /**
- * How long a list may be too short before a node with `peers` warns. The members need a moment to
- * find a new node at an address of their lists.
+ * The delay of `QUORATE_MEMBERS_OUTDATED` with the option `peers`. A member lists too few voters
+ * for a moment whenever a new node starts at one of its addresses.
  */
 const SHORT_LIST_MS = 3000;
 const MAX_REMEMBERED = 64;
@@ -45,18 +45,15 @@ const MAX_REMEMBERED = 64;
 export class Conditions {
   readonly #dependencies: Dependencies;
   #conditions: readonly Condition[] = [];
-  /**
-   * The published conditions. Each is remembered for as long as any current condition has its code.
-   */
+  /** The published conditions. Each stays here while any current condition has its code. */
   #reported: readonly Condition[] = [];
-  #outvotedSinceMs: number | undefined;
+  #wrongDiskSinceMs: number | undefined;
   #shortListSinceMs: number | undefined;
 
   constructor(dependencies: Dependencies) {
     this.#dependencies = dependencies;
   }
 
-  /** The current conditions. */
   get conditions(): readonly Condition[] {
     return this.#conditions;
   }
@@ -68,8 +65,8 @@ export class Conditions {
   review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
     const { identity, duplicates, suspension } = this.#dependencies;
     const ofSuspension = suspension.conditions;
-    const ofOtherClusters = this.#watchOtherClusters(nowMs);
-    const ofLists = this.#watchLists(nowMs, leaderlessMs);
+    const ofOtherClusters = this.#checkOtherClusters(nowMs);
+    const ofLists = this.#checkMemberLists(nowMs, leaderlessMs);
     const ofDuplicates = duplicates.find(nowMs).map(duplicate);
     const lacksLeader = leaderlessMs >= NO_LEADER_MS && !suspension.isSuspended;
     const ofElections = lacksLeader ? this.#explainNoLeader(nowMs) : [];
@@ -90,18 +87,18 @@ export class Conditions {
     const silent = voters.filter((voter) => voter !== id && !peers.isReplying(voter, nowMs));
     const { discovered, isAlone } = deployment;
     const replaced = voters.filter((voter) => voter !== id && this.#isReplaced(voter, nowMs));
-    const { gap, usesBroker } = discovered ?? {};
-    return [noLeader({ id, voters, silent, replaced, gap, usesBroker, isAlone, peers })];
+    const { problem, usesBroker } = discovered ?? {};
+    return [noLeader({ id, voters, silent, replaced, problem, usesBroker, isAlone, peers })];
   }
 
   /** True if only empty nodes run with the id of a voter, or only other nodes at its address. */
   #isReplaced(voter: NodeId, nowMs: number): boolean {
     const { contacts, peers } = this.#dependencies;
     const address = peers.get(voter)?.route.address;
-    const isInPlace = (id: NodeId): boolean =>
+    const hasIdOrAddress = (id: NodeId): boolean =>
       id === voter || (address !== undefined && peers.get(id)?.route.address === address);
     const found = contacts.filter(
-      ({ nodeId, receivedAtMs }) => isInPlace(nodeId) && isRecent(receivedAtMs, nowMs),
+      ({ nodeId, receivedAtMs }) => hasIdOrAddress(nodeId) && isRecent(receivedAtMs, nowMs),
     );
     const hasOwnDisk = found.some(
       ({ nodeId, announcement }) => nodeId === voter && announcement.stage === "member",
@@ -109,10 +106,10 @@ export class Conditions {
     return found.length > 0 && !hasOwnDisk;
   }
 
-  #watchLists(nowMs: number, leaderlessMs: number): readonly Condition[] {
+  #checkMemberLists(nowMs: number, leaderlessMs: number): readonly Condition[] {
     const { loop, identity, deployment, changes } = this.#dependencies;
-    // If most voters have lost their disks, even a complete list of addresses leads to new ids.
-    // The advice to restart the last member with data would not help.
+    // Without a leader, most voters may have lost their disks, and have new ids. Even a complete
+    // `peers` then seems too short, and the hint to restart with a longer list would not help.
     const mayLackVoters = deployment.peerDiscovery !== undefined && leaderlessMs > 0;
     const ofCore = identity.hasData && !mayLackVoters ? loop.raft.membersThatListTooFew : [];
     const ids = [...new Set([...ofCore, ...changes.listingTooFew])];
@@ -121,7 +118,7 @@ export class Conditions {
     return deployment.peerDiscovery === undefined || hasLasted ? ids.map(listsTooFew) : [];
   }
 
-  #watchOtherClusters(nowMs: number): readonly Condition[] {
+  #checkOtherClusters(nowMs: number): readonly Condition[] {
     const { loop, identity, contacts, peers } = this.#dependencies;
     const { clusterId } = identity;
     if (!identity.hasData || clusterId === undefined) return [];
@@ -129,10 +126,10 @@ export class Conditions {
     const node = { clusterId, listed: this.#referenceNodes(clusterId), contacts, nowMs };
     const foreignNodes = foreignNodesOf(node);
     const majority = foreignNodes.length > 0 ? majorityOfOtherCluster(node) : undefined;
-    this.#outvotedSinceMs = majority === undefined ? undefined : (this.#outvotedSinceMs ?? nowMs);
-    const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
+    this.#wrongDiskSinceMs = majority === undefined ? undefined : (this.#wrongDiskSinceMs ?? nowMs);
+    const wrongDiskMs = nowMs - (this.#wrongDiskSinceMs ?? nowMs);
     for (const { nodeId } of foreignNodes) peers.get(nodeId)?.announcementTimer.poll(nowMs);
-    if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) {
+    if (majority !== undefined && wrongDiskMs >= WRONG_DISK_MS) {
       throw wrongDisk(own, majority);
     }
     return foreignNodes.map((foreignNode) => otherCluster(own, foreignNode));
@@ -147,11 +144,11 @@ export class Conditions {
   #referenceNodes(clusterId: string): readonly NodeId[] {
     const { identity, contacts, deployment } = this.#dependencies;
     const { discovered } = deployment;
-    if (discovered === undefined) return identity.listed;
+    if (discovered === undefined) return identity.listedVoters;
     const ofOwnCluster = contacts.filter(
       ({ announcement }) => announcement.clusterId === clusterId,
     );
-    return ofOwnCluster.length > 0 || discovered.gap !== undefined ? [] : discovered.ids;
+    return ofOwnCluster.length > 0 || discovered.problem !== undefined ? [] : discovered.ids;
   }
 
   /**
@@ -162,10 +159,10 @@ export class Conditions {
     const codes = new Set(conditions.map(({ code }) => code));
     const remembered = this.#reported.filter(({ code }) => codes.has(code));
     const known = new Set([...this.#conditions, ...remembered].map(({ detail }) => detail));
-    const news = conditions.filter(({ detail }) => !known.has(detail));
+    const unpublished = conditions.filter(({ detail }) => !known.has(detail));
     this.#conditions = conditions;
-    this.#reported = [...remembered, ...news].slice(-MAX_REMEMBERED);
-    for (const condition of news) {
+    this.#reported = [...remembered, ...unpublished].slice(-MAX_REMEMBERED);
+    for (const condition of unpublished) {
       this.#dependencies.loop.publish({ type: "condition", ...condition });
     }
   }

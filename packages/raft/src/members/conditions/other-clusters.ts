@@ -1,5 +1,5 @@
-// Finds foreign nodes, which have this cluster's name, but the data of another cluster.
-// Examples are staging and production from one manifest, or a cluster and its restored backup.
+// Finds *foreign nodes*, which have this cluster's name, but the data of another cluster. Examples
+// are staging and production from one manifest, or a cluster and its restored backup.
 //
 // Their logs can match by index and term although the entries differ. Raft would not notice that,
 // so no message of Raft may pass between them.
@@ -11,7 +11,7 @@ import { isRecent } from "../announcements/timer.ts";
 
 export type NodeWithData = {
   readonly clusterId: string;
-  /** The voters that the node's options list. */
+  /** The nodes in the option `members`, or the nodes that were found through `peers`. */
   readonly listed: readonly NodeId[];
   readonly contacts: Contacts;
   readonly nowMs: number;

@@ -4,28 +4,24 @@
 import type { Condition } from "../../api.ts";
 import type { EmptyNode, WaitReason } from "../bootstrap/bootstrap.ts";
 
-/**
- * The initial voters of a new cluster do not all start at once, so a reason may last this long.
- */
-const USUAL_MS = 3000;
+/** The usual delay of a report, because the initial voters do not all start at once. */
+const DELAY_MS = 3000;
 /** The delay for reasons that usually end by themselves, and for reasons that alternate. */
-const LONGEST_MS = 10_000;
+const LONG_DELAY_MS = 10_000;
 
 export class WaitDebouncer {
   #type: WaitReason["type"] | undefined;
-  #present: Condition | undefined;
+  #current: Condition | undefined;
   #reported: Condition | undefined;
   #typeSinceMs = 0;
-  #anySinceMs: number | undefined;
+  #waitingSinceMs: number | undefined;
 
   /** The current reason, however new it is. */
-  get present(): Condition | undefined {
-    return this.#present;
+  get current(): Condition | undefined {
+    return this.#current;
   }
 
-  /**
-   * The latest reason that has lasted. Brief reasons do not replace it, so it is reported once.
-   */
+  /** The latest reason that has lasted. A brief reason in between causes no second report. */
   get conditions(): readonly Condition[] {
     return this.#reported === undefined ? [] : [this.#reported];
   }
@@ -34,24 +30,24 @@ export class WaitDebouncer {
     const { nowMs } = node;
     if (cause.type !== this.#type) this.#typeSinceMs = nowMs;
     this.#type = cause.type;
-    this.#present = condition;
-    this.#anySinceMs ??= nowMs;
-    const isPending = cause.type === "gap" && cause.gap.type === "pending";
-    const usualMs = isPending || cause.type === "dnsChanges" ? LONGEST_MS : USUAL_MS;
-    const hasLasted = nowMs - this.#typeSinceMs >= usualMs;
-    const isOverdue = this.#reported === undefined && nowMs - this.#anySinceMs >= LONGEST_MS;
+    this.#current = condition;
+    this.#waitingSinceMs ??= nowMs;
+    const isPending = cause.type === "discovery" && cause.problem.type === "pending";
+    const delayMs = isPending || cause.type === "dnsChanges" ? LONG_DELAY_MS : DELAY_MS;
+    const hasLasted = nowMs - this.#typeSinceMs >= delayMs;
+    const isOverdue = this.#reported === undefined && nowMs - this.#waitingSinceMs >= LONG_DELAY_MS;
     if (hasLasted || isUrgent(cause, node) || (isOverdue && !isPending)) this.#reported = condition;
   }
 
   clear(): void {
     this.#type = undefined;
-    this.#present = undefined;
+    this.#current = undefined;
     this.#reported = undefined;
-    this.#anySinceMs = undefined;
+    this.#waitingSinceMs = undefined;
   }
 }
 
-/** Only a sole voter can be sure at once. Any other node may be about to join its peers. */
+/** A single voter reports its archive at once. Any other node may be about to join its peers. */
 function isUrgent({ type }: WaitReason, { discovered, initialVoters }: EmptyNode): boolean {
   const isSoleVoter = discovered === undefined && initialVoters.length === 1;
   return isSoleVoter && (type === "archiveUsed" || type === "archiveFailed");

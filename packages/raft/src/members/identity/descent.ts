@@ -3,15 +3,14 @@
 
 import { schema } from "@quorate/contracts/adapter-kit";
 
-/** Where a restored cluster comes from. */
 export type Descent = {
-  /** The cluster that it replaces. */
+  /** The cluster that the restored cluster replaces. */
   readonly parentId: string;
   /** The last index of the parent at the time of the restore. */
   readonly parentEndIndex: number;
-  /** The cluster whose data it has: the parent, or an ancestor that had the requested moment. */
+  /** The cluster whose data was restored: the parent, or an ancestor with the requested moment. */
   readonly sourceId: string;
-  /** The last entry that it has inherited. */
+  /** The index of the last entry that was restored from the source. */
   readonly index: number;
   /** The time of the restore in ms since 1970, or 0 if the data did not come from an archive. */
   readonly restoredAtMs: number;

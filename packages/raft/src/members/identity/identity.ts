@@ -13,7 +13,7 @@ import {
   clusterIdToAdopt,
   type EmptyNode,
   isClusterGone,
-  isLeftOut,
+  isNotAdded,
   newInitialVoters,
   type WaitReason,
   waitReasonOfInitialVoters,
@@ -21,7 +21,7 @@ import {
   waitEndMs,
 } from "../bootstrap/bootstrap.ts";
 import { permissionAt } from "../bootstrap/bootstrap-until.ts";
-import { FIRST_START_MS, LatestVote } from "../bootstrap/initial-voters.ts";
+import { FIRST_ELECTION_MS, LatestVote } from "../bootstrap/initial-voters.ts";
 import { notBootstrapped } from "../conditions/no-leader.ts";
 import { WaitDebouncer } from "../conditions/wait-debouncer.ts";
 import type { Deployment } from "../peers/deployment.ts";
@@ -67,12 +67,12 @@ export class Identity {
   readonly #waits = new WaitDebouncer();
   #stage: Stage = "waiting";
   #hasData = false;
-  /** True if the cluster id came from another node, and false if this node has drawn it. */
+  /** True if the cluster id came from another node, and false if this node has generated it. */
   #hasAdopted = false;
   #snapshotChunkAtMs = Number.NEGATIVE_INFINITY;
   #isBootstrapAllowed = false;
-  #isLeftOut = false;
-  #metHolder: Contact | undefined;
+  #isNotAdded = false;
+  #peerThatHadData: Contact | undefined;
   #nextGenerationMs: number;
 
   constructor(dependencies: Dependencies) {
@@ -86,15 +86,13 @@ export class Identity {
     return this.#stage;
   }
 
-  /**
-   * True once the log has an entry, even if it is not durable yet. The cluster id is then fixed.
-   */
+  /** True once the log has an entry, durable or not. The cluster id is then fixed. */
   get hasData(): boolean {
     this.#hasData ||= this.#dependencies.loop.raft.status().lastIndex > 0;
     return this.#hasData;
   }
 
-  /** False while no write can have been acknowledged. A restart forgets the commit index. */
+  /** True also after any start with data, because a restart forgets the commit index. */
   get mayHaveCommitted(): boolean {
     return this.#hasStartedWithData || this.#dependencies.loop.raft.status().commitIndex > 0;
   }
@@ -115,10 +113,8 @@ export class Identity {
     return latest.clusterId === durable.clusterId ? durable.clusterId : undefined;
   }
 
-  /**
-   * The voters that the options of this node list. With `peers`, the initial voters of its choice.
-   */
-  get listed(): readonly NodeId[] {
+  /** The voters in the option `members`. With `peers`, the initial voters that this node chose. */
+  get listedVoters(): readonly NodeId[] {
     const { loop, metadataStore, deployment } = this.#dependencies;
     if (deployment.peerDiscovery !== undefined) return metadataStore.durable.choice ?? [];
     return loop.raft.options.configuration.voters;
@@ -126,19 +122,17 @@ export class Identity {
 
   /** Why this node bootstraps no cluster; undefined if it has a cluster or is about to have one. */
   get notBootstrapped(): Condition | undefined {
-    return this.#waits.present;
+    return this.#waits.current;
   }
 
-  /**
-   * True if empty nodes with the options of this node may bootstrap a cluster through DNS now.
-   */
+  /** True if empty nodes with these options may now bootstrap a cluster through DNS or a broker. */
   get mayBootstrapThroughDns(): boolean {
     const isDns = this.#dependencies.deployment.discovered?.isDns === true;
     return isDns && this.#permission() === "granted";
   }
 
   get isWaitingToBeAdded(): boolean {
-    return this.#isLeftOut && !this.hasData;
+    return this.#isNotAdded && !this.hasData;
   }
 
   /** Returns why the store is still empty, once that has lasted longer than in a usual start. */
@@ -180,7 +174,7 @@ export class Identity {
       ({ nodeId }) => deployment.peerDiscovery?.isReplaced(nodeId) !== true,
     );
     for (const { nodeId, initialVoters } of peers) note(nodeId, initialVoters);
-    // The report of the member itself counts, even if a duplicate has reported later.
+    // If several stores have reported under one id, the store in the configuration counts.
     for (const { nodeId, incarnation, initialVoters } of peers) {
       if (incarnationOf(configuration, nodeId) === incarnation) note(nodeId, initialVoters);
     }
@@ -188,15 +182,15 @@ export class Identity {
     return byMember;
   }
 
-  /** Remembers that data exists, even if its node later returns empty. */
+  /** Remembers that a peer had data, even if that peer later restarts with an empty disk. */
   onContact(contact: Contact): void {
     const { stage, mayHaveCommitted } = contact.announcement;
-    // Any other announcement may be a late one from a cluster that was given up on purpose.
+    // Only a reply counts. A late announcement may be from a cluster that an operator has deleted.
     const hasReplied = Number.isFinite(contact.repliedAtMs);
-    if (stage === "member" && mayHaveCommitted && hasReplied) this.#metHolder = contact;
+    if (stage === "member" && mayHaveCommitted && hasReplied) this.#peerThatHadData = contact;
   }
 
-  /** Begins a generation if the present one is contested. That makes every copy an older copy. */
+  /** Rule 2 of run-claims.ts. The new generation makes every copy of this store an older copy. */
   onContest(mark: number | undefined): void {
     const { clusterId, history } = this.#dependencies.metadataStore.latest;
     if (mark === history.marks.at(-1)) this.#beginGeneration(clusterId);
@@ -243,12 +237,12 @@ export class Identity {
     const node: EmptyNode = {
       id: loop.raft.options.id,
       incarnation,
-      initialVoters: this.listed,
+      initialVoters: this.listedVoters,
       discovered: deployment.discovered,
       permission: this.#permission(),
       waitReasonOfArchive: this.#dependencies.waitReasonOfArchive(),
       contacts: this.#rememberedContacts(nowMs),
-      metHolder: this.#metHolder,
+      peerThatHadData: this.#peerThatHadData,
       startedAtMs: this.#startedAtMs,
       nowMs,
     };
@@ -257,7 +251,7 @@ export class Identity {
     const hasRecentChunk = nowMs - this.#snapshotChunkAtMs < CHUNK_PAUSE_MS;
     const isIdFixed = hasRecentChunk || this.#dependencies.isReceivingSnapshot();
     if (!isIdFixed) this.#chooseClusterId(node, adopted);
-    this.#isLeftOut = isLeftOut(node);
+    this.#isNotAdded = isNotAdded(node);
     const own = ownWaitReason(node);
     const isBootstrapping = own === undefined && !this.#hasAdopted && this.clusterId !== undefined;
     const waitReason = own ?? waitReasonOfInitialVoters(node);
@@ -277,17 +271,17 @@ export class Identity {
   #rememberedContacts(nowMs: number): readonly Contact[] {
     const { contacts, deployment } = this.#dependencies;
     if (deployment.peerDiscovery === undefined) return contacts.latest();
-    return contacts.latest().filter(({ receivedAtMs }) => nowMs - receivedAtMs < FIRST_START_MS);
+    return contacts.latest().filter(({ receivedAtMs }) => nowMs - receivedAtMs < FIRST_ELECTION_MS);
   }
 
   #passInitialVotersToCore(): void {
     const { loop, contacts, deployment } = this.#dependencies;
-    const records = this.listed.map((id) => {
+    const records = this.listedVoters.map((id) => {
       const isOwn = id === loop.raft.options.id;
       const address = isOwn ? deployment.ownAddress : contacts.of(id)[0]?.announcement.address;
       return address === undefined ? { id } : { id, address };
     });
-    const initialVoters: Configuration = { voters: this.listed, learners: [], records };
+    const initialVoters: Configuration = { voters: this.listedVoters, learners: [], records };
     const { configuration } = loop.raft.latestConfiguration;
     if (JSON.stringify(initialVoters) !== JSON.stringify(configuration)) {
       loop.raft.setInitialVoters(initialVoters);
@@ -307,19 +301,14 @@ export class Identity {
     }
   }
 
-  /**
-   * Stores new initial voters with a new cluster id, which invalidates messages of earlier
-   * elections.
-   */
+  /** Changes the cluster id too, so that no message of an earlier election is admitted. */
   #changeInitialVoters(choice: readonly NodeId[] | undefined): void {
     const { metadataStore, random } = this.#dependencies;
     if (choice === undefined || isSameList(choice, metadataStore.latest.choice)) return;
     this.#beginGeneration(randomId(random), choice);
   }
 
-  /**
-   * Changes the id in a new generation. Its new stamp shows peers which cluster a message is for.
-   */
+  /** Begins a generation, so that the stamp of a message shows which cluster id its sender had. */
   #changeClusterId(clusterId: string): void {
     if (clusterId !== this.#dependencies.metadataStore.latest.clusterId) {
       this.#beginGeneration(clusterId);
@@ -349,7 +338,7 @@ export class Identity {
 
   #noteWaitReason(node: EmptyNode, cause: WaitReason | undefined): void {
     const { wallClock, peers } = this.#dependencies;
-    const waitReason = cause ?? (this.#isLeftOut ? { type: "notAdded" } : undefined);
+    const waitReason = cause ?? (this.#isNotAdded ? { type: "notAdded" } : undefined);
     if (waitReason === undefined) {
       this.#waits.clear();
       return;
@@ -363,9 +352,8 @@ export class Identity {
     const wasAllowed = this.#isBootstrapAllowed;
     this.#isBootstrapAllowed = isAllowed;
     raft.allowBootstrap(isAllowed);
-    // A new cluster has no leader to wait for, so one initial voter starts its first election at
-    // once.
-    const isFirstInitialVoter = this.listed.toSorted()[0] === raft.options.id;
+    // A new cluster has no leader to wait for, so one initial voter starts the election at once.
+    const isFirstInitialVoter = this.listedVoters.toSorted()[0] === raft.options.id;
     if (isAllowed && !wasAllowed && isFirstInitialVoter && raft.options.timing.adaptive) {
       raft.campaign(nowMs);
     }
@@ -378,7 +366,7 @@ export class Identity {
     const mayEverBootstrap = permission === "granted" || permission === "later";
     if (deployment.isAlone || !mayEverBootstrap) return undefined;
     if (deployment.peerDiscovery !== undefined) return deployment.listedNodes;
-    return this.listed.includes(loop.raft.options.id) ? this.listed : undefined;
+    return this.listedVoters.includes(loop.raft.options.id) ? this.listedVoters : undefined;
   }
 
   #permission(): EmptyNode["permission"] {

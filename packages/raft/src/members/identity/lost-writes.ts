@@ -1,4 +1,4 @@
-// Detects that acknowledged writes were lost, and saves what is left of them.
+// Detects that the leader lacks acknowledged writes, and keeps those writes on this node's disk.
 //
 // An older copy of a store that no peer detects can help to elect a leader that lacks committed
 // entries. A node that still has those entries stops instead of deleting them, so that an operator
@@ -11,10 +11,7 @@ import type { NodeId, Raft, RaftEvent } from "@quorate/core";
 import { writesLost } from "../../errors.ts";
 import type { MetadataStore, Metadata } from "./metadata.ts";
 
-/**
- * Returns the metadata with the current commit index, or `metadata` itself if that has not
- * advanced.
- */
+/** Returns `metadata` itself if the commit index has not advanced. */
 export function withCommittedIndex(metadata: Metadata, raft: Raft): Metadata {
   const { commitIndex, durableIndex } = raft.status();
   // Beyond the durable index, a crash can bring back old entries that were never committed.

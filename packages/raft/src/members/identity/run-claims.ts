@@ -1,36 +1,33 @@
-// Decides whether a new run of a peer's store replaces the run that this node knows.
+// Decides whether to accept a *claim*: the announcement of a new run of a peer's store.
 //
 // A restart and a fresh copy of the directory send the same announcement. If this node stored the
 // run of a copy, the healthy original would look like an older copy, and would stop for good. So:
 //
-// 1. A new run counts only when it replies. Announcements go to the address of the original for as
-//    long as the original responds there.
-// 2. Meanwhile, those announcements "contest" the known generation. An original that still runs
-//    begins a new generation, which turns the copy into an older copy.
-// 3. A broker delivers each announcement to both processes, so the original gets time for step 2.
-// 4. A copy that stops before it has promised anything is forgotten, so its original can return.
+// 1. A claim is accepted only in a reply. A copy gets no announcement to reply to, because this
+//    node keeps the original's address for as long as the original replies there.
+// 2. Meanwhile, this node's announcements *contest* the stored generation: they name its mark. A
+//    running original then begins a new generation, which turns the copy into an older copy.
+// 3. A broker delivers each announcement to both processes, so the claim first waits for rule 2.
+// 4. An accepted claim is undone if its process stops as an older copy before it has made a promise
+//    (`makesPromise` below). The original can then return.
 
 import type { Message } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { Contacts, ReceivedAnnouncement } from "../announcements/contacts.ts";
 import { findKnownStore, type KnownStore, type MetadataStore, withKnownStore } from "./metadata.ts";
-import { continues, currentRun } from "./store-history.ts";
+import { containsVersion, currentRun } from "./store-history.ts";
 
 /**
- * - `accepted`: the sender speaks for its store.
- * - `contested`: the announcement is the first of a new run, and an announcement to the peer is due
- *   at once.
- * - `rejected`: the announcement was delayed, comes from an older copy, or its run does not count
- *   yet.
+ * - `accepted`: the sender counts as the process that owns its store.
+ * - `contested`: the claim is new, so the announcement of rule 2 is due at once.
+ * - `rejected`: the announcement is late, is from an older copy, or has a claim that must wait.
  */
-type Verdict = "accepted" | "contested" | "rejected";
+type ClaimStatus = "accepted" | "contested" | "rejected";
 
-/** The claim of a new run to continue `predecessor`. */
+/** `predecessor` is the version of the store that this node had stored before the claim. */
 type Claim = { readonly run: number; readonly predecessor: KnownStore; readonly sinceMs: number };
 
-/**
- * How long an original has to respond to a contest over a broker. It must sync its disk for that.
- */
+/** Rule 3. The time in which an original must sync a new generation, and announce it. */
 const CONTEST_MS = 1000;
 
 export class RunClaims {
@@ -45,11 +42,11 @@ export class RunClaims {
     this.#contacts = contacts;
   }
 
-  judge(received: ReceivedAnnouncement, nowMs: number): Verdict {
+  check(received: ReceivedAnnouncement, nowMs: number): ClaimStatus {
     const { nodeId, announcement, isReply } = received;
     const known = findKnownStore(this.#metadataStore.latest, received);
     if (known === undefined) return "accepted";
-    if (!continues(announcement.history, known)) return "rejected";
+    if (!containsVersion(announcement.history, known)) return "rejected";
     const run = currentRun(announcement.history);
     if (run === known.run) return "accepted";
 
@@ -63,13 +60,13 @@ export class RunClaims {
     return isRepeated ? "rejected" : "contested";
   }
 
-  /** Returns the field `contestedMark` of an announcement to this peer. */
+  /** Rule 2. Returns the mark of the stored generation while a claim to this peer's id waits. */
   contestedMark(id: NodeId): number | undefined {
     const predecessor = this.#claims.get(id)?.predecessor;
     return this.#metadataStore.latest.peers.find((known) => known === predecessor)?.mark;
   }
 
-  /** Handles the last announcement of an older copy. */
+  /** Rule 4. Handles the announcement with which an older copy reports that it stops. */
   onCopyStopped(received: ReceivedAnnouncement): void {
     const { nodeId, announcement } = received;
     const metadata = this.#metadataStore.latest;
@@ -96,8 +93,8 @@ export class RunClaims {
   }
 }
 
-/** True for a message after which no earlier state of the sender's store may take part again. */
-export function isPromise(message: Message): boolean {
+/** True if the sender votes, leads, or acknowledges data. Its store must never forget that. */
+export function makesPromise(message: Message): boolean {
   if (message.type === "appendResponse") return message.accepted;
   if (message.type === "voteResponse") return message.granted;
   return ["voteRequest", "appendRequest", "snapshotResponse"].includes(message.type);

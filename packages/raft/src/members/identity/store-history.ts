@@ -2,15 +2,16 @@
 // that was set back. Such a copy is not corrupted, but it has forgotten votes and entries that its
 // node had acknowledged.
 //
-// - A "generation" is a counter in the store. It grows at each start, and every minute.
-// - A "run" is one start of the node. It has a random id.
-// - A "mark" is a random number for each generation.
+// - A *generation* is a counter in the store. It grows at each start, every minute, with a new
+//   cluster id, and when another process claims the store (run-claims.ts).
+// - A *run* lasts from one start of the node to its stop. It has a random id.
+// - A *mark* is the random id of one generation.
+// - A *version* of a store is a generation together with its run and its mark.
 //
-// Peers store the last generation that a node has reported to them, with its run and its mark.
-// Suppose that peer B has seen generation 7 of A, and A is restored from a backup of generation 5.
-// B's next announcement names generation 7, which A's history lacks, so A stops. If A has meanwhile
-// counted up to 7 again, the run differs. If A was set back with its memory, the run is equal, but
-// the mark differs.
+// Peers store the last version that a node has announced. Suppose that peer B has seen generation 7
+// of A, and A is restored from a backup of generation 5. B's next announcement names generation 7,
+// which A's history lacks, so A stops. If A has meanwhile counted up to 7 again, the run differs.
+// If A was set back with its memory, the run is equal, but the mark differs.
 //
 // A peer that has not seen a later generation accepts an older copy, and acknowledged writes can
 // then be lost. To prevent that, a restart would have to wait for more than a majority. "Restored
@@ -80,8 +81,8 @@ export function stampOf(history: StoreHistory): number {
   return (history.marks.at(-1) ?? 0) + history.generation;
 }
 
-/** True if the history contains the version that a peer has seen. Otherwise it is an older copy. */
-export function continues(history: StoreHistory, known: StoreVersion): boolean {
+/** False if the history lacks a version that a peer has seen. The store is then an older copy. */
+export function containsVersion(history: StoreHistory, known: StoreVersion): boolean {
   if (known.generation > history.generation) return false;
   // A negative position counts from the end, where the mark of the current generation is.
   const mark = history.marks.at(known.generation - history.generation - 1);

@@ -93,9 +93,7 @@ export function encodeOwnAddress(peer: string | undefined, advertise?: Advertise
   return JSON.stringify({ peer, ...advertised, name, version });
 }
 
-/**
- * Returns a valid name for a node on this host. Some systems allow any character in a host name.
- */
+/** Returns a valid node name for a host name, in which some systems allow any character. */
 export function nameForHost(host: string): string | undefined {
   const words = host.match(/[a-z\d][\w.-]*/gi);
   return words?.join("-").slice(0, 64);

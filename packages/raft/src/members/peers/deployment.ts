@@ -1,5 +1,5 @@
-// How this node is deployed: with named members, with `peers`, or alone. From that follow its own
-// address and, with `peers`, the nodes that it has discovered.
+// How this node is deployed: with the option `members`, with `peers`, or alone. That decides its
+// own address, and whether it discovers other nodes.
 //
 // A broker takes the place of `peers`. It cannot report which nodes are missing, so all rules treat
 // it like a DNS name with partial responses.
@@ -32,7 +32,7 @@ type Dependencies = {
 const BROKER = "the broker";
 
 export class Deployment {
-  /** Undefined without `peers`. */
+  /** Undefined without `peers` or a broker. */
   readonly peerDiscovery: PeerDiscovery | undefined;
   /** True if the options have neither `peers` nor named members. */
   readonly isAlone: boolean;
@@ -96,11 +96,12 @@ export class Deployment {
     const { isRemote } = this.#loop.transport;
     const isDns = !this.#usesBroker && this.peerDiscovery?.result.isDns === true;
     if (isDns || this.#listsRemotePeer || isRemote === true) return true;
-    // A broker on this machine may relay to other machines. A network in memory cannot.
+    // `isRemote` is false for a broker on this machine, which may relay to other machines. It is
+    // undefined for a network in memory, which cannot.
     return isRemote === false && this.#listsRemoteHttp;
   }
 
-  /** The nodes that `peers` leads to; undefined without `peers`. */
+  /** The nodes found through `peers` or a broker; undefined without either. */
   get discovered(): DiscoveredNodes | undefined {
     if (this.peerDiscovery === undefined) return undefined;
     return {

@@ -9,7 +9,7 @@ import { RETRY_MS } from "../announcements/timer.ts";
 import type { PeerRegistry } from "./peer-registry.ts";
 
 /** The reason why a node may exist that this node has not found. */
-export type Gap =
+export type DiscoveryProblem =
   /** A lookup or a probe has not ended yet. */
   | { readonly type: "pending" }
   /** A name has no addresses. */
@@ -23,8 +23,8 @@ export type DiscoveryResult = {
   /** The ids of the nodes that were last found at the current addresses, ascending. */
   readonly ids: readonly NodeId[];
   /** Undefined if every name has an address, and a node replies at every address. */
-  readonly gap: Gap | undefined;
-  /** False for a list with one host in each entry. */
+  readonly problem: DiscoveryProblem | undefined;
+  /** True if nodes can be omitted, as by DNS or a broker. False for a list of single hosts. */
   readonly isDns: boolean;
   /** How long the lookups have had the same result. */
   readonly unchangedMs: number;
@@ -54,7 +54,7 @@ type Probe = {
   isProbing: boolean;
 };
 
-export type DiscoveryMode = "searching" | "guarding" | "idle";
+export type DiscoveryMode = "searching" | "preventingBootstrap" | "idle";
 
 /** The time between two rounds. */
 const intervalsMs: Readonly<Record<DiscoveryMode, number>> = {
@@ -64,11 +64,8 @@ const intervalsMs: Readonly<Record<DiscoveryMode, number>> = {
    * The node leads, and `bootstrapUntil` still lets new nodes bootstrap a cluster. If their DNS
    * responses omit this cluster, the leader must reach them before those responses count as stable.
    */
-  guarding: 2000,
-  /**
-   * The node has a leader. New nodes announce themselves, so it only looks for a second
-   * cluster.
-   */
+  preventingBootstrap: 2000,
+  /** The node has a leader. New nodes announce themselves, so a round only looks for a fork. */
   idle: 30_000,
 };
 
@@ -98,7 +95,7 @@ export class PeerDiscovery {
   get result(): DiscoveryResult {
     this.#result ??= {
       ids: [...new Set(this.#found().map(({ nodeId }) => nodeId))].toSorted(),
-      gap: this.#gap(),
+      problem: this.#problem(),
       isDns: typeof this.#dependencies.names === "string" || !this.#lookups.every(isOneHost),
       unchangedMs: this.#resolvedAtMs - this.#changedAtMs,
     };
@@ -138,7 +135,7 @@ export class PeerDiscovery {
     this.#isListening = true;
   }
 
-  /** Plans to probe all addresses of a list, because the new process may have taken one of them. */
+  /** If `peers` is a list, plans to probe all of it: the new process may have taken an address. */
   onNewContact(id: NodeId): void {
     const { ids, isDns } = this.result;
     this.#mustProbeAll ||= !isDns && !ids.includes(id);
@@ -167,7 +164,7 @@ export class PeerDiscovery {
     for (const address of this.#probes.keys()) {
       if (!addresses.has(address)) this.#probes.delete(address);
     }
-    for (const address of addresses) this.#visit(address);
+    for (const address of addresses) this.#probeIfNeeded(address);
     this.#mustProbeAll = false;
     this.#onChange();
   }
@@ -186,11 +183,8 @@ export class PeerDiscovery {
     }
   }
 
-  /**
-   * Probes an address unless its node still replies to announcements there. A probe costs a
-   * handshake.
-   */
-  #visit(address: string): void {
+  /** A probe costs a handshake, so it is skipped while the node at this address replies. */
+  #probeIfNeeded(address: string): void {
     const { peers, clock } = this.#dependencies;
     const probe = this.#probes.get(address) ?? { isProbing: false };
     this.#probes.set(address, probe);
@@ -224,8 +218,8 @@ export class PeerDiscovery {
   }
 
   /**
-   * Prefers the address in use, if the node is found there too. Otherwise a copy that replies to no
-   * announcement could take the route from its original in every round.
+   * Prefers the address in use, if the node is found there too. Otherwise each round could redirect
+   * this node's messages from the original to a copy, which replies to no announcement.
    */
   #addressToUse(id: NodeId, foundAt: string): string {
     const inUse = this.#dependencies.peers.get(id)?.route.address ?? foundAt;
@@ -251,7 +245,7 @@ export class PeerDiscovery {
     return [...this.#probes.values()].flatMap(({ found }) => found ?? []);
   }
 
-  #gap(): Gap | undefined {
+  #problem(): DiscoveryProblem | undefined {
     if (this.#lookups.length === 0) return { type: "pending" };
     for (const { name, addresses, failure } of this.#lookups) {
       const cause = failure ?? (addresses.length === 0 ? "it has no address" : undefined);

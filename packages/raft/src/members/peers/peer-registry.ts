@@ -1,7 +1,7 @@
 // The peers that a node sends to, and their addresses.
 //
-// These are the members of the configurations in use, the nodes listed in the options, and for a
-// while every node that sends an announcement. Those senders are needed because a lagging node's
+// These are the members of the committed and all later configurations, the nodes in the options,
+// and for a while every node that sends an announcement. A lagging node needs those senders: its
 // log may lack the newest members, and one of them may be the leader (thesis 4.1).
 
 import type { PeerDirectory, PeerFailure, TransportEvent } from "@quorate/contracts";
@@ -9,14 +9,8 @@ import type { NodeId } from "@quorate/core";
 import { membersOf } from "@quorate/core/internal";
 import type { Loop } from "../../loop/loop.ts";
 import { AnnouncementTimer } from "../announcements/timer.ts";
-import { addressOf } from "./addresses.ts";
+import { addressOf, peerAddressIn } from "./addresses.ts";
 import { Route } from "./route.ts";
-
-/**
- * Extracts the address for the transport from a member's address in the log. If it returns
- * undefined, the transport uses its own options.
- */
-type PeerAddress = (address: string) => string | undefined;
 
 export type Peer = {
   readonly id: NodeId;
@@ -46,24 +40,26 @@ export class PeerRegistry {
   #undecodableUntilMs = 0;
   readonly #loop: Loop;
   readonly #peers = new Map<NodeId, Peer>();
-  /** Extracts the peer address from an address in the form that the log stores. */
-  readonly peerAddressOf: (address: string | undefined) => string | undefined;
   #members: ReadonlySet<NodeId> = new Set();
-  #committedIndex = 0;
+  #oldestConfigurationIndex = 0;
   /** When the members of the previous configuration stop counting; Infinity if there are none. */
-  #settlesAtMs = Number.POSITIVE_INFINITY;
+  #oldMembersUntilMs = Number.POSITIVE_INFINITY;
   #isChanging = false;
   /** The directory that was last passed to the transport. */
   #directory: PeerDirectory | undefined;
 
-  constructor(loop: Loop, peerAddress: PeerAddress) {
+  constructor(loop: Loop) {
     this.#loop = loop;
-    this.peerAddressOf = (address) => (address === undefined ? undefined : peerAddress(address));
+  }
+
+  /** Extracts the address for the transport from a member's addresses in the log. */
+  peerAddressOf(address: string | undefined): string | undefined {
+    return address === undefined ? undefined : peerAddressIn(address);
   }
 
   /** The index of the oldest configuration whose members count. */
-  get committedIndex(): number {
-    return this.#committedIndex;
+  get oldestConfigurationIndex(): number {
+    return this.#oldestConfigurationIndex;
   }
 
   isMember(id: NodeId): boolean {
@@ -78,10 +74,7 @@ export class PeerRegistry {
     return this.#peers.values();
   }
 
-  /**
-   * Adds a node, or extends its stay. Returns undefined for this node, or if the registry is
-   * full.
-   */
+  /** Adds a node, or delays its expiry. Returns undefined for this node, or without room. */
   keep(id: NodeId, nowMs: number): Peer | undefined {
     if (id === this.#loop.raft.options.id) return undefined;
     const hasRoom = this.#peers.size < this.#members.size + MAX_NON_MEMBERS;
@@ -96,9 +89,7 @@ export class PeerRegistry {
     return peer !== undefined && peer.route.isConfirmed && !peer.announcementTimer.isOverdue(nowMs);
   }
 
-  /**
-   * Records that the discovery has found a node at an address. A working address stays in use.
-   */
+  /** Records that the discovery has found a node at an address. A working address stays in use. */
   onFound(id: NodeId, address: string, nowMs: number): void {
     const peer = this.keep(id, nowMs);
     if (peer === undefined || this.isReplying(id, nowMs)) return;
@@ -129,12 +120,12 @@ export class PeerRegistry {
     }
   }
 
-  /** Takes the members and their addresses from the configurations in use. */
+  /** Takes the members and their addresses from the committed and all later configurations. */
   followConfiguration(nowMs: number): void {
     const { configurationsInUse, options } = this.#loop.raft;
     this.#isChanging = configurationsInUse.length > 1;
-    this.#settlesAtMs = Number.POSITIVE_INFINITY;
-    this.#committedIndex = configurationsInUse[0]?.index ?? 0;
+    this.#oldMembersUntilMs = Number.POSITIVE_INFINITY;
+    this.#oldestConfigurationIndex = configurationsInUse[0]?.index ?? 0;
     const logged = new Map<NodeId, string | undefined>();
     for (const { configuration } of configurationsInUse) {
       for (const id of membersOf(configuration)) logged.set(id, addressOf(configuration, id));
@@ -156,13 +147,13 @@ export class PeerRegistry {
     this.#isChanging = configurationsInUse.length > 1;
     if (this.#isChanging) return false;
     const [, maxTimeoutMs] = options.timing.electionTimeoutMs;
-    this.#settlesAtMs = nowMs + maxTimeoutMs;
+    this.#oldMembersUntilMs = nowMs + maxTimeoutMs;
     return true;
   }
 
   /** Returns when {@link expire} must be called next. */
   nextDeadline(): number {
-    let deadlineMs = this.#settlesAtMs;
+    let deadlineMs = this.#oldMembersUntilMs;
     for (const { id, keptUntilMs } of this.#peers.values()) {
       if (!this.isMember(id)) deadlineMs = Math.min(deadlineMs, keptUntilMs);
     }
@@ -171,7 +162,7 @@ export class PeerRegistry {
 
   expire(nowMs: number): void {
     if (nowMs >= this.#undecodableUntilMs) this.undecodable = undefined;
-    if (nowMs >= this.#settlesAtMs) this.followConfiguration(nowMs);
+    if (nowMs >= this.#oldMembersUntilMs) this.followConfiguration(nowMs);
     for (const { id, keptUntilMs } of this.#peers.values()) {
       if (!this.isMember(id) && nowMs >= keptUntilMs) this.#peers.delete(id);
     }

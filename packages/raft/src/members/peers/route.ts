@@ -17,9 +17,7 @@ const sources = ["found", "announced", "configured", "logged", "reported"] as co
 
 export type AddressSource = (typeof sources)[number];
 
-/**
- * How long to wait for a reply at one address. The time doubles with each change, for slow links.
- */
+/** How long to wait for a reply at one address. For slow links, it doubles with each change. */
 const FIRST_TIMEOUT_MS = 2000;
 const MAX_TIMEOUT_MS = 32_000;
 

@@ -1,9 +1,9 @@
-// Keeps a node from serving while a second history could be served beside its own: by a copy of its
-// store (copies.ts), or by another cluster (rivals.ts). A node whose files are lost
-// (loop/lost-files.ts) is suspended too, until it stops.
+// Suspends a node during a *fork*: while a copy of its store (copies.ts) or another cluster
+// (rivals.ts) could accept writes that this node never receives. A node whose files are lost
+// (loop/lost-files.ts) is suspended too, unless it leads as the only voter.
 //
-// A suspended node neither leads nor follows. So every entrance rejects writes, locks expire, and
-// the readiness probe fails. Its data does not change, and it continues when the danger has ended.
+// A suspended node neither leads nor follows. So it rejects all writes, its locks expire, and its
+// readiness probe fails. Its data does not change, and it continues when the fork has ended.
 
 import type { QuorateError } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
@@ -21,29 +21,27 @@ type Dependencies = CopiesDependencies & {
   readonly metadataStore: MetadataStore;
 };
 
-/** How long a starting node waits for addresses that neither respond nor refuse the connection. */
-const FIRST_LOOK_MS = 2000;
-/** A longer time between two reviews is a pause of this process, in which no response arrives. */
-const MAX_STEP_MS = 300;
+/** The longest time that a node with data is suspended at its start to look for a fork. */
+const START_WAIT_MS = 2000;
+/** A longer interval is a pause of this process, in which no reply can arrive. */
+const MAX_REVIEW_INTERVAL_MS = 300;
 
 export class Suspension {
   readonly #dependencies: Dependencies;
   readonly #copies: Copies;
   #rivals: readonly Contact[] = [];
-  #loss: Condition | undefined;
+  #lostFiles: Condition | undefined;
   #isSuspended = false;
   #isMuted: boolean;
-  /** True once this process may have sent an announcement. */
-  #hasSpoken = false;
-  /** The rest of {@link FIRST_LOOK_MS}. */
-  #firstLookMs: number;
+  #mayHaveAnnounced = false;
+  #remainingStartWaitMs: number;
   #reviewedAtMs: number | undefined;
 
   constructor(dependencies: Dependencies) {
     this.#dependencies = dependencies;
     this.#copies = new Copies(dependencies);
     this.#isMuted = this.#copies.isSearching;
-    this.#firstLookMs = dependencies.identity.hasData ? FIRST_LOOK_MS : 0;
+    this.#remainingStartWaitMs = dependencies.identity.hasData ? START_WAIT_MS : 0;
   }
 
   /** True while this node must admit no message. */
@@ -51,17 +49,14 @@ export class Suspension {
     return this.#isSuspended;
   }
 
-  /**
-   * True while this node may be a copy. It sends no announcement, so no peer takes it for the
-   * member.
-   */
+  /** True while this node may be a copy. It exchanges no announcements, so no peer accepts it. */
   get isMuted(): boolean {
     return this.#isMuted;
   }
 
   /** True while {@link review} must be called regularly. */
-  get isUnsettled(): boolean {
-    return this.#isSuspended || this.#copies.isUnsettled;
+  get needsPolling(): boolean {
+    return this.#isSuspended || this.#copies.needsPolling;
   }
 
   get conditions(): readonly Condition[] {
@@ -71,12 +66,12 @@ export class Suspension {
     if (addresses.length > 0) {
       conditions.push(copies({ id, isSuspended: this.#isMuted }, addresses));
     }
-    if (this.#loss !== undefined) conditions.push(this.#loss);
+    if (this.#lostFiles !== undefined) conditions.push(this.#lostFiles);
     return conditions;
   }
 
   onFilesLost(loss: QuorateError): void {
-    this.#loss = { ...conditionOf(loss), rejectsWrites: true };
+    this.#lostFiles = { ...conditionOf(loss), rejectsWrites: true };
   }
 
   onListening(): void {
@@ -85,39 +80,40 @@ export class Suspension {
 
   /** Throws `QUORATE_DUPLICATE_ID` if this node has started on a copy of a running member. */
   review(nowMs: number): void {
-    this.#firstLookMs -= Math.min(nowMs - (this.#reviewedAtMs ?? nowMs), MAX_STEP_MS);
+    const elapsedMs = nowMs - (this.#reviewedAtMs ?? nowMs);
+    this.#remainingStartWaitMs -= Math.min(elapsedMs, MAX_REVIEW_INTERVAL_MS);
     this.#reviewedAtMs = nowMs;
-    const isStarting = this.#firstLookMs > 0;
+    const isStarting = this.#remainingStartWaitMs > 0;
 
-    const yieldsToCopy = this.#copies.review(nowMs);
+    const mayBeCopy = this.#copies.review(nowMs);
     this.#stopIfCopy();
-    this.#isMuted = yieldsToCopy || (isStarting && this.#copies.isSearching);
-    this.#hasSpoken ||= !this.#isMuted;
+    this.#isMuted = mayBeCopy || (isStarting && this.#copies.isSearching);
+    this.#mayHaveAnnounced ||= !this.#isMuted;
 
     this.#rivals = this.#findRivals(nowMs);
     const mayHaveRival = this.#rivals.length > 0 || (isStarting && this.#awaitsReplies());
-    const isSuspended = this.#isMuted || mayHaveRival || this.#yieldsAfterLoss();
-    if (!isSuspended) this.#firstLookMs = 0;
-    if (isSuspended !== this.#isSuspended) this.#change(isSuspended, nowMs);
+    const isSuspended = this.#isMuted || mayHaveRival || this.#isSuspendedByLostFiles();
+    if (!isSuspended) this.#remainingStartWaitMs = 0;
+    if (isSuspended !== this.#isSuspended) this.#setSuspended(isSuspended, nowMs);
   }
 
   /**
    * Rejects this store for good. Otherwise a supervisor would restart the copy until its original
    * is down for a moment, and the copy would take over without the latest writes.
    *
-   * A process that has spoken may have acknowledged writes of its own, so it is only suspended.
+   * A process that has announced itself may have acknowledged writes, so it is only suspended.
    */
   #stopIfCopy(): void {
     const { metadataStore } = this.#dependencies;
     const originalAt = this.#copies.addressOfOriginal;
-    if (originalAt === undefined || this.#hasSpoken) return;
+    if (originalAt === undefined || this.#mayHaveAnnounced) return;
     metadataStore.changeAtOnce({ ...metadataStore.latest, originalAt });
     throw copyOfMember(originalAt);
   }
 
   /** No node can take over from the only voter, so it continues to serve reads and backups. */
-  #yieldsAfterLoss(): boolean {
-    if (this.#loss === undefined) return false;
+  #isSuspendedByLostFiles(): boolean {
+    if (this.#lostFiles === undefined) return false;
     const { raft } = this.#dependencies.loop;
     return !raft.isLeader || votersOf(raft.latestConfiguration.configuration).length > 1;
   }
@@ -137,7 +133,7 @@ export class Suspension {
     });
   }
 
-  /** True for a single voter that has not heard all listed nodes. It would elect itself at once. */
+  /** True for a single voter until its peers reply or fail. It would elect itself before that. */
   #awaitsReplies(): boolean {
     const { identity, deployment, contacts, peers } = this.#dependencies;
     if (identity.voterCount !== 1) return false;
@@ -150,11 +146,11 @@ export class Suspension {
 
   #listedOthers() {
     const { loop, identity, deployment } = this.#dependencies;
-    const listed = deployment.peerDiscovery?.result.ids ?? identity.listed;
+    const listed = deployment.peerDiscovery?.result.ids ?? identity.listedVoters;
     return listed.filter((id) => id !== loop.raft.options.id);
   }
 
-  #change(isSuspended: boolean, nowMs: number): void {
+  #setSuspended(isSuspended: boolean, nowMs: number): void {
     const { loop, identity } = this.#dependencies;
     this.#isSuspended = isSuspended;
     if (isSuspended) {
