@@ -11,7 +11,9 @@ const inPolicy = (find: string, replace: string) =>
 const mistakes: readonly Mutant[] = [
   {
     name: "bootstraps a cluster although some addresses do not respond",
-    edits: [inRaft("members/peers/peer-discovery.ts", "gap: this.#gap(),", "gap: undefined,")],
+    edits: [
+      inRaft("members/peers/peer-discovery.ts", "problem: this.#problem(),", "problem: undefined,"),
+    ],
     deploys: { steps: ["partition"], voters: 3 },
   },
   {
@@ -48,8 +50,8 @@ const mistakes: readonly Mutant[] = [
     edits: [
       inRaft(
         "members/bootstrap/initial-voters.ts",
-        "FIRST_START_MS = 20_000",
-        "FIRST_START_MS = 1e12",
+        "FIRST_ELECTION_MS = 20_000",
+        "FIRST_ELECTION_MS = 1e12",
       ),
     ],
     deploys: { steps: [], voters: 3 },
@@ -88,20 +90,20 @@ const mistakes: readonly Mutant[] = [
     deploys: { steps: ["crashes"], voters: 3 },
   },
   {
-    name: "demotes a voter that has no successor",
+    name: "demotes a voter that has no replacement",
     edits: [
       inPolicy(
-        "const demoted = ranking.slice(seats).filter(({ isVoter }) => isVoter);",
+        "const demoted = ranking.slice(votes).filter(({ isVoter }) => isVoter);",
         "const demoted = ranking.filter((each, at) => " +
-          "each.isVoter && (at >= seats || unfit.includes(each)));",
+          "each.isVoter && (at >= votes || leavingOrSilent.includes(each)));",
       ),
     ],
     deploys: { steps: ["restartAll"], voters: 3 },
   },
   {
-    name: "closes without waiting for the successor of its vote",
+    name: "closes without waiting for its replacement",
     edits: [
-      inPolicy("return hasSuccessor || 2 * remaining.length <= voters.length;", "return false;"),
+      inPolicy("return hasReplacement || 2 * remaining.length <= voters.length;", "return false;"),
     ],
     deploys: { steps: ["blueGreen"], voters: 3 },
   },

@@ -2,7 +2,7 @@
 //
 // The node reports its departure in its announcements, and transfers its leadership. With the
 // option `voters`, it then waits until the leader reports that its vote is no longer needed. It
-// does not wait if no successor can exist, such as when all members are leaving. The caller sets
+// does not wait if no node can replace it, such as when all members are leaving. The caller sets
 // the timeout.
 
 import type { NodeId, RaftStatus } from "@quorate/core";
@@ -24,10 +24,8 @@ import { isNeeded } from "./policy.ts";
  * vote. After that, it assumes that no majority is left.
  */
 const TIMEOUTS_WITHOUT_LEADER = 3;
-/**
- * If all transfers have failed and the cluster needs this leader, it tries again after this time.
- */
-const REPEAT_OFFERS_MS = 1000;
+/** The pause after all transfers have failed, if the cluster still needs this leader. */
+const RETRY_TRANSFERS_MS = 1000;
 
 export class Departure {
   readonly #node: LocalNode;
@@ -40,8 +38,8 @@ export class Departure {
    * The term of the last transfer to each voter. A failed transfer pauses the writes, so each voter
    * is normally tried once in a term.
    */
-  readonly #offeredInTerm = new Map<NodeId, number>();
-  #offeredAtMs = Number.NEGATIVE_INFINITY;
+  readonly #transferTerms = new Map<NodeId, number>();
+  #lastTransferAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(node: LocalNode, peers: PeerRegistry) {
     this.#node = node;
@@ -101,7 +99,7 @@ export class Departure {
         isVoter &&
         leaving === undefined &&
         silentMs < contactTimeoutMs &&
-        this.#offeredInTerm.get(id) !== term,
+        this.#transferTerms.get(id) !== term,
     );
     const isChanging = raft.configurationsInUse.length > 1 || "outgoing" in status.configuration;
     if (voters !== undefined && isChanging) {
@@ -111,19 +109,19 @@ export class Departure {
       const mustStay = voters !== undefined && isNeeded(view.leader, view);
       // Try all voters again. Otherwise one lost message would end a cluster that has no majority
       // without this node.
-      if (mustStay && nowMs - this.#offeredAtMs >= REPEAT_OFFERS_MS) {
-        this.#offeredInTerm.clear();
+      if (mustStay && nowMs - this.#lastTransferAtMs >= RETRY_TRANSFERS_MS) {
+        this.#transferTerms.clear();
       }
       return mustStay;
     }
     // Choose the voter that was promoted last, which the core lists last. A deploy stops the oldest
     // node next, and a second transfer would pause the writes again.
     const caughtUp = candidates.filter(({ isCaughtUp }) => isCaughtUp).map(({ id }) => id);
-    const successor = status.configuration.voters.findLast((id) => caughtUp.includes(id));
-    if (successor !== undefined) {
-      this.#offeredInTerm.set(successor, term);
-      this.#offeredAtMs = nowMs;
-      raft.transferLeadership(successor, nowMs);
+    const nextLeader = status.configuration.voters.findLast((id) => caughtUp.includes(id));
+    if (nextLeader !== undefined) {
+      this.#transferTerms.set(nextLeader, term);
+      this.#lastTransferAtMs = nowMs;
+      raft.transferLeadership(nextLeader, nowMs);
     }
     return true;
   }
@@ -133,7 +131,7 @@ export class Departure {
     const { leaderId, lastIndex, commitIndex, contactTimeoutMs, electionBackoffMs } = status;
     const isMember = lastIndex > 0 && !status.isRemoved;
     const needsRelease = this.#node.voters !== undefined && isMember;
-    // A former leader waits for the first commit of its successor, which responds to its callers.
+    // A former leader waits for the new leader's first commit, which decides its open proposals.
     const awaitsCommit = this.#ledUntilIndex !== undefined && commitIndex <= this.#ledUntilIndex;
     if (leaderId === undefined) {
       const timeoutMs = TIMEOUTS_WITHOUT_LEADER * (contactTimeoutMs + electionBackoffMs);
