@@ -15,8 +15,8 @@ function startNode(id: string) {
     snapshot: () => Buffer.from(String(sum)),
     restore: async (chunks) => void (sum = Number(await text(chunks))),
   };
-  const adapters = { storage: memoryLogStorage(), transport: network.transport(id) };
-  return RaftNode.start({ id, members, stateMachine, ...adapters });
+  const transport = network.transport(id);
+  return RaftNode.start({ id, members, stateMachine, transport, storage: memoryLogStorage() });
 }
 const nodes = await Promise.all(Object.keys(members).map(startNode));
 for (const node of nodes) {

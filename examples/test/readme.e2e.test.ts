@@ -13,6 +13,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { beforeEach, expect, test } from "vitest";
 
@@ -21,20 +22,20 @@ const read = (path: string) => readFileSync(join(root, path), "utf8");
 const readme = read("README.md");
 const { scripts, packageManager } = JSON.parse(read("package.json"));
 const pnpm = `npx -y ${packageManager}`;
-const commands = blocksOf(readme, "sh")
-  .flatMap((block) => block.split("\n"))
-  .filter((line) => line.startsWith("npx "));
+const commands = readme.match(/npx [^`\n]+/g) ?? [];
 
 const programs = [
   { file: "examples/embed.ts", prints: ["2\n4\n6", "2\n4\n6"] },
-  { file: "examples/own-state.ts", prints: ["1\n1", "2\n2"] },
   {
     file: "examples/sqlite.ts",
     prints: ["[ { id: 1, item: 'tea' } ]", "[ { id: 2, item: 'tea' } ]"],
   },
 ];
 
-const ofHomePage = { file: "examples/one-lock.ts", prints: ["undefined", "undefined"] };
+const ofHomePage = [
+  { file: "examples/own-state.ts", prints: ["1\n1", "2\n2"] },
+  { file: "examples/one-lock.ts", prints: ["undefined", "undefined"] },
+];
 
 /** A partial copy of the repository, so that the commands write nothing into the real one. */
 let clone = "";
@@ -57,25 +58,30 @@ test("the README's programs are the files that it names, without their opening c
 
 test("every command calls a script of the workspace with its version of pnpm", () => {
   const known = Object.keys(scripts).map((name) => `${pnpm} ${name} `);
-  expect(commands.filter((line) => !known.some((each) => line.startsWith(each)))).toEqual([]);
+  expect(commands.filter((line) => !known.some((each) => `${line} `.startsWith(each)))).toEqual([]);
 });
 
 test("the programs run in one clone, and keep their data over a restart", async () => {
-  for (const { file, prints } of [...programs, ofHomePage]) {
+  for (const { file, prints } of [...programs, ...ofHomePage]) {
     const first = await run(`${pnpm} example ${file}`);
     const second = await run(`${pnpm} example ${file}`);
     expect({ file, prints: [first, second] }).toEqual({ file, prints });
   }
 });
 
-test("with the README's change, the example's cluster survives its leader over NATS", async () => {
+test("with the README's changes, its first program runs over TCP, and then over NATS", async () => {
   await using broker = await NatsServer.start();
-  const file = "examples/replicated-state.ts";
-  const [diff = ""] = blocksOf(readme, "diff");
-  const changed = applyDiff(read(file), diff.replace("nats://127.0.0.1:4222", broker.url));
-  expect(changed).toContain("transport: nats(");
-  writeFileSync(join(clone, file), changed);
-  expect(await run(`${pnpm} example ${file}`)).toContain("without the leader: 4, and read: 4");
+  const ports = [...(await findFreePorts(3))];
+  const file = "examples/embed.ts";
+  const [toTcp = "", toNats = ""] = blocksOf(readme, "diff");
+  const overTcp = applyDiff(read(file), toTcp).replaceAll(/:710\d/g, () => `:${ports.pop()}`);
+  const overNats = applyDiff(overTcp, toNats).replace("nats://127.0.0.1:4222", broker.url);
+  expect(overTcp).toContain("transport = tcp(");
+  expect(overNats).toContain("transport = nats(");
+  for (const program of [overTcp, overNats]) {
+    writeFileSync(join(clone, file), program);
+    expect(await run(`${pnpm} example ${file}`)).toBe("2\n4\n6");
+  }
 });
 
 function blocksOf(markdown: string, language: string): readonly string[] {
@@ -97,6 +103,7 @@ function applyDiff(source: string, diff: string): string {
   for (const hunk of diff.split("\n\n")) {
     const removed = hunk.match(/(?<=^-).*/gm) ?? [];
     const added = hunk.match(/(?<=^\+).*/gm) ?? [];
+    expect(changed).toContain(removed.join("\n"));
     changed = changed.replace(removed.join("\n"), added.join("\n"));
   }
   return changed;

@@ -14,10 +14,11 @@ function onSite(markdown: string, locale: Locale = "en"): string {
 test.each([
   ["use/recipes.md#tables", "en", "/guides/use/recipes/#tables"],
   ["use/recipes.md#tables", "zh-cn", "/zh-cn/guides/use/recipes/#tables"],
+  ["../packages", "en", "/packages/"],
   ["../packages/core", "en", "/packages/core/"],
   ["../README.zh-CN.md", "en", "/zh-cn/overview/"],
   ["../README.md", "zh-cn", "/zh-cn/overview/"],
-  ["../README.md#features", "zh-cn", "/overview/#features"],
+  ["../README.md#try-it", "zh-cn", "/overview/#try-it"],
   ["raft.md#elections", "en", "/learn/"],
   ["raft.zh-CN.md", "zh-cn", "/zh-cn/learn/"],
   ["pictures/core.svg", "zh-cn", "/pictures/docs/pictures/core.svg"],

@@ -26,20 +26,17 @@ async function bundle(input: string, folder: string, name: string): Promise<void
   });
 }
 
-/** Returns a folder in which `app.mjs` is the README's program for an own state. */
-async function readmeProject(): Promise<string> {
-  const readme = readFileSync(new URL("../../../README.md", import.meta.url), "utf8");
-  const blocks = readme.match(/(?<=^```ts\n).*?(?=^```$)/gms) ?? [];
-  const program = blocks.find((block) => block.includes("defineState"));
-  if (program === undefined) throw new Error("README.md has no block of ts with defineState");
+/** Returns a folder in which `app.mjs` is the example of an own state. */
+async function exampleProject(): Promise<string> {
+  const program = readFileSync(new URL("../../../examples/own-state.ts", import.meta.url), "utf8");
   const folder = temporaryDirectory();
   writeFileSync(join(folder, "app.ts"), program);
   await bundle(join(folder, "app.ts"), folder, "app.mjs");
   return folder;
 }
 
-test("the README's program for an own state keeps its data over a restart", async () => {
-  const folder = await readmeProject();
+test("the example of an own state keeps its data over a restart", async () => {
+  const folder = await exampleProject();
   expect((await windows.run(["-p", "process.platform"], folder)).output).toBe("win32\n");
 
   expect(await windows.run(["app.mjs"], folder)).toEqual({ exitCode: 0, output: "1\n1\n" });
@@ -47,7 +44,7 @@ test("the README's program for an own state keeps its data over a restart", asyn
 });
 
 test("a second process is rejected, and starts from the snapshot after a kill", async () => {
-  const folder = await readmeProject();
+  const folder = await exampleProject();
   const filesWith = (part: RegExp) =>
     readdirSync(join(folder, "data")).filter((name) => part.test(name));
   await bundle("./windows/holder.ts", folder, "holder.mjs");

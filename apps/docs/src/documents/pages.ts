@@ -3,7 +3,8 @@ import type { Locale } from "../site/addresses.ts";
 import { exists, filesIn } from "../site/repository.ts";
 
 const guides = /^docs\/.+\.md$/;
-const besideManifests = /^((apps|packages|tooling)\/[^/]+\/|deploy\/|examples\/)?[A-Z]+\.md$/;
+const besideManifests =
+  /^((apps|packages|tooling)\/[^/]+\/|(deploy|examples|packages)\/)?[A-Z]+\.md$/;
 
 /** This document is the text of the chapters, which have their own pages under `/learn/`. */
 export const chaptersDocument = "docs/raft.md";

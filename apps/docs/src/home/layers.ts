@@ -1,37 +1,27 @@
-// The published packages in layers, from the top down. The names lack the scope `@quorate/`.
+// The published packages in the four parts of the map. The names lack the scope `@quorate/`.
 
 export const layers = [
   {
-    en: ["Start", "One import for most applications, or a service without code."],
-    "zh-cn": ["起步", "多数应用只需导入一个包，也可以直接运行现成的服务。"],
-    names: "quorate create-quorate counter demo",
-  },
-  {
-    en: ["Serve", "HTTP, a typed client, a command line and the cluster page."],
-    "zh-cn": ["服务", "HTTP 接口、带类型的客户端、命令行和集群页面。"],
-    names: "server client cli dashboard",
-  },
-  {
-    en: ["Replicate", "Your tables, locks, jobs and SQL, on a node that runs them."],
-    "zh-cn": ["复制", "你的表、锁、定时任务和 SQL，以及运行它们的节点。"],
-    names: "state locks sqlite better-sqlite3 node",
-  },
-  {
-    en: ["Agree", "Raft itself. The core has no IO, clock or dependencies."],
-    "zh-cn": ["共识", "Raft 本身。核心没有 IO、时钟和依赖。"],
-    names: "raft core contracts",
-  },
-  {
-    en: ["Adapt", "Replace the storage, transport, codec or archive."],
-    "zh-cn": ["适配", "存储、传输、编解码器和归档都可以替换。"],
+    en: ["Raft and its adapters", "A complete library for your own state machine."],
+    "zh-cn": ["Raft 及其适配器", "一个完整的库，用来复制你自己的状态机。"],
     names:
-      "storage-file storage-sqlite transport-tcp transport-nats connection " +
-      "codec-msgpack codec-json archive-s3 archive-directory",
+      "raft core contracts storage-file storage-sqlite transport-tcp transport-nats connection " +
+      "codec-msgpack codec-json archive-s3 archive-directory memory conformance",
   },
   {
-    en: ["Test", "Check your code with the tools that check ours."],
-    "zh-cn": ["测试", "用检验 Quorate 的工具来检验你的代码。"],
-    names: "memory simulator conformance linearizability",
+    en: ["The service and its libraries", "Counters, tables, locks and jobs, also over HTTP."],
+    "zh-cn": ["服务及其库", "计数器、表、锁和定时任务，也可通过 HTTP 访问。"],
+    names: "quorate state node locks client server dashboard cli counter",
+  },
+  {
+    en: ["SQLite", "A replicated database, on top of the first two parts."],
+    "zh-cn": ["SQLite", "建立在前两部分之上的多副本数据库。"],
+    names: "sqlite better-sqlite3",
+  },
+  {
+    en: ["Tools", "Start from a template, and test your code under faults."],
+    "zh-cn": ["工具", "从模板起步，并在故障下测试你的代码。"],
+    names: "simulator linearizability create-quorate demo",
   },
 ].map((layer) => ({ ...layer, names: layer.names.split(" ") }));
 

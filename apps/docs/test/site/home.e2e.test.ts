@@ -17,7 +17,7 @@ for (const [path, width, colorScheme] of visits) {
 
   browserTest(`${path} fits a phone and a desktop with each of its programs`, async () => {
     const page = await openPage(path, { reducedMotion: "reduce" });
-    const calls = ["openDatabase(", ".acquire(", "defineState(", "RaftNode.start("];
+    const calls = ["RaftNode.start(", "defineState(", ".acquire(", "openDatabase("];
     for (const [position, call] of calls.entries()) {
       await page.getByRole("tab").nth(position).click();
       expect(await page.getByRole("tabpanel").innerText()).toContain(call);

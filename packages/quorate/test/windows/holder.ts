@@ -1,4 +1,4 @@
-// A program that counts to 20 in the state of the README's program, with a snapshot after each
+// A program that counts to 20 in the state of examples/own-state.ts, with a snapshot after each
 // step. It then writes its process id to `holder.pid`, and runs until it is killed.
 
 import { renameSync, writeFileSync } from "node:fs";
