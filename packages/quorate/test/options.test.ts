@@ -5,10 +5,11 @@ import { resolve } from "node:path";
 import { inspect } from "node:util";
 import { jsonCodec } from "@quorate/codec-json";
 import { memoryLogStorage } from "@quorate/memory";
+import { RaftNode } from "@quorate/raft";
 import { files } from "@quorate/storage-file";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { nats } from "@quorate/transport-nats";
-import { beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { locks, start } from "../src/index.ts";
 
 const secret = Buffer.alloc(32, "0123456789abcdefghijklmnopqrstuv").toString("base64");
@@ -95,6 +96,14 @@ test("the warning about a log without snapshots names no function below start", 
   await node.ready();
   const warning = { code: "QUORATE_NO_SNAPSHOTS", hint: expect.not.stringMatching(innerFunctions) };
   expect(onEvent).toHaveBeenCalledWith(expect.objectContaining(warning));
+});
+
+test("Raft receives the options that start does not consume", async () => {
+  const startRaft = vi.spyOn(RaftNode, "start");
+  onTestFinished(() => startRaft.mockRestore());
+  const options = { archiveRetentionMs: 2000, snapshots: { pinnedBytes: 7 } };
+  await using _ = await startWith({ data: ":memory:", ...options });
+  expect(startRaft.mock.lastCall).toMatchObject([options]);
 });
 
 test("a node knows the directory of the files that it is given, to measure them", async () => {

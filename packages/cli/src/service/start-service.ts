@@ -66,7 +66,7 @@ export async function startService<S extends State>(
       version,
       routes,
       describeRejection,
-    });
+    } satisfies Record<keyof ServeOptions, unknown>);
     return { ...served, node };
   } catch (error) {
     await node.close();
