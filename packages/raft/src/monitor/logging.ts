@@ -32,8 +32,7 @@ export function withLogging<Options extends LoggingOptions>(options: Options): O
     });
   }
   if (logger !== undefined) monitor.logger = guarded(logger);
-  // The options may be inherited, and a spread alone would drop those.
-  return Object.setPrototypeOf({ ...options, monitor, onEvent }, options);
+  return { ...options, monitor, onEvent };
 }
 
 /** A logger that throws, for example after its stream has ended, must not stop the node. */

@@ -351,7 +351,5 @@ export function withSeparateStores<Options extends object>(options: Options): Op
   if (!("storage" in Object(stores))) return options;
   // A value of the wrong type must reach the check.
   const merged = typeof snapshots === "object" ? { ...stores.snapshots, ...snapshots } : snapshots;
-  const separated = { ...options, storage: stores.storage, snapshots: merged };
-  // The options may be inherited, and a spread alone would drop those.
-  return Object.setPrototypeOf(separated, options);
+  return { ...options, storage: stores.storage, snapshots: merged };
 }
