@@ -12,11 +12,9 @@ export type LocksCaller = CallerOf<{ readonly locks: LocksState }>;
 
 /** The same node or client, with the commands and queries that only this package sends. */
 export type InternalCaller = CallerOf<{ readonly locks: typeof definition }> & {
-  /** Only a node has it. */
-  readonly monitor?: {
-    readonly logger?: Logger | undefined;
-    observeWrite(writing: Promise<unknown>): Promise<unknown>;
-  };
+  // Only a node has these two.
+  readonly monitor?: { readonly logger?: Logger | undefined };
+  observeWrite?(writing: Promise<unknown>): Promise<unknown>;
 };
 
 type CallerOf<State> = {

@@ -97,6 +97,9 @@ const watchOptions = schema.exactObject(boundFields);
 /** Each attempt of a read gets its own timeout, so `RaftNode.query` checks all other options. */
 const readOptions = schema.object({ timeoutMs: boundFields.timeoutMs });
 
+/** Sees a write in the context of its caller, and returns a promise with the same result. */
+type WriteObserver = <Result>(writing: Promise<Result>) => Promise<Result>;
+
 /** The part of a node that a database uses. It does not depend on the node's tables. */
 export type DatabaseNode = Omit<
   StateNode<State>,
@@ -162,6 +165,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
    */
   adminUrl: string | undefined;
   /**
+   * The directory of the node's files, if the log storage or the program has reported it.
+   *
+   * @internal
+   */
+  dataDirectory: string | undefined;
+  /**
    * The handlers for the calls of other nodes.
    *
    * @internal
@@ -169,6 +178,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly peerHandlers: CallHandlers;
   readonly #reports: LeaderReports;
   readonly #leaderChanges = new LeaderChanges();
+  readonly #writeObservers: WriteObserver[] = [];
   readonly #retrySlicer: TimeSlicer;
   readonly #parts: NodeParts;
   readonly #calls: NodeCalls;
@@ -217,11 +227,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const callBatch = traced(parts, this.#call.bind(this));
     const read = traced(parts, this.#read.bind(this));
     this.call = callers(state, "call", (call, options?: StateCallOptions) =>
-      parts.monitor.observeWrite(callCommand(call, options ?? {})).catch(this.#rethrow),
+      this.observeWrite(callCommand(call, options ?? {})).catch(this.#rethrow),
     );
     const planners = callers(state, "plan", (call) => call);
     this.batch = batchCaller(planners, (calls, options: StateCallOptions) =>
-      parts.monitor.observeWrite(callBatch(calls, options)).catch((error: unknown) => {
+      this.observeWrite(callBatch(calls, options)).catch((error: unknown) => {
         throw this.#explained(error);
       }),
     );
@@ -308,6 +318,20 @@ export class StateNode<S extends State> implements AsyncDisposable {
       read: (call: Call, bounds: CallOptions) => this.#read(call, bounds),
     };
     await this.#closing.rejectLast(migrate(migrator, options)).catch(this.#rethrow);
+  }
+
+  /** @internal */
+  addWriteObserver(observer: WriteObserver): void {
+    this.#writeObservers.push(observer);
+  }
+
+  /**
+   * Shows a write of the program to the observers. HTTP would otherwise report the outcome `none`.
+   *
+   * @internal
+   */
+  observeWrite<Result>(writing: Promise<Result>): Promise<Result> {
+    return this.#writeObservers.reduce((observed, observer) => observer(observed), writing);
   }
 
   /**

@@ -108,7 +108,7 @@ test("Raft receives the options that start does not consume", async () => {
 
 test("a node knows the directory of the files that it is given, to measure them", async () => {
   await using node = await startWith(files("own"));
-  expect(node.monitor.dataDirectory).toBe(resolve("own"));
+  expect(node.dataDirectory).toBe(resolve("own"));
 });
 
 test("an error about the secret does not contain it", async () => {

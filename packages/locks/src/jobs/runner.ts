@@ -60,7 +60,7 @@ export class Runner {
     const run = inEmptyContext(() => this.#start({ name, options, work: begin }));
     activity.addRun(run);
     // Its writes must still count in the outcome of an HTTP request, even if the work fails later.
-    void this.#parts.caller.monitor?.observeWrite(Promise.allSettled([run]));
+    void this.#parts.caller.observeWrite?.(Promise.allSettled([run]));
     // An error of the work keeps its stack, which has the awaiting functions of that work.
     return run.catch((error: unknown) =>
       hasBegun ? Promise.reject(error) : rethrowAtCaller(error),

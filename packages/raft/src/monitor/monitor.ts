@@ -77,12 +77,6 @@ export class NodeMonitor {
    */
   readonly certificates: Map<string, LoadedCertificate> = new Map();
   /**
-   * The directory of the node's files, if the log storage or the program has reported it.
-   *
-   * @internal
-   */
-  dataDirectory: string | undefined;
-  /**
    * The name of the node's transport, if the transport or the program has reported it.
    *
    * @internal
@@ -97,13 +91,6 @@ export class NodeMonitor {
     time: new Date(this.wallClock()).toJSON(),
     node: this.names.logFields().node,
   }));
-  /**
-   * Receives each write that the program makes through this node, in the context of its caller.
-   * Returns a promise with the same result. A server replaces it.
-   *
-   * @internal
-   */
-  observeWrite = <Result>(writing: Promise<Result>): Promise<Result> => writing;
   /**
    * Called after each turn of the node, or after each report of its worker.
    *

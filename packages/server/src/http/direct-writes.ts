@@ -12,10 +12,8 @@ export class DirectWrites {
   hasSeenAny = false;
   readonly #current = new AsyncLocalStorage<RequestWrites>();
 
-  constructor({ monitor }: Pick<ServiceNode, "monitor">) {
-    // A node may have several servers.
-    const observeForOthers = monitor.observeWrite;
-    monitor.observeWrite = (writing) => this.#observe(observeForOthers(writing));
+  constructor(node: Pick<ServiceNode, "addWriteObserver">) {
+    node.addWriteObserver((writing) => this.#observe(writing));
   }
 
   /** Runs the handlers of a request, and adds their direct writes to `writes`. */

@@ -95,7 +95,7 @@ test("the usage has the quotas, and the disk while the data directory can be rea
   const directory = await mkdtemp(join(tmpdir(), "quorate-usage-"));
   await mkdir(join(directory, "log"));
   await writeFile(join(directory, "log", "segment"), randomBytes(100_000), { flush: true });
-  node.monitor.dataDirectory = directory;
+  node.dataDirectory = directory;
   const usage = await send(service, "read", "/v1/status/usage");
   await rm(directory, { recursive: true });
 

@@ -150,6 +150,8 @@ export class FakeService {
         const result = await this.state.runRequest(data);
         return { index: result.index, term: result.term, result };
       },
+      dataDirectory: undefined,
+      addWriteObserver() {},
       writeRejections: () => Promise.resolve([]),
       takeSnapshot: () => Promise.resolve(this.snapshot?.snapshot),
       openSnapshot: () => Promise.resolve(this.snapshot),

@@ -246,7 +246,7 @@ export class Driver {
     checkNotWithdrawn(work.statements);
     const send = (remaining: CallOptions) =>
       this.gate.pass(remaining, (left) => this.#send(work, left));
-    return this.link.node.monitor.observeWrite(this.strayWrites.run(position, options, send));
+    return this.link.node.observeWrite(this.strayWrites.run(position, options, send));
   }
 
   async #send(work: Work, options: SendOptions): Promise<readonly Result[]> {

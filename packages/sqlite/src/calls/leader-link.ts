@@ -58,7 +58,7 @@ export class LeaderLink {
   send(request: SqlRequest, options: SendOptions): Promise<unknown> {
     const sending = this.#send(request, options);
     // The driver reports the other writes, which may wait before they are sent.
-    return request.type === "commit" ? this.node.monitor.observeWrite(sending) : sending;
+    return request.type === "commit" ? this.node.observeWrite(sending) : sending;
   }
 
   async #send(request: SqlRequest, options: SendOptions): Promise<unknown> {

@@ -18,7 +18,7 @@ const usageSchema = v.object({
   disk: v.optional(v.object({ dataBytes: whole, freeBytes: whole, totalBytes: whole })),
 });
 
-export function usageRoutes({ node: { machine, monitor } }: Service): Hono {
+export function usageRoutes({ node }: Service): Hono {
   // Concurrent requests share a measurement, so that they cannot fill the pool of threads.
   let measuring: Promise<DiskUsage | undefined> | undefined;
   const measure = (directory: string) =>
@@ -33,10 +33,10 @@ export function usageRoutes({ node: { machine, monitor } }: Service): Hono {
       responses: { 200: usageSchema },
     }),
     async (c) => {
-      if (monitor.dataDirectory !== undefined) measuring ??= measure(monitor.dataDirectory);
+      if (node.dataDirectory !== undefined) measuring ??= measure(node.dataDirectory);
       const disk = await measuring;
-      const size = machine.size();
-      const { limits } = machine;
+      const size = node.machine.size();
+      const { limits } = node.machine;
       const usage: v.InferOutput<typeof usageSchema> = {
         keys: size.keys,
         stateBytes: { used: size.bytes, limit: limits.maxStateBytes },
