@@ -1,6 +1,7 @@
 // The port through which a node drives every state machine. A machine that keeps its state on disk
 // implements it directly. The node fits a `StateMachine` to it by adding a snapshot store.
 
+import type { Clock } from "./clock.ts";
 import type { SnapshotPosition, SnapshotStore, StoredSnapshot } from "./snapshot-store.ts";
 import type { CommittedCommand } from "./state-machine.ts";
 
@@ -53,4 +54,12 @@ export type DurableStateMachine<Query, QueryResult, Result> = {
    * Default false.
    */
   readonly zeroCopy?: boolean | undefined;
+};
+
+/** The place and the pace of a node's snapshots. */
+export type SnapshotParts = {
+  /** Undefined to keep no snapshots. The node loads and closes the store. */
+  readonly store: SnapshotStore | undefined;
+  /** Its `defer` lets other work run between two chunks. */
+  readonly clock: Clock;
 };

@@ -18,9 +18,7 @@ export * from "./clock.ts";
 export type { Codec } from "./codec.ts";
 export { conditionCatalogue, incidentCatalogue } from "./condition-catalogue.ts";
 export type { Condition, ConditionEvent, Incident, IncidentEvent } from "./conditions.ts";
-export type * from "./database-status.ts";
 export type * from "./durable-state-machine.ts";
-export type * from "./engine.ts";
 export {
   errorCatalogue,
   type ErrorCode,

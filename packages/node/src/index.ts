@@ -6,5 +6,5 @@ export type { StartNodeOptions } from "./options.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";
 export type { StateRaft } from "./state/state-raft.ts";
 export type { AdapterModule, WorkerNodeOptions, WorkerOptions } from "./worker/options.ts";
-export type { DatabaseStatus } from "@quorate/contracts";
+export type { DatabaseStatus } from "@quorate/state";
 export { restoreCommand } from "./calls/format/entries.ts";

@@ -52,6 +52,8 @@ export {
   type WritableTable,
   type WritableTables,
 } from "./definition/table.ts";
+export type { DatabaseStatus } from "./engine/database-status.ts";
+export type { Engine, EngineContext, EngineRun, Inspection } from "./engine/engine.ts";
 export type { CommandFailure } from "./engine/failures.ts";
 export type { StateSize } from "./engine/table-engine.ts";
 export type { Call } from "./protocol/call.ts";

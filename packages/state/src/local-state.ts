@@ -1,7 +1,7 @@
 // `localState`, which runs a state without a cluster, for tests and for demonstrations in a
 // browser. It uses the same engine as a node, with a log that commits at once.
 
-import { codeOf, type EngineContext } from "@quorate/contracts";
+import { codeOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { batchCaller } from "./callers/batch.ts";
 import type { Batch, Calls, Changes, ChangesOptions, Reads } from "./callers/caller-types.ts";
@@ -9,6 +9,7 @@ import { callers } from "./callers/callers.ts";
 import { followChanges } from "./changes/follow.ts";
 import { localWatch } from "./changes/local-watch.ts";
 import type { State } from "./definition/definition.ts";
+import type { EngineContext } from "./engine/engine.ts";
 import type { CommandFailure } from "./engine/failures.ts";
 import { migratePath } from "./engine/migrations.ts";
 import { type StateSize, TableEngine } from "./engine/table-engine.ts";

@@ -1,6 +1,6 @@
 // An engine in place of a whole member. It counts revisions, and commits when a test calls
 // `commit`.
-import type { EngineContext } from "@quorate/contracts";
+import type { EngineContext } from "../src/engine/engine.ts";
 import type { TableEngineOptions } from "../src/engine/table-engine.ts";
 import type { Call, State, StateLimits } from "../src/index.ts";
 import { resolveLimits, TableEngine } from "../src/internal.ts";

@@ -22,15 +22,9 @@
 //   committed/      the state that every node derives from the log
 //   format/         the bytes of entries and snapshots
 
-import type {
-  Clock,
-  CommittedCommand,
-  Engine,
-  EngineContext,
-  EntryId,
-  QuorateError,
-} from "@quorate/contracts";
+import type { Clock, CommittedCommand, EntryId, QuorateError } from "@quorate/contracts";
 import { commandTooLarge } from "@quorate/raft/internal";
+import type { Engine, EngineContext } from "@quorate/state";
 import { CallStart } from "@quorate/state/internal";
 import type { CallRequest } from "@quorate/state/protocol";
 import type { ResultsSize } from "./committed/result-cache.ts";

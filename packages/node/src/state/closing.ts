@@ -6,7 +6,8 @@
 //
 // One time limit covers all steps, because a supervisor kills a slow process.
 
-import { type Clock, type Engine, type IncidentEvent, messageOf } from "@quorate/contracts";
+import { type Clock, type IncidentEvent, messageOf } from "@quorate/contracts";
+import type { Engine } from "@quorate/state";
 import type { StateRaft } from "./state-raft.ts";
 
 /** Work that must end before the node stops. The signal aborts when the time is over. */

@@ -1,9 +1,9 @@
 // The conditions and metrics of tables, sessions, jobs and the database.
 
-import { type DatabaseStatus, type Engine, type QuorateError, reasonOf } from "@quorate/contracts";
+import { type QuorateError, reasonOf } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { MachineDiagnostics, MetricTable, Condition } from "@quorate/raft";
-import type { StateLimits } from "@quorate/state";
+import type { DatabaseStatus, Engine, StateLimits } from "@quorate/state";
 import type { Job } from "./jobs.ts";
 
 export type StateDiagnostics = MachineDiagnostics<{

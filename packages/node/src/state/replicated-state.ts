@@ -6,7 +6,6 @@ import {
   type CommittedCommand,
   type Condition,
   type DurableStateMachine,
-  type Engine,
   type EntryId,
   type Incident,
   QuorateError,
@@ -15,7 +14,7 @@ import {
   type StateMachine,
 } from "@quorate/contracts";
 import { withSnapshots } from "@quorate/raft/internal";
-import type { Call, CommandFailure, State, StateLimits } from "@quorate/state";
+import type { Call, CommandFailure, Engine, State, StateLimits } from "@quorate/state";
 import { TableEngine, TableWatches, type Watcher } from "@quorate/state/internal";
 import { CallLayer } from "../calls/call-layer.ts";
 import type { ResultsSize } from "../calls/committed/result-cache.ts";

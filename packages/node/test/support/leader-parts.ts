@@ -1,6 +1,7 @@
 // Stand-ins for the callers and the engines of a leader. They record what the leader does to them.
 
-import type { Engine, EngineContext, EngineRun, QuorateError } from "@quorate/contracts";
+import type { QuorateError } from "@quorate/contracts";
+import type { Engine, EngineContext, EngineRun } from "@quorate/state";
 import { type CallRequest, encodeCompletion, type Request } from "@quorate/state/protocol";
 import type { EncodedResult, Submission } from "../../src/calls/submission.ts";
 

@@ -1,11 +1,12 @@
 // The call layer on a log that a test controls: each proposal waits until the test commits or
 // rejects it.
 
-import { type Engine, fullCodeOf, QuorateError } from "@quorate/contracts";
+import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import {
   type Call,
   defineState,
+  type Engine,
   rejection,
   type State,
   type StateLimits,

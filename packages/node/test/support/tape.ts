@@ -1,6 +1,6 @@
 // A small engine for tests of the call layer. Its state is a list of bytes.
 
-import type { Engine, EngineRun } from "@quorate/contracts";
+import type { Engine, EngineRun } from "@quorate/state";
 import { encodeCompletion } from "@quorate/state/protocol";
 
 /** A provisional call that takes the lock. The lock blocks all calls except the next two. */

@@ -1,7 +1,8 @@
 // Runs the requests of requests.ts on the leader, under the rules of the write lock.
 
-import { type Clock, type EngineRun, QuorateError, type Random } from "@quorate/contracts";
+import { type Clock, QuorateError, type Random } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/adapter-kit";
+import type { EngineRun } from "@quorate/state";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Hooks } from "../sql/connection.ts";
 import { ABORTED, lostByOwnFault, sqlErrorOf, transactionLost } from "../sql/errors.ts";

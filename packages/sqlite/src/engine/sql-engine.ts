@@ -13,14 +13,9 @@
 // holding of results are the work of the call layer.
 
 import { crc32 } from "node:zlib";
-import {
-  codeOf,
-  type Engine,
-  type EngineContext,
-  type EngineRun,
-  QuorateError,
-} from "@quorate/contracts";
+import { codeOf, QuorateError } from "@quorate/contracts";
 import type { LongWork } from "@quorate/node/internal";
+import type { Engine, EngineContext, EngineRun } from "@quorate/state";
 import { encodeHeader } from "../pages/page-stream.ts";
 import type { Corruption } from "../repair/corruption.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";

@@ -4,7 +4,8 @@
 // Each query gets a new process. So it works while slow reads occupy the pool, and its limits of
 // time and memory measure only that query.
 
-import { codeOf, type Inspection, QuorateError, systemClock } from "@quorate/contracts";
+import { codeOf, QuorateError, systemClock } from "@quorate/contracts";
+import type { Inspection } from "@quorate/state";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { ReadProcess } from "../killable/read-process.ts";
 

@@ -1,7 +1,7 @@
 // Runs one statement that only reads, and formats a bounded part of its result.
 
 import { constants, type DatabaseSync, type StatementSync } from "node:sqlite";
-import type { Inspection } from "@quorate/contracts";
+import type { Inspection } from "@quorate/state";
 import { POINTER_FUNCTION } from "../sql/authorizer.ts";
 import { rejected } from "../sql/errors.ts";
 import { isBlank, type Value } from "../sql/statement.ts";

@@ -1,7 +1,8 @@
 // The messages between a node and a read process. The node sends a task, and the process ends it
 // with a report. In between, the process may call functions of the option `setup`.
 
-import type { ErrorFields, Inspection } from "@quorate/contracts";
+import type { ErrorFields } from "@quorate/contracts";
+import type { Inspection } from "@quorate/state";
 import type { FilesName } from "../pages/file-names.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 

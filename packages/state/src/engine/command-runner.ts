@@ -1,7 +1,7 @@
 // Runs the calls of a request on the leader. A call keeps all of its writes or none. However a
 // command ends, the caller gets a completion: an error of the command becomes a rejection.
 
-import { type EngineContext, type EngineRun, messageOf } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { copyData } from "../data/plain-data.ts";
 import { Encoder } from "../data/encoder.ts";
@@ -17,6 +17,7 @@ import {
   rejectedWith,
   writeCompletion,
 } from "../protocol/completion.ts";
+import type { EngineContext, EngineRun } from "./engine.ts";
 import type { CommandFailure } from "./failures.ts";
 import { checkSynchronous, commandFailed, RejectionError, unknownName } from "./failures.ts";
 import { checkInput } from "./input.ts";

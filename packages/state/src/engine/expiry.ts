@@ -1,7 +1,7 @@
 // Deletes the records whose time to live has ended. Only the leader does this, with ordinary
 // writes. So all nodes, watches and change feeds see a record disappear at the same revision.
 
-import type { EngineContext } from "@quorate/contracts";
+import type { EngineContext } from "./engine.ts";
 import type { Deadline, PendingState } from "./pending-state.ts";
 
 // A slice ends at the first of these three limits, so that it does not block the event loop.

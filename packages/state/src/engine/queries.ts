@@ -1,12 +1,12 @@
 // Runs a query on the committed records. A query never sees pending writes, because a change of the
 // leader can still undo them.
 
-import type { EngineContext } from "@quorate/contracts";
 import { copyData } from "../data/plain-data.ts";
 import type { Context } from "../definition/definition.ts";
 import type { Call } from "../protocol/call.ts";
 import type { RecordStore } from "../store/record-store.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
+import type { EngineContext } from "./engine.ts";
 import { checkSynchronous } from "./failures.ts";
 import { checkInput } from "./input.ts";
 import type { OpenTables, UserFunction } from "./release.ts";

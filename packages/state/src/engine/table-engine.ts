@@ -2,13 +2,7 @@
 // `PendingState` and seals their writes into effects. Every node, including the leader, copies
 // the committed effects into `CommittedTables`.
 
-import {
-  type Condition,
-  type Engine,
-  type EngineContext,
-  type EngineRun,
-  QuorateError,
-} from "@quorate/contracts";
+import { type Condition, QuorateError } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
 import { type Call, emptyQuery } from "../protocol/call.ts";
@@ -19,6 +13,7 @@ import type { ChangesPage, ChangesRequest } from "./change-feed.ts";
 import { CommandRunner, rejectedRun, type RunnerOptions } from "./command-runner.ts";
 import { CommittedTables } from "./committed-tables.ts";
 import { describeChecksum } from "./effects.ts";
+import type { Engine, EngineContext, EngineRun } from "./engine.ts";
 import { expireSlice } from "./expiry.ts";
 import { releaseOutdated, unknownName } from "./failures.ts";
 import { type MigrationStatus, migrationStatus } from "./migrations.ts";

@@ -1,7 +1,8 @@
 // The state that every node derives from the log: the engines, the cached results, the revision
 // and the time. No user code runs here. A node applies an effect batch by copying its bytes.
 
-import type { Engine, EntryId } from "@quorate/contracts";
+import type { EntryId } from "@quorate/contracts";
+import type { Engine } from "@quorate/state";
 import { type EffectBatch, DATABASE } from "../format/effect-batch.ts";
 import { type BatchName, databaseFound, isSameName, versionUnknown } from "../format/entries.ts";
 import { FragmentAssembler } from "../format/fragments.ts";

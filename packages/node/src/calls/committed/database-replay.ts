@@ -1,8 +1,8 @@
 // Reads the effects for the database from a snapshot and a log, without a node. It skips the same
 // batches as `CallLayer.apply`, and keeps no tables.
 
-import type { Engine } from "@quorate/contracts";
 import type { ClusterData } from "@quorate/raft";
+import type { Engine } from "@quorate/state";
 import { decodeEffectBatch } from "../format/effect-batch.ts";
 import { decodeEntry } from "../format/entries.ts";
 import { join } from "../format/fragments.ts";

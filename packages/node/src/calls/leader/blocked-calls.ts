@@ -1,8 +1,8 @@
 // The calls that an engine cannot run yet, for example because another caller has its write lock.
 // They wait here in their order, so that the leader can run the calls of other engines.
 
-import type { Engine } from "@quorate/contracts";
 import { outcomeUnknown } from "@quorate/raft/internal";
+import type { Engine } from "@quorate/state";
 import { requestIdOf, sizeOf, type Submission } from "../submission.ts";
 
 /** Under overload, a search for each rejected call would take quadratic time. */

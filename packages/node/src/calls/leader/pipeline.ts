@@ -2,8 +2,8 @@
 // sealed batches that are still in flight. So the leader does not wait for a commit before it runs
 // the next call. An undo discards the whole pipeline, and the leader creates a new one.
 
-import { type Engine, type EngineContext, messageOf, type Random } from "@quorate/contracts";
-import type { StateLimits } from "@quorate/state";
+import { messageOf, type Random } from "@quorate/contracts";
+import type { Engine, EngineContext, StateLimits } from "@quorate/state";
 import {
   type Completion,
   type CallRequest,

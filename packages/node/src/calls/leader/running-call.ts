@@ -8,7 +8,7 @@
 // earlier batch had it and the last one were lost, a retry would report a success without an
 // effect.
 
-import type { Engine, EngineRun } from "@quorate/contracts";
+import type { Engine, EngineRun } from "@quorate/state";
 import { Encoder } from "@quorate/state/internal";
 import { type CallRequest, encodeCompletion } from "@quorate/state/protocol";
 import type { Submission } from "../submission.ts";

@@ -24,7 +24,8 @@
 //
 // SQL cannot be interrupted. worker/hang-notices.ts keeps it from blocking a second leader.
 
-import type { Clock, EngineRun } from "@quorate/contracts";
+import type { Clock } from "@quorate/contracts";
+import type { EngineRun } from "@quorate/state";
 import { type CallRequest, encodeCompletion } from "@quorate/state/protocol";
 import type { CachedResult } from "../format/cache-changes.ts";
 import type { NewCall } from "../leader/running-call.ts";

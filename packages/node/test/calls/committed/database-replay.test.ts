@@ -1,6 +1,7 @@
 // A replay without a node passes on the same effects as a follower would apply.
 
-import type { Engine, Entry } from "@quorate/contracts";
+import type { Entry } from "@quorate/contracts";
+import type { Engine } from "@quorate/state";
 import { seededRandom } from "@quorate/testkit/random";
 import { expect, test, vi } from "vitest";
 import { CommittedState } from "../../../src/calls/committed/committed-state.ts";

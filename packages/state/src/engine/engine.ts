@@ -3,12 +3,13 @@
 // Only the leader runs calls. The log carries their effects as bytes, and every other node
 // applies those bytes without running user code.
 
-import type { Clock } from "./clock.ts";
-import type { Condition } from "./conditions.ts";
+import type {
+  Condition,
+  DurableStateMachine,
+  SnapshotParts,
+  StateMachine,
+} from "@quorate/contracts";
 import type { DatabaseStatus } from "./database-status.ts";
-import type { DurableStateMachine } from "./durable-state-machine.ts";
-import type { SnapshotStore } from "./snapshot-store.ts";
-import type { StateMachine } from "./state-machine.ts";
 
 /** The values that the call layer passes to a call or a query. */
 export type EngineContext = {
@@ -50,14 +51,6 @@ export type Inspection = {
   readonly rows: readonly (readonly (string | null)[])[];
   /** True if the query has further rows. */
   readonly hasMore: boolean;
-};
-
-/** The place and the pace of a node's snapshots. */
-export type SnapshotParts = {
-  /** Undefined to keep no snapshots. The node loads and closes the store. */
-  readonly store: SnapshotStore | undefined;
-  /** Its `defer` lets other work run between two chunks. */
-  readonly clock: Clock;
 };
 
 /**
