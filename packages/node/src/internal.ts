@@ -4,6 +4,7 @@
 export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
 export { queryWatcher } from "./state/watch.ts";
 export { replayDatabase } from "./calls/committed/database-replay.ts";
+export { DATABASE_PREFIX } from "./calls/format/snapshot.ts";
 export { nodeOptions } from "./options.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";
 export type { RaftSetup } from "./state/state-raft.ts";

@@ -4,7 +4,7 @@
 import { createReadStream, existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fullCodeOf, QuorateError } from "@quorate/contracts";
-import { replayDatabase } from "@quorate/node/internal";
+import { DATABASE_PREFIX, replayDatabase } from "@quorate/node/internal";
 import type { ClusterData, SnapshotSource } from "@quorate/raft";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import type { DatabaseReport } from "@quorate/sqlite/offline/internal";
@@ -14,7 +14,6 @@ import { DatabaseFolder, type SnapshotReport } from "./storages.ts";
 import { importSqlite } from "./sqlite-package.ts";
 import { copySqliteFile } from "./sqlite-file.ts";
 
-const DATABASE_PREFIX = Buffer.from("QSQL");
 /** More than the header of a database in a snapshot. */
 const START_BYTES = 1024;
 
@@ -80,7 +79,7 @@ async function databaseOf({ snapshot, chunks }: SnapshotSource, data: string) {
 }
 
 async function inspect(data: string, snapshot: { index: number; start: Uint8Array }) {
-  if (!DATABASE_PREFIX.equals(snapshot.start.subarray(0, DATABASE_PREFIX.length))) return undefined;
+  if (!new TextDecoder().decode(snapshot.start).startsWith(DATABASE_PREFIX)) return undefined;
   const { inspectDatabase } = await importSqlite();
   return inspectDatabase(data, snapshot);
 }

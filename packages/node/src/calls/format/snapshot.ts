@@ -30,7 +30,7 @@ import { framed, FrameReader, snapshotCorrupt } from "./frames.ts";
 
 const FORMAT = "quorate-calls-1";
 /** `@quorate/sqlite` puts its pages before the sections, and removes them before it loads those. */
-const DATABASE_PREFIX = "QSQL";
+export const DATABASE_PREFIX = "QSQL";
 const CHUNK_BYTES = 16 * 1024;
 /** The section of an engine is `firstEngine` plus its number. */
 const sections = { position: 0, fragments: 1, results: 2, firstEngine: 16 } as const;
