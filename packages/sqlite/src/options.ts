@@ -55,6 +55,8 @@ type OwnOptions<S extends State> = {
   readonly pageLimits?: Partial<PageLimits>;
   /** @internal */
   readonly creation?: CreationRules;
+  /** @internal */
+  readonly keepsContext?: boolean;
 };
 
 /** The options of `openDatabase`: its own, and those of `start`. */
@@ -93,7 +95,12 @@ export function checkDatabaseOptions(options: unknown): void {
       ? 'pass { data: directory } or { data: ":memory:" }; the option from imports a SQLite file'
       : "correct this option of openDatabase";
   check(object(ownSchemas), { name: "", value: options, hint });
-  const { pageLimits: _limits, creation: _creation, ...given } = Object(options);
+  const {
+    pageLimits: _limits,
+    creation: _creation,
+    keepsContext: _keeps,
+    ...given
+  } = Object(options);
   const own = Object.entries(ownSchemas).map(([name, each]) => [name, { check: each }] as const);
   const offered = [...own, ...Object.entries(startOptions)].filter(([name]) => !reserved.has(name));
   checkOptionNames("openDatabase", given, Object.fromEntries(offered));

@@ -33,8 +33,6 @@ export class FunctionProxies {
 
   constructor(usersSetup: Setup | undefined) {
     this.#usersSetup = usersSetup;
-    // `Callbacks` finds the caller of a read in its context.
-    Object.assign(this.setup, { keepsContext: true });
   }
 
   /** The option `setup` of the node. */

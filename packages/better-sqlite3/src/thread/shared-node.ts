@@ -107,6 +107,8 @@ export class SharedNode {
       creation: { loss, mayBeginEmpty: () => this.#mayBeginEmpty() },
       state: { ...given.state, locks: locks.state },
       setup: functions.setup,
+      // `Callbacks` finds the caller of a read in its context.
+      keepsContext: true,
       signal: this.#closing.signal,
       timeoutMs,
     });

@@ -124,8 +124,7 @@ export class Borrower {
     const files = { connect: (options: DatabaseSyncOptions) => connect(opening, options) };
     // A new connection reads the header too, so it opens while the node holds still.
     return view.takeOffer(() => {
-      const hooks = { setup: Object.assign(setup, { keepsContext: true }) };
-      const connection = new Connection(files, "reader", hooks);
+      const connection = new Connection(files, "reader", { setup, keepsContext: true });
       this.#opened = { connection, view, lease, path: databasePath(opening.name), loan };
       this.#closeWhenRevoked(loan);
       beginTransaction(connection);

@@ -27,14 +27,12 @@ import { TotalChanges } from "./total-changes.ts";
 import { withoutValues } from "./without-values.ts";
 
 /** Registers functions and extensions, and sets pragmas. It is called for every new connection. */
-export type Setup = {
-  (connection: DatabaseSync, role?: "reader" | "writer"): void;
-  /** If true, the functions of a read see the `AsyncLocalStorage` of that read's caller. */
-  readonly keepsContext?: boolean;
-};
+export type Setup = (connection: DatabaseSync, role?: "reader" | "writer") => void;
 
 export type Hooks = {
   readonly setup: Setup | undefined;
+  /** If true, the functions of a read see the `AsyncLocalStorage` of that read's caller. */
+  readonly keepsContext?: boolean | undefined;
   /** Called before each of the user's statements runs, with its text without values. */
   readonly onStatement?: (name: string) => void;
   /** The most bytes for the rows of one call. Default: a share of the memory of this process. */
@@ -91,7 +89,7 @@ export class Connection {
     });
     this.#database = database;
     this.#onStatement = onStatement;
-    this.#keepsContext = readOnly && setup?.keepsContext === true;
+    this.#keepsContext = readOnly && hooks.keepsContext === true;
     this.#totalChanges = new TotalChanges(() => (readOnly ? 0 : this.#countAllChanges()));
     try {
       // The log of Raft is the only synced write, and the engine makes the checkpoints.
