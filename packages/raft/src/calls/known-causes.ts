@@ -9,7 +9,6 @@ type Node = { currentStatus(): NodeStatus };
 
 const TIMEOUTS = ["QUORATE_PROPOSAL_TIMEOUT", "QUORATE_READ_TIMEOUT", "QUORATE_MEMBER_BEHIND"];
 const SYMPTOMS_OF_REMOVAL = [...TIMEOUTS, "QUORATE_NO_LEADER", "QUORATE_STALE_TOO_OLD"];
-const REMOVED = "was removed from the cluster";
 /** Under load some `apply` is always in progress, so a short one explains no timeout. */
 const LONG_APPLY_MS = 100;
 
@@ -28,9 +27,9 @@ export function withRemoval<Thrown>(
   const willReturn = desiredVoters !== undefined && !isLeaving;
   const remedy = willReturn ? "The leader adds this node again" : "Stop this node, or add it again";
   // An error may pass several entrances, such as a node's method and then an HTTP route.
-  const isNamed = error.message.includes(REMOVED);
+  const isNamed = [error, error.cause].some((each) => Object(each).details?.isRemoved === true);
   return copyError(error, {
-    message: isNamed ? error.message : `${id} ${REMOVED}: ${error.message}`,
+    message: isNamed ? error.message : `${id} was removed from the cluster: ${error.message}`,
     hint: `send further calls to a member of the cluster. ${remedy}`,
     retryable: error.retryable && (willReturn || !isCallerLocal),
     details: { ...error.details, isRemoved },

@@ -48,14 +48,13 @@ export function checkUnchanged(catalog: Catalog, steps: readonly number[]): void
     `step ${number} of migrate differs from the step that this database has run under that number`,
     "restore the step, and add your change as a new step at the end of the list",
   );
-  throw inStep(error, number);
+  throw copyError(error, { details: { step: number } });
 }
 
 /** Adds the number of the failed step to an error of `migrate`. */
 export function inStep(error: QuorateError, step: number): QuorateError {
   if ("step" in error.details) return error;
-  const name = `step ${step} of migrate`;
-  const message = error.message.startsWith(name) ? error.message : `${name}: ${error.message}`;
+  const message = `step ${step} of migrate: ${error.message}`;
   const isDuplicate = error.code === "SQLITE_ERROR" && message.endsWith("already exists");
   const hint = isDuplicate ? EXISTS_HINT : error.hint;
   const details = { ...error.details, step };

@@ -5,7 +5,7 @@ import { concatBytes } from "@quorate/contracts/adapter-kit";
 import type { EngineRun } from "@quorate/state";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Hooks } from "../sql/connection.ts";
-import { ABORTED, lostByOwnFault, sqlErrorOf, transactionLost } from "../sql/errors.ts";
+import { alreadyRolledBack, lostByOwnFault, sqlErrorOf, transactionLost } from "../sql/errors.ts";
 import type { Result } from "../sql/statement.ts";
 import { create, importPages } from "./importer.ts";
 import { ok, failed } from "./completions.ts";
@@ -103,7 +103,7 @@ export class RequestRunner {
   #execute(request: SqlRequest, holder: Holder): Uint8Array {
     const statements = decodePayload("execute", payloadOf(request, holder));
     // The statement would otherwise commit by itself.
-    if (holder.transaction === "aborted") return failed(lostByOwnFault(ABORTED));
+    if (holder.transaction === "aborted") return failed(alreadyRolledBack());
     try {
       if (holder.transaction === "none") {
         holder.version = this.#committedVersion();
@@ -144,7 +144,7 @@ export class RequestRunner {
           this.#encode(results),
         );
       case "commit":
-        if (holder?.transaction === "aborted") throw lostByOwnFault(ABORTED);
+        if (holder?.transaction === "aborted") throw alreadyRolledBack();
         if (holder?.transaction === "open") this.#writer.commit();
         return ok(undefined);
       case "import":

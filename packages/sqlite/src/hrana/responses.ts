@@ -1,7 +1,7 @@
 // The results and errors of Hrana in JSON.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { ABORTED, primaryCodeOf } from "../sql/errors.ts";
+import { primaryCodeOf } from "../sql/errors.ts";
 import type { Result, Value } from "../sql/statement.ts";
 
 /** `outcome` and `hint` are additions to the protocol. */
@@ -48,7 +48,7 @@ export function encodeError(error: unknown): HranaError {
   if (!(error instanceof QuorateError || isQuorateError(error))) throw error;
   const { outcome, hint } = error;
   // A client of version 2 does not notice the end of its transaction, and passes this code on.
-  const code = error.message.endsWith(ABORTED) ? "TRANSACTION_CLOSED" : error.code;
+  const code = error.details["wasRolledBack"] === true ? "TRANSACTION_CLOSED" : error.code;
   // Clients pass only the code and the message to their callers.
   let { message } = error;
   if (!code.startsWith("SQLITE_") && hint) message += ` (${hint})`;

@@ -1,10 +1,9 @@
 // Gives the errors of the database the fields that tools expect of `@libsql/client`.
 
 import { isDate } from "node:util/types";
-import { isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { fieldsOf } from "@quorate/contracts/internal";
-import { SESSION_CLOSED } from "../sessions/session.ts";
-import { ABORTED, primaryCodeOf } from "../sql/errors.ts";
+import { primaryCodeOf } from "../sql/errors.ts";
 
 /**
  * An error of the libsql client. It has the fields of the `LibsqlError` of `@libsql/client`, and
@@ -62,9 +61,8 @@ export function clientClosed(): LibsqlError {
 
 /** Like `rethrow`, but with libsql's error if an earlier statement has ended the transaction. */
 export function rethrowOfTransaction(error: unknown, otherwise: typeof rethrow = rethrow): never {
-  const message = messageOf(error);
-  const hasEnded = message.endsWith(ABORTED) || message === SESSION_CLOSED;
-  if (hasEnded && isQuorateError(error)) throw transactionClosed();
+  const { wasRolledBack, isSessionClosed } = isQuorateError(error) ? error.details : {};
+  if (wasRolledBack === true || isSessionClosed === true) throw transactionClosed();
   return otherwise(error);
 }
 

@@ -46,8 +46,6 @@ export type SavedSession = {
   readonly transaction: { readonly savepoints: string[] | undefined } | undefined;
 };
 
-export const SESSION_CLOSED = "the session was closed";
-
 const modes = { begin: "deferred", beginWrite: "write", beginRead: "read" } as const;
 
 export class Session {
@@ -416,7 +414,8 @@ function only(results: readonly Result[]): Result {
 function closed(): QuorateError {
   return new QuorateError({
     code: "QUORATE_CLOSED",
-    message: SESSION_CLOSED,
+    message: "the session was closed",
+    details: { isSessionClosed: true },
     outcome: "none",
   });
 }

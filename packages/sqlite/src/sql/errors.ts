@@ -8,9 +8,6 @@ import { nameOfResultCode } from "./result-codes.ts";
 /** `SQLITE_IOERR_SHMSIZE`: the index of the WAL could not grow. */
 const INDEX_CANNOT_GROW = 4874;
 
-/** The reason of `transactionLost` after a statement such as `INSERT OR ROLLBACK`. */
-export const ABORTED = "an earlier statement has failed with a rollback";
-
 const fullHint =
   "free space on the leader's disk, or on this node's disk if a read has failed; " +
   "a restart is not necessary. Sorts and VACUUM also need space in SQLITE_TMPDIR or /var/tmp";
@@ -43,6 +40,12 @@ export function transactionLost(reason: string, cause?: unknown): QuorateError {
 export function lostByOwnFault(reason: string): QuorateError {
   const hint = "correct the transaction: do slow work before it, and end it after a rollback";
   return copyError(transactionLost(reason), { retryable: false, hint });
+}
+
+/** Returns the error for a call that follows a failed statement such as `INSERT OR ROLLBACK`. */
+export function alreadyRolledBack(): QuorateError {
+  const lost = lostByOwnFault("an earlier statement has failed with a rollback");
+  return copyError(lost, { details: { wasRolledBack: true } });
 }
 
 /** Returns the error for a `setup` that has thrown `cause`. */
