@@ -49,7 +49,7 @@ describe.each([
     await warningsIn(8000);
     cutOff(follower, other);
     const during = (await warningsIn(10_000)).join();
-    expect(during).toContain("QUORATE_NO_LEADER: ");
+    expect(during).toContain("QUORATE_NO_LEADER/votersSilent: ");
     expect(during).not.toContain("has ended");
     cutOff();
     expect(await warningsIn(5000)).toContain("QUORATE_NO_LEADER has ended on this node");

@@ -16,9 +16,6 @@ import {
 import { mixedTransportsIn, TRANSPORT_HINT } from "./mixed-transports.ts";
 import { isSeenRunning } from "./rash-advice.ts";
 
-/** Ends the hint of a node that reaches no majority, and knows no other cause than silence. */
-export const SELF_ADVICE = ". quorate doctor asks every node";
-
 const LAST_RESORT = "Only if their data is lost, use quorate recover.";
 const LATE_VOTES =
   "Enough voters run, but their votes do not arrive in time. " +
@@ -92,7 +89,8 @@ function explainAbsentVoters(
 function explainUnlocatedVoters(health: ClusterHealth, unlocated: readonly string[]): string {
   // The node reaches the voters at their peer addresses, so it knows more than this command.
   const ofNode = explanationOf(health.view);
-  if (ofNode !== undefined) return ofNode.replace(`${SELF_ADVICE}.`, `. ${LAST_RESORT}`);
+  const seesSilence = health.view?.conditions.some(({ reason }) => reason === "votersSilent");
+  if (ofNode !== undefined) return seesSilence ? `${ofNode} ${LAST_RESORT}` : ofNode;
   return (
     `${quorumText(health)}. No HTTP address is known for ${unlocated.join(", ")}, so this ` +
     `command cannot tell how many run. Check that each voter runs. ${LAST_RESORT} ${ADDRESS_HINT}`
@@ -146,8 +144,8 @@ function reportedCause(
   return undefined;
 }
 
-function waitsForArchive({ code, rejectsWrites }: Condition): boolean {
-  return code === "QUORATE_NOT_BOOTSTRAPPED" && rejectsWrites === true;
+function waitsForArchive({ code, reason = "" }: Condition): boolean {
+  return code === "QUORATE_NOT_BOOTSTRAPPED" && ["archive", "onlyInArchive"].includes(reason);
 }
 
 function preventsVote({ code }: Condition, { broker }: NodeStatus): boolean {

@@ -19,7 +19,7 @@ import {
   listFindings,
   needsAttention,
 } from "../cluster/findings.ts";
-import { explainMissingLeader, SELF_ADVICE } from "../cluster/missing-leader.ts";
+import { explainMissingLeader } from "../cluster/missing-leader.ts";
 import type { NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
 import { openResponse } from "../cluster/requests.ts";
@@ -45,7 +45,7 @@ export function addDoctorCommand(cli: Cli): void {
     .action(async ({ bundle }: { readonly bundle?: string }) => {
       const health = await checkHealth(cli);
       const metrics = await download(cli, health, "/metrics");
-      const findings = listFindings(health, metrics).map(withoutSelfAdvice);
+      const findings = listFindings(health, metrics);
       const streams = Object.values(await download(cli, health, "/v1/events?follow=false"));
       const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
       const result = { ...jsonOf(health), cause: causeOf(health, findings) ?? null, findings };
@@ -64,15 +64,9 @@ export function addDoctorCommand(cli: Cli): void {
     });
 }
 
-function withoutSelfAdvice(finding: Finding): Finding {
-  const detail = finding.detail.replace(SELF_ADVICE, "");
-  const hint = finding.hint?.replace(SELF_ADVICE, "");
-  return { ...finding, detail, ...(hint !== undefined && { hint }) };
-}
-
 /** Returns the one cause to repair first, with its remedy. */
 function causeOf(health: ClusterHealth, [first]: readonly Finding[]): string | undefined {
-  if (health.leaderId === undefined) return explainMissingLeader(health)?.replace(SELF_ADVICE, "");
+  if (health.leaderId === undefined) return explainMissingLeader(health);
   if (first === undefined || first.kind === "minor" || !needsAttention(first)) return undefined;
   return describeFinding(first);
 }

@@ -32,7 +32,11 @@ const CLEAR_SCREEN = "\u001b[H\u001b[J";
 const conditionNames: Readonly<Record<string, string>> = {
   QUORATE_UNREACHABLE: "unreachable",
   QUORATE_NO_LEADER: "no leader",
+  "QUORATE_NO_LEADER/votersSilent": "no leader",
+  "QUORATE_NO_LEADER/disksReplaced": "no leader",
   QUORATE_NOT_BOOTSTRAPPED: "no cluster",
+  "QUORATE_NOT_BOOTSTRAPPED/archive": "no cluster",
+  "QUORATE_NOT_BOOTSTRAPPED/onlyInArchive": "no cluster",
   QUORATE_STORAGE_FULL: "disk full",
   QUORATE_STORAGE_LOST: "files lost",
   QUORATE_PLAIN_TEXT: "not encrypted",

@@ -209,9 +209,12 @@ test("no command advises a recovery while the missing voters reject connections"
   expect(advice).not.toContain("recover");
 });
 
-test("a node's own advice to recover is dropped if the command sees a leader", async () => {
+test.each([
+  { code: "QUORATE_NO_LEADER", reason: "disksReplaced" },
+  { code: "QUORATE_NOT_BOOTSTRAPPED", reason: "onlyInArchive" },
+])("a node's own advice for $reason is dropped if the command sees a leader", async (cause) => {
   await using cluster = await OperatedCluster.start();
-  const condition = { code: "QUORATE_NO_LEADER", detail: "other disks", hint: "quorate recover" };
+  const condition = { ...cause, detail: "other disks", hint: "recover, in any wording" };
   cluster.report("n3", { type: "condition", ...condition, until: "restart" });
   const advice = await adviceOf(cluster);
   expect(advice).toContain("other disks");

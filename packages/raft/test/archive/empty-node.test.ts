@@ -6,7 +6,7 @@ import { ArchivedCluster } from "../support/archived-cluster.ts";
 import { word } from "../support/cluster.ts";
 
 const hint = expect.stringContaining("quorate restore");
-const used = { code: "QUORATE_NOT_BOOTSTRAPPED", hint };
+const used = { code: "QUORATE_NOT_BOOTSTRAPPED", reason: "onlyInArchive", hint };
 
 /** Adds the objects of a lost cluster to the archive. */
 async function fillArchive(cluster: ArchivedCluster): Promise<ArchivedCluster> {

@@ -81,6 +81,7 @@ describe("a list", () => {
     expect(one.raft.explain()).toMatch(
       /with other disks run in the place.*volumes.*quorate recover/s,
     );
+    expect(one.raft.currentStatus().conditions).toMatchObject([{ reason: "disksReplaced" }]);
   });
 
   test("follows two lost disks in quick succession", async () => {
