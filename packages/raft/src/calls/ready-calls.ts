@@ -81,7 +81,10 @@ export class ReadyCalls {
     const { id } = this.#loop.raft.options;
     if (index !== undefined) return notInPlace(id);
     const message = `${id} reached no leader in ${caller.timeoutMs} ms: ${this.#host.explain()}`;
-    const cause = this.#host.currentStatus().conditions.find(({ rejectsWrites }) => rejectsWrites);
-    return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint: cause?.hint });
+    const { conditions, isRemoved } = this.#host.currentStatus();
+    const cause = conditions.find(({ rejectsWrites }) => rejectsWrites);
+    // The explanation names a removal, which `withRemoval` must not repeat.
+    const details = isRemoved ? { isRemoved } : {};
+    return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint: cause?.hint, details });
   }
 }

@@ -52,6 +52,7 @@ test.each([
   const node = await cluster.start("n1");
   await cluster.clock.run(4000);
   await expect(node.propose(word("a"))).rejects.toThrow(cause);
+  expect(node.currentStatus().conditions).toMatchObject([{ reason: "archive" }]);
 
   cluster.isAway = false;
   await cluster.clock.run(12_000);

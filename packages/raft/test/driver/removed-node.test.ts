@@ -1,6 +1,8 @@
 // Each call that fails at a removed node names the removal, and advises no retry there.
+import { messageOf } from "@quorate/contracts";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test } from "vitest";
+import { withRemoval } from "../../src/calls/known-causes.ts";
 import { TestCluster, type TestNode, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
@@ -17,17 +19,20 @@ describe.each(["leaderId", "followerId"] as const)("after the removal of %s", (r
     ["a change", (node) => node.changeMembership([{ type: "remove", id: "n1" }])],
     ["a transfer", (node) => node.transferLeadership()],
     ["ready", (node) => node.ready({ timeoutMs: 100 })],
-  ])("%s names it", async (_, call) => {
+  ])("%s names it once", async (_, call) => {
     cluster = new TestCluster(3);
     for (const each of cluster.ids) await cluster.start(each, { onEvent() {} });
     const { leader, [role]: id } = await cluster.roles();
     await cluster.clock.settle(leader.changeMembership([{ type: "remove", id }]));
     await cluster.clock.run(3000);
-    expect(await cluster.clock.settle(rejectionOf(call(cluster.node(id))))).toMatchObject({
+    const error = await cluster.clock.settle(rejectionOf(call(cluster.node(id))));
+    expect(error).toMatchObject({
       message: expect.stringContaining(`${id} was removed from the cluster`),
       hint: expect.stringContaining("add it again"),
       retryable: false,
       outcome: "none",
     });
+    const atNextEntrance = withRemoval(error, cluster.node(id));
+    expect(messageOf(atNextEntrance).match(/was removed/g)).toHaveLength(1);
   });
 });
