@@ -5,6 +5,7 @@ import { RaftNode } from "@quorate/raft";
 import { sharedOptions } from "@quorate/raft/internal";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { nodeOptions } from "../src/options.ts";
+import { checkWorkerOptions } from "../src/worker/options.ts";
 import { Cluster, counters } from "./support/state-cluster.ts";
 import { ThreadedCluster } from "./support/threads.ts";
 
@@ -44,6 +45,12 @@ describe.each([
     const snapshots = { store: memorySnapshotStore(), future: 7 };
     expect(await receivedByRaft({ snapshots })).toMatchObject({ snapshots: { future: 7 } });
   });
+});
+
+test("a new option that a worker cannot receive is rejected by its name", () => {
+  addFutureRow(sharedOptions);
+  const storage = { module: import.meta.url, export: "stores" };
+  expect(() => checkWorkerOptions({ storage, future() {} })).toThrow("future must be plain data");
 });
 
 function addFutureRow(table: object = {}): void {

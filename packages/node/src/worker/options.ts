@@ -7,6 +7,7 @@ import { checkOptionValues, type OptionTable, originOf, row } from "@quorate/con
 import type { SnapshotTuning } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import { nodeOptions, type StartNodeOptions } from "../options.ts";
+import { plainOptionsOf } from "../state/plain-options.ts";
 
 /**
  * Names a function that makes an adapter. The worker imports it and calls it with `options`. Use it
@@ -93,8 +94,6 @@ const workerNodeOptions: OptionTable = {
 };
 
 const copied: schema.Schema = (value, path) => plainAt(0)(withModules(value), path);
-/** A port copies these groups to the worker. */
-const copiedGroups = object({ advertise: copied, snapshots: copied, raft: copied, limits: copied });
 
 export function usesWorker<S extends State>(
   options: StartNodeOptions<S> | WorkerNodeOptions<S>,
@@ -107,7 +106,11 @@ export function usesWorker<S extends State>(
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option with a wrong type. */
 export function checkWorkerOptions(options: object): void {
   checkOptionValues(workerNodeOptions, options, { hint });
-  check(copiedGroups, { name: "", value: options, hint });
+  // A port copies these options. `members` holds only strings, so it may be of any class.
+  const { members: _members, ...plain } = plainOptionsOf(options);
+  for (const name of [...Object.keys(plain), "snapshots"]) {
+    check(copied, { name, value: Reflect.get(options, name), hint });
+  }
 }
 
 /**
