@@ -6,7 +6,7 @@ import { ArchivedCluster } from "../support/archived-cluster.ts";
 import { word } from "../support/cluster.ts";
 
 const hint = expect.stringContaining("quorate restore");
-const used = { code: "QUORATE_NOT_BOOTSTRAPPED", hint };
+const used = { code: "QUORATE_NOT_BOOTSTRAPPED", reason: "onlyInArchive", hint };
 
 /** Adds the objects of a lost cluster to the archive. */
 async function fillArchive(cluster: ArchivedCluster): Promise<ArchivedCluster> {
@@ -52,6 +52,7 @@ test.each([
   const node = await cluster.start("n1");
   await cluster.clock.run(4000);
   await expect(node.propose(word("a"))).rejects.toThrow(cause);
+  expect(node.currentStatus().conditions).toMatchObject([{ reason: "archive" }]);
 
   cluster.isAway = false;
   await cluster.clock.run(12_000);
