@@ -1,6 +1,6 @@
 // `start`: checks the options, adds their defaults from the environment, and launches the node.
 
-import { checkOptionNames, rethrowAtCaller } from "@quorate/contracts/internal";
+import { copyOptions, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import type { StartOptions } from "./options.ts";
@@ -24,8 +24,8 @@ export async function start<S extends State>(options: StartOptions<S>): Promise<
   const environment = { ...process.env };
   // A program that only defines a state or connects to a cluster does not load Raft.
   const { checkOptions, launch, startOptions, withEnvironment } = await import("./internal.ts");
-  checkOptionNames("start", options, startOptions);
-  const starting = withEnvironment(options, environment, async (complete) => {
+  const copy = copyOptions("start", options, startOptions);
+  const starting = withEnvironment(copy, environment, async (complete) => {
     await checkOptions(complete);
     return launch(complete);
   });

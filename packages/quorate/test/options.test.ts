@@ -134,3 +134,8 @@ test("passing locks instead of locks.state gives an error with the remedy", asyn
     hint: expect.stringContaining("locks: locks.state"),
   });
 });
+
+test("an inherited option counts, such as a getter of a class", async () => {
+  await using node = await start(Object.create({ state: {}, data: ":memory:", cluster: "shop" }));
+  expect(node.cluster).toBe("shop");
+});

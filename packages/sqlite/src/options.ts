@@ -3,7 +3,7 @@
 import type { DatabaseSync } from "node:sqlite";
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { WorkerOptions } from "@quorate/node";
-import { checkOptionNames } from "@quorate/contracts/internal";
+import { copyOptions } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import type { StartOptions } from "quorate";
 import { startOptions } from "quorate/internal";
@@ -85,25 +85,21 @@ const ownSchemas = {
   ),
 };
 
+const internal = { check: () => undefined, isInternal: true };
+const internalRows = { pageLimits: internal, creation: internal, keepsContext: internal };
 /** The options of `start` that a database does not offer. */
 const reserved = new Set(["clock", "random", "host"]);
 
 /** Throws `QUORATE_OPTIONS_INVALID` for an unknown option, or a wrong option of the database. */
-export function checkDatabaseOptions(options: unknown): void {
+export function checkedOptions<S extends State>(options: DatabaseOptions<S>): DatabaseOptions<S> {
   const hint =
     typeof options === "string"
       ? 'pass { data: directory } or { data: ":memory:" }; the option from imports a SQLite file'
       : "correct this option of openDatabase";
   check(object(ownSchemas), { name: "", value: options, hint });
-  const {
-    pageLimits: _limits,
-    creation: _creation,
-    keepsContext: _keeps,
-    ...given
-  } = Object(options);
   const own = Object.entries(ownSchemas).map(([name, each]) => [name, { check: each }] as const);
   const offered = [...own, ...Object.entries(startOptions)].filter(([name]) => !reserved.has(name));
-  checkOptionNames("openDatabase", given, Object.fromEntries(offered));
+  return copyOptions("openDatabase", options, { ...Object.fromEntries(offered), ...internalRows });
 }
 
 /** Throws `QUORATE_OPTIONS_INVALID` if the variable is set to something other than a level. */

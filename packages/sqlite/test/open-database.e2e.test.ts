@@ -234,3 +234,8 @@ describe("a wrong option", () => {
     });
   });
 });
+
+it("uses an inherited option, such as a getter of a class", async () => {
+  await using db = await openDatabase(Object.create({ data: ":memory:", cluster: "shop" }));
+  expect(db.node.cluster).toBe("shop");
+});

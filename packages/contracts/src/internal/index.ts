@@ -3,7 +3,7 @@
 // Validation of options and arguments
 export * as row from "./option-rows.ts";
 export {
-  checkOptionNames,
+  copyOptions,
   checkOptionValues,
   type OptionRow,
   type OptionTable,

@@ -11,6 +11,8 @@ export type OptionRow = {
   readonly check: Schema;
   /** Default false: the value may be undefined. */
   readonly isRequired?: boolean;
+  /** True if only Quorate's own packages set it, so that no hint offers it. */
+  readonly isInternal?: boolean;
   /** The remedy for a wrong value. */
   readonly hint?: string;
   /** The options within this option. */
@@ -38,18 +40,20 @@ export type OptionRow = {
 };
 
 /**
- * Throws `QUORATE_OPTIONS_INVALID` unless `options` is an object with only known properties. A
- * misspelled option would be ignored: `peer` for `peers` would start one cluster for each node.
+ * Returns a copy with the inherited options too, such as a class's getters, which a later spread
+ * would drop. Throws `QUORATE_OPTIONS_INVALID` for an unknown name. A misspelled option would be
+ * ignored: `peer` for `peers` would start one cluster for each node.
  */
-export function checkOptionNames(caller: string, options: object, table: OptionTable): void {
+export function copyOptions<T extends object>(caller: string, options: T, table: OptionTable): T {
   check(object({}), { name: "", value: options, hint: `pass an object to ${caller}` });
   const checkGroup = (values: object, rows: OptionTable, prefix: string): void => {
     const unknown = Object.keys(values).find((name) => !Object.hasOwn(rows, name));
     if (unknown !== undefined) {
+      const offered = Object.keys(rows).filter((name) => rows[name]?.isInternal !== true);
       throw new QuorateError({
         code: "QUORATE_OPTIONS_INVALID",
         message: `${caller} has no option ${prefix}${unknown}`,
-        hint: `use one of ${Object.keys(rows).toSorted().join(", ")}`,
+        hint: `use one of ${offered.toSorted().join(", ")}`,
         details: { option: prefix + unknown },
       });
     }
@@ -60,6 +64,9 @@ export function checkOptionNames(caller: string, options: object, table: OptionT
     }
   };
   checkGroup(options, table, "");
+  const names = Object.keys(table).filter((name) => name in options);
+  // Every own name of `options` is in the table.
+  return Object.fromEntries(names.map((name) => [name, Reflect.get(options, name)])) as T;
 }
 
 /**

@@ -12,14 +12,9 @@ type PlainName = Exclude<keyof typeof sharedOptions, (typeof prepared)[number]>;
 export type PlainOptions = Pick<AnyNodeOptions, PlainName>;
 
 export function plainOptionsOf(options: object): PlainOptions {
-  const plain = copyByName(options, sharedOptions);
-  for (const name of prepared) delete plain[name];
+  const isPlain = (name: string) =>
+    name in sharedOptions && !prepared.some((each) => each === name);
+  const plain = Object.entries(options).filter(([name]) => isPlain(name));
   // `startNode` has checked the values.
-  return plain as PlainOptions;
-}
-
-/** Copies the options in `table`. A spread would drop inherited ones, such as a class's getters. */
-export function copyByName(options: object, table: object = {}): Record<string, unknown> {
-  const names = Object.keys(table).filter((name) => name in options);
-  return Object.fromEntries(names.map((name) => [name, Reflect.get(options, name)]));
+  return Object.fromEntries(plain) as PlainOptions;
 }

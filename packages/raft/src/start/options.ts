@@ -13,12 +13,7 @@ import {
   type Transport,
 } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
-import {
-  checkOptionNames,
-  checkOptionValues,
-  type OptionTable,
-  row,
-} from "@quorate/contracts/internal";
+import { copyOptions, checkOptionValues, type OptionTable, row } from "@quorate/contracts/internal";
 import type { ReadLease } from "@quorate/core";
 import type { NodeEvent, SnapshotOptions, SnapshotTuning } from "../api.ts";
 import {
@@ -297,12 +292,12 @@ const raftNodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknow
   ...sharedOptions,
   stateMachine: { check: stateMachineSchema, isRequired: true },
   compareSnapshots: row.flag,
-  onCall: { check: callback },
-  onLease: { check: callback },
-  isIdleEntry: { check: callback },
-  restoreCommands: { check: callback },
-  measuresProposals: row.flag,
-  forwardsChanges: row.flag,
+  onCall: { check: callback, isInternal: true },
+  onLease: { check: callback, isInternal: true },
+  isIdleEntry: { check: callback, isInternal: true },
+  restoreCommands: { check: callback, isInternal: true },
+  measuresProposals: { ...row.flag, isInternal: true },
+  forwardsChanges: { ...row.flag, isInternal: true },
 };
 
 const noStore = is("absent, because a durable state machine has its own", () => false);
@@ -323,11 +318,7 @@ const durableNodeOptions = {
 export function resolveOptions<Query, QueryResult, Result>(
   given: RaftStartOptions<Query, QueryResult, Result>,
 ): RaftNodeOptions<Query, QueryResult, Result> {
-  checkOptionNames("RaftNode.start", given, raftNodeOptions);
-  const names = Object.keys(raftNodeOptions);
-  // The options may be inherited, such as the getters of a class. A spread would drop those.
-  const values = Object.fromEntries(names.map((name) => [name, Reflect.get(given, name)]));
-  const options = withSeparateStores({ ...given, ...values });
+  const options = withSeparateStores(copyOptions("RaftNode.start", given, raftNodeOptions));
   checkOptionValues(
     isDurable(options.stateMachine) ? durableNodeOptions : raftNodeOptions,
     options,
