@@ -1,6 +1,6 @@
 // Turns errors into the data from which the application's thread creates them again.
 
-import { messageOf, QuorateError } from "@quorate/contracts";
+import { messageOf, QuorateError, reasonOf } from "@quorate/contracts";
 import { SqliteError } from "./errors.ts";
 import type { Failure } from "./protocol.ts";
 
@@ -14,25 +14,6 @@ const extendedCodes = new Map<unknown, string>([
   [779, "SQLITE_CORRUPT_INDEX"],
 ]);
 
-/** Errors name what a caller of `openDatabase` can change. Here, those are variables. */
-const rewordings = [
-  [" of openDatabase", " in the module that QUORATE_OPTIONS_FILE names"],
-  [", or as a statement of its own on libsql(db)", ", or with db.pragma"],
-  ["set listen ", "set QUORATE_LISTEN "],
-  [" of the option from", ""],
-  ["without the option from", "without that file"],
-  ["remove the option, or begin", "move the file away, or begin"],
-  [", and name it in the option from", ""],
-  ["pass that as the option from", "begin a new cluster with that file"],
-  [" with openDatabase. With from, one node needs that file", ", and read the log of that one"],
-  [
-    ", and await db.ready() before the first statement",
-    " and that QUORATE_PEERS names them, or raise timeoutMs in QUORATE_OPTIONS_FILE",
-  ],
-] as const;
-
-const SAME_NODE_HINT = "Give a command the QUORATE_DATA of its server. For a further node:";
-
 export function failureOf(error: unknown): Failure {
   const message = messageOf(error);
   if (error instanceof RangeError) return { code: undefined, message, hint: "", outcome: "none" };
@@ -43,12 +24,23 @@ export function failureOf(error: unknown): Failure {
   }
   const code = extendedCodes.get(error.details["errcode"]) ?? error.code;
   const { outcome, retryable } = error;
-  const hint = code === "QUORATE_ADDRESS_IN_USE" ? `${SAME_NODE_HINT} ${error.hint}` : error.hint;
-  return { code, message: reword(message), hint: reword(hint), outcome, retryable };
+  return { code, message, hint: hintOf(error), outcome, retryable };
 }
 
-function reword(text: string): string {
-  return rewordings.reduce((reworded, [from, to]) => reworded.replace(from, to), text);
+/** The original hint is for a caller of `openDatabase`. A program has variables instead. */
+function hintOf(error: QuorateError): string {
+  const { code, hint, details } = error;
+  if (reasonOf(error) === "notImported") {
+    return "move the file away, or begin a new cluster with it in other data directories";
+  }
+  if (code === "QUORATE_ADDRESS_IN_USE") {
+    return `Give a command the QUORATE_DATA of its server. For a further node: ${hint}`;
+  }
+  const { option } = details;
+  // The driver sets `from` itself, to the program's file.
+  if (option === undefined || option === "from") return hint;
+  if (option === "listen") return `${hint} (listen is the variable QUORATE_LISTEN)`;
+  return `${hint} (options without a variable are in the module that QUORATE_OPTIONS_FILE names)`;
 }
 
 /** Returns the error for a call that had no effect. */

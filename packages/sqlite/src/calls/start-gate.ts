@@ -75,7 +75,8 @@ export class StartGate {
       message: `the database was not ready within ${timeoutMs} ms: ${condition?.detail ?? cause}`,
       hint:
         condition?.hint ??
-        "check that the other nodes run, and await db.ready() before the first statement",
+        "check that the peers run. Raise timeoutMs, or await db.ready() if you call openDatabase",
+      details: condition === undefined ? { option: "timeoutMs" } : {},
       retryable: true,
       outcome: "none",
     });

@@ -228,7 +228,8 @@ function changedTableOf(action: Pick<Action, "code" | "first" | "second">): stri
 function pointerRejected(): QuorateError {
   return rejected(
     `${POINTER_FUNCTION}() is not supported, because it gives access to the memory of the process`,
-    "register tokenizers in the option setup of openDatabase",
+    "register tokenizers in the option setup",
+    "setup",
   );
 }
 
@@ -242,12 +243,13 @@ function pragmaRejected(name: string): QuorateError {
   if (reservedPragmas.has(name)) {
     const message = `PRAGMA ${name} cannot be set, because replication depends on its value`;
     const hint =
-      "remove the statement; change the schema with ALTER TABLE or migrate. " +
-      "For a dump with FTS5, load it into a file with sqlite3, and pass that as the option from";
+      "remove the statement; change the schema with ALTER TABLE or migrate. Load a dump with " +
+      "FTS5 into a file, and begin a new cluster with that file (in openDatabase: the option from)";
     return rejected(message, hint);
   }
   return rejected(
     `PRAGMA ${name} cannot be set, because it would change only one connection of one node`,
-    "set it in the option setup of openDatabase, which runs for every connection",
+    "set it in the option setup, which runs for every connection",
+    "setup",
   );
 }

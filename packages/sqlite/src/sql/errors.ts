@@ -28,9 +28,10 @@ const hints: Readonly<Record<string, string>> = {
   SQLITE_NOTADB: corruptionHint,
 };
 
-/** Returns the error for a statement that cannot run in a replicated database. */
-export function rejected(message: string, hint: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_SQL_REJECTED", message, hint });
+/** Returns the error for a statement that cannot be replicated. `option` is named in the hint. */
+export function rejected(message: string, hint: string, option?: string): QuorateError {
+  const details = option === undefined ? {} : { option };
+  return new QuorateError({ code: "QUORATE_SQL_REJECTED", message, hint, details });
 }
 
 /** Returns the error for a transaction that has ended without its caller's request. */

@@ -66,7 +66,8 @@ function flagRejected({ name, isOn }: NonNullable<Traits["setsFlag"]>): QuorateE
   }
   return rejected(
     `PRAGMA ${name} would change only one connection of one node, unless setup sets it`,
-    "set it in the option setup of openDatabase, or as a statement of its own on libsql(db)",
+    "set it in the option setup, or as a statement of its own on libsql(db) or better-sqlite3",
+    "setup",
   );
 }
 

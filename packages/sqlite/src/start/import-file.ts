@@ -84,7 +84,7 @@ async function copyDatabase(from: string, copying: Copying): Promise<string | un
     if (copying.isEnded()) return undefined;
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: `the file ${from} of the option from cannot be imported: ${messageOf(cause)}`,
+      message: `the file ${from} cannot be imported: ${messageOf(cause)}`,
       hint: hintFor(cause, from),
       details: { option: "from" },
       cause,

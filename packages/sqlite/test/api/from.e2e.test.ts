@@ -136,7 +136,10 @@ describe("the file of from", () => {
 
     const started = cluster.settle(cluster.start("a", { from: sqliteFile(oneRow) }));
 
-    await expect(started.then(() => "started")).rejects.toThrow("plain.db was not imported");
+    await expect(started.then(() => "started")).rejects.toMatchObject({
+      message: expect.stringContaining("plain.db was not imported"),
+      details: { reason: "notImported" },
+    });
     await cluster.settle(cluster.start("a"));
   });
 
