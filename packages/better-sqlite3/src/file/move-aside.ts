@@ -27,6 +27,9 @@ export async function replaceWithMarker(file: string): Promise<string | undefine
   if (contentOf(aside) === "marker") rmSync(aside, { force: true });
   if (existsSync(aside)) await nodeFileSystem.syncDirectory(dirname(file));
   writeMarker(file);
+  // Otherwise a loss of power could bring the plain file back, without its WAL. A marker that has
+  // replaced no data needs no sync, because the next start writes it again.
+  if (existsSync(aside)) await nodeFileSystem.syncDirectory(dirname(file));
   for (const suffix of [...JOURNALS, "-shm"]) rmSync(file + suffix, { force: true });
   return parts.includes("") && existsSync(aside) ? aside : undefined;
 }

@@ -10,6 +10,7 @@ import { basename, relative } from "node:path";
 import { messageOf, type QuorateError } from "@quorate/contracts";
 import type { Database } from "@quorate/sqlite";
 import { hashOfFile, versionOfFile } from "@quorate/sqlite/internal";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { rejection } from "../failures.ts";
 import { print } from "../print.ts";
 import type { Place } from "../protocol.ts";
@@ -72,17 +73,15 @@ export class ProgramFile {
     const { importedHash } = engine.summary.catalog;
     const hash = await this.#hash();
     const path = relative(process.cwd(), file);
-    if (hash !== undefined && hash !== importedHash) {
-      // The old server may still run, and has then acknowledged writes that the import lacks.
-      const hasChanged = versionOfFile(file) !== this.#versionAtStart;
-      if (hasChanged || importedHash === undefined) {
-        // With this record, every later start rejects the file too.
-        writeRecord(directory, { path, hash: importedHash });
-        throw writtenLater(this.#place);
-      }
-      node.reportIncident(notImported(file));
-    }
-    writeRecord(directory, { path, hash });
+    const isDifferent = hash !== undefined && hash !== importedHash;
+    // The old server may still run, and has then acknowledged writes that the import lacks.
+    const hasChanged = versionOfFile(file) !== this.#versionAtStart;
+    const isRejected = isDifferent && (hasChanged || importedHash === undefined);
+    // Without the hash of a rejected file, every later start rejects that file too.
+    writeRecord(directory, { path, hash: isRejected ? importedHash : hash });
+    await nodeFileSystem.syncDirectory(directory);
+    if (isRejected) throw writtenLater(this.#place);
+    if (isDifferent) node.reportIncident(notImported(file));
   }
 
   /** Returns undefined unless the file is plain. Another node may replace it during the reading. */

@@ -1,4 +1,5 @@
 // Replaces a small file in one step, so that a crash leaves the old content or the new one.
+// A loss of power can undo the rename, until the caller has synced the folder.
 
 import { randomUUID } from "node:crypto";
 import { renameSync, rmSync, writeFileSync } from "node:fs";

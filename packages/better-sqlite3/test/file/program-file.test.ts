@@ -1,11 +1,12 @@
 // No file under the program's name is ignored in silence, and a lost marker returns.
 
-import { rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import type { Database } from "@quorate/sqlite";
 import { hashOfFile } from "@quorate/sqlite/internal";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { contentOf, restoreMarker } from "../../src/file/marker.ts";
 import { ProgramFile } from "../../src/file/program-file.ts";
 import { recordPathIn } from "../../src/file/record.ts";
@@ -49,6 +50,26 @@ test("a file that its old server writes during the import is rejected at every s
 
   await expect(marking).rejects.toThrow("would be ignored");
   await expect(mark(place, hash)).rejects.toThrow("would be ignored");
+});
+
+test("the record is durable before the marker, and the marker before the WAL goes", async () => {
+  const place = newPlace();
+  const { file, directory } = place;
+  writePlain(file, "old");
+  const syncs: unknown[] = [];
+  using sync = vi.spyOn(nodeFileSystem, "syncDirectory");
+  sync.mockImplementation(async (folder) => {
+    const hasRecordAndWal = [recordPathIn(directory), `${file}-wal`].every(existsSync);
+    if (hasRecordAndWal) syncs.push([folder, contentOf(file)]);
+  });
+
+  await mark(place, await hashOfFile(file, () => false));
+
+  expect(syncs).toEqual([
+    [directory, "plain"],
+    [dirname(file), "plain"],
+    [dirname(file), "marker"],
+  ]);
 });
 
 test("an immovable file is reported at each start, and rejected once it changes", async () => {
