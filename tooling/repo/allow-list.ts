@@ -34,4 +34,9 @@ export const allowList: readonly Allowance[] = [
     path: "apps/demo/package.json",
     reason: "It runs the service, so it needs the Node that the service needs: 22.13.",
   },
+  {
+    rule: "errorCodes",
+    path: "packages/better-sqlite3/src/variables.ts",
+    reason: "Its strings that begin with QUORATE_ are environment variables, not error codes.",
+  },
 ];

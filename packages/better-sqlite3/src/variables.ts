@@ -8,20 +8,17 @@ import type { Place } from "./protocol.ts";
 /** A relative path in a variable keeps its meaning if the program calls `chdir`. */
 const startDirectory = process.cwd();
 
-const database = { name: "QUORATE_DATABASE" };
-const data = { name: "QUORATE_DATA" };
-const peers = { name: "QUORATE_PEERS" };
-const listen = { name: "QUORATE_LISTEN" };
-const archive = { name: "QUORATE_ARCHIVE" };
-const options = { name: "QUORATE_OPTIONS_FILE" };
+const NODE_VARIABLES = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_PEERS", "QUORATE_ARCHIVE"];
+const REPLICATION_VARIABLES = ["QUORATE_PEERS", "QUORATE_LISTEN", "QUORATE_ARCHIVE"];
+const PATHS = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_OPTIONS_FILE", "QUORATE_ARCHIVE"];
 
 export function namedFile(): string | undefined {
-  const path = pathIn(database.name);
+  const path = pathIn("QUORATE_DATABASE");
   return path === undefined ? undefined : realPathOf(path);
 }
 
 export function namedDirectory(): string | undefined {
-  return pathIn(data.name);
+  return pathIn("QUORATE_DATA");
 }
 
 export function placeOf(file: string): Place {
@@ -30,12 +27,12 @@ export function placeOf(file: string): Place {
 
 /** True if the variables describe one node, which then runs until the process exits. */
 export function isConfigured(): boolean {
-  return [database, data, peers, archive].some(({ name }) => process.env[name] !== undefined);
+  return NODE_VARIABLES.some((name) => process.env[name] !== undefined);
 }
 
 /** Returns the names of those variables of this process through which its node replicates. */
 export function replicationVariables(): string[] {
-  return [peers, listen, archive].map(({ name }) => name).filter((name) => process.env[name]);
+  return REPLICATION_VARIABLES.filter((name) => process.env[name]);
 }
 
 export function beginsImmediate(): boolean {
@@ -46,7 +43,7 @@ export function beginsImmediate(): boolean {
 
 /** A child process in another folder would otherwise begin a second database. */
 export function makePathsAbsolute(): void {
-  for (const { name } of [database, data, options, archive]) {
+  for (const name of PATHS) {
     const text = process.env[name];
     if (text && !text.includes("://")) process.env[name] = pathIn(name);
   }
