@@ -1,5 +1,5 @@
 // The object that `openDatabase` returns. It checks the arguments, and passes the work to the
-// driver in calls/.
+// `StatementRouter` in calls/.
 
 import { isPromise } from "node:util/types";
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
@@ -11,7 +11,7 @@ import { stopped } from "@quorate/raft/internal";
 import type { State, WatchOptions } from "@quorate/state";
 import { keySchema } from "@quorate/state/protocol";
 import { isAloneWithLostFiles, writeBackup } from "./backup.ts";
-import type { Driver, ReadOptions } from "./calls/driver.ts";
+import type { StatementRouter, ReadOptions } from "./calls/statement-router.ts";
 import { checkNotWithdrawn } from "./calls/nested-calls.ts";
 import type { OpenTransaction } from "./calls/open-transaction.ts";
 import { PendingStatements } from "./calls/pending-statements.ts";
@@ -117,26 +117,26 @@ export class Database<S extends State = State>
   /** The node underneath, for its tables and its status. */
   readonly node: StateNode<S>;
   /** @internal */
-  readonly driver: Driver;
+  readonly router: StatementRouter;
   /** @internal */
   readonly engine: DatabaseEngine;
   #isBuildingBatch = false;
 
   /** @internal */
-  constructor(node: StateNode<S>, driver: Driver, engine: DatabaseEngine) {
+  constructor(node: StateNode<S>, router: StatementRouter, engine: DatabaseEngine) {
     const queries = queriesOf<StateCallOptions>((statement, options) => {
       checkArgument(writeOptions, "options", options);
       if (this.#isBuildingBatch) throw outsideOfBatch();
-      return driver.run({ place: "alone", statements: [statement] }, killableIfBounded(options));
+      return router.run({ place: "alone", statements: [statement] }, killableIfBounded(options));
     });
     this.sql = queries.sql;
     this.execute = queries.execute;
     this.stale = queriesOf<CallOptions>((statement, options) => {
       checkArgument(bounds, "options", options);
-      return driver.readStale([statement], killableIfBounded(options));
+      return router.readStale([statement], killableIfBounded(options));
     });
     this.node = node;
-    this.driver = driver;
+    this.router = router;
     this.engine = engine;
   }
 
@@ -164,7 +164,7 @@ export class Database<S extends State = State>
   async ready(options?: CallOptions): Promise<void> {
     checkArgument(bounds, "options", options);
     const patient = { ...options, timeoutMs: options?.timeoutMs ?? Infinity };
-    const ready = this.driver.gate.pass(patient, (remaining) => this.node.ready(remaining));
+    const ready = this.router.gate.pass(patient, (remaining) => this.node.ready(remaining));
     await ready.catch(rethrowAtCaller);
   }
 
@@ -186,7 +186,7 @@ export class Database<S extends State = State>
     checkArgument(batchStatements, "the result of build", built);
     const statements = built.map((statement, index) => fromBatch(statement, index));
     const work = { place: "transaction", statements } as const;
-    const results = await this.driver.run(work, killableIfBounded(options)).catch(rethrowAtCaller);
+    const results = await this.router.run(work, killableIfBounded(options)).catch(rethrowAtCaller);
     return results.map((result) => executedOf(result));
   }
 
@@ -244,7 +244,7 @@ export class Database<S extends State = State>
     if (isTemplate(query)) return this.watch(sqlTag(query, ...(rest as SqlPart[])));
     const { statement, options = {} } = fromArguments(query, rest);
     checkArgument(bounds, "options", options);
-    return this.driver.watches.watch(statement, options as WatchOptions);
+    return this.router.watches.watch(statement, options as WatchOptions);
   }
 
   /**
@@ -262,7 +262,7 @@ export class Database<S extends State = State>
   async migrate(steps: readonly string[], options?: MigrateOptions): Promise<void> {
     checkArgument(schema.listOf(schema.string), "steps", steps);
     checkArgument(migrateOptions, "options", options);
-    const parts = { driver: this.driver, engine: this.engine };
+    const parts = { router: this.router, engine: this.engine };
     await runSteps(parts, steps, options ?? {}).catch(rethrowAtCaller);
   }
 
@@ -274,10 +274,10 @@ export class Database<S extends State = State>
     checkArgument(schema.text, "path", path);
     checkArgument(bounds, "options", options);
     if (!isAloneWithLostFiles(this.node.raft.currentStatus())) {
-      await this.driver.catchUp(options).catch(rethrowAtCaller);
+      await this.router.catchUp(options).catch(rethrowAtCaller);
     }
     const write = () => writeBackup(this.engine, path, options?.signal);
-    const limits = this.driver.link.boundsOf(options ?? {});
+    const limits = this.router.link.boundsOf(options ?? {});
     await this.engine.repair.whenIntact(write, limits).catch(rethrowAtCaller);
   }
 
@@ -294,12 +294,12 @@ export class Database<S extends State = State>
     callback: (tx: Transaction) => Value | Promise<Value>,
     options: CallOptions,
   ): Promise<Value> {
-    const open = this.driver.begin(options);
+    const open = this.router.begin(options);
     const pending = new PendingStatements();
     const tx = queriesIn(open, pending);
     let value: Value;
     try {
-      value = await this.driver.during(open, () => callback(tx));
+      value = await this.router.during(open, () => callback(tx));
       await pending.finish().catch(rethrowAtCaller);
     } catch (error) {
       open.span?.fail(error);

@@ -15,7 +15,7 @@
 //   space/         rejects work that does not fit the disks, and reports a full disk
 //   killable/      runs a read in another process, so that it can be ended
 //   inspection/    the SQL of the cluster page, which runs in such a process
-//   lending/       lets the thread of a driver read the committed version itself
+//   lending/       lets a program for better-sqlite3 read the committed version itself
 //   wal/           the files that the engine shares with SQLite
 //   store/         checkpoints and transfers of the database file, in the worker thread
 //   offline/       verifies and exports a database without a node, for the command line

@@ -1,6 +1,6 @@
 // Sessions and the parts of statements, for @quorate/better-sqlite3. They trust their arguments.
 
-export type { SqlConsistency } from "./calls/driver.ts";
+export type { SqlConsistency } from "./calls/statement-router.ts";
 export type { SetupStep } from "./killable/protocol.ts";
 export { RecordedSetup } from "./killable/recorded-setup.ts";
 export { Borrower } from "./lending/borrower.ts";

@@ -7,7 +7,7 @@ import { checkOptionNames } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import type { StartOptions } from "quorate";
 import { startOptions } from "quorate/internal";
-import type { SqlConsistency } from "./calls/driver.ts";
+import type { SqlConsistency } from "./calls/statement-router.ts";
 import type { PageLimits } from "./replication/replicated-pages.ts";
 import type { CreationRules } from "./start/origin.ts";
 

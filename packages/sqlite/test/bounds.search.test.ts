@@ -111,7 +111,7 @@ it.each([
 ])("a transaction commits while waiting writes are at their $limit limit", async (given) => {
   const cluster = await VirtualCluster.start(schema, { node: given.node });
   const db = cluster.leader;
-  const tx = db.driver.begin();
+  const tx = db.router.begin();
   const insert = [{ sql: "insert into t values (1)" }];
   await cluster.settle(tx.execute(insert));
   const write = () => db.sql`insert into t values (length(${"x".repeat(given.length)}))`;

@@ -19,9 +19,9 @@ async function start(options: MemberOptions = {}) {
   return { cluster, db: cluster.leader, ...borrowFrom(cluster, cluster.leader) };
 }
 
-function borrowFrom(cluster: VirtualCluster, { driver, engine }: Database) {
+function borrowFrom(cluster: VirtualCluster, { router, engine }: Database) {
   const revocations = newCounter();
-  const lender = new Lender({ driver, engine, revocations });
+  const lender = new Lender({ router, engine, revocations });
   const borrower = new Borrower(revocations);
   onTestFinished(() => borrower.close());
   const lend = () => lender.lend(borrower.held, []);
@@ -151,12 +151,12 @@ it("revokes the version of a follower when another node changes the schema", asy
   const cluster = await VirtualCluster.start(STEPS);
   const { follower, leader } = cluster;
   const { borrow, borrower, values } = borrowFrom(cluster, follower);
-  await cluster.settle(follower.driver.catchUp());
+  await cluster.settle(follower.router.catchUp());
   await borrow();
   values();
 
   await cluster.settle(leader.execute("alter table t add b default 2"));
-  await cluster.settle(follower.driver.catchUp());
+  await cluster.settle(follower.router.catchUp());
 
   expect(borrower.held).toBeUndefined();
   await borrow();
@@ -167,7 +167,7 @@ it("revokes the version when a snapshot replaces the files, and lends the new on
   const cluster = await VirtualCluster.start(STEPS, { node: { snapshots: { retainEntries: 0 } } });
   const { follower, leader } = cluster;
   const { borrow, borrower, values } = borrowFrom(cluster, follower);
-  await cluster.settle(follower.driver.catchUp());
+  await cluster.settle(follower.router.catchUp());
   await borrow();
   cluster.isolate(follower.node.id);
   await cluster.settle(leader.execute("insert into t values (2)"));

@@ -42,7 +42,7 @@ describe("a node that runs alone", () => {
       vi.stubEnv("QUORATE_CONSISTENCY", row.variable);
       onTestFinished(() => void vi.unstubAllEnvs());
       await using db = await openDatabase({ data: temporaryDirectory(), consistency: row.option });
-      expect(db.driver.consistency).toBe(row.level);
+      expect(db.router.consistency).toBe(row.level);
     },
   );
 

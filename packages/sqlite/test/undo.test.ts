@@ -14,7 +14,7 @@ it("a leader that returns has forgotten the table that it created in vain", asyn
   await cluster.settle(lost.catch(() => {}));
   await cluster.settle(cluster.follower.execute("create table orders (kept)"));
   cluster.network.heal();
-  await cluster.settle(first.driver.catchUp());
+  await cluster.settle(first.router.catchUp());
   await cluster.settle(cluster.leader.node.raft.transferLeadership(first.node.id));
 
   const rows = await cluster.settle(first.sql`insert into orders values (1) returning *`);

@@ -98,17 +98,17 @@ export class Caller {
     return this.#callbacks.during(() => Reflect.apply(connection[method], connection, args));
   }
 
-  #newTurn({ database: { driver }, locks, lender }: RunningNode): MigrationTurn {
+  #newTurn({ database: { router }, locks, lender }: RunningNode): MigrationTurn {
     return new MigrationTurn({
       locks,
       isInTransaction: () => [...this.#connections.values()].some((each) => each.isInTransaction),
       msSinceLocalRead: () => (this.#isGuest ? Infinity : lender.view.idleMs),
       async schemaVersion() {
         // A failure here must not replace the result of the application's statement.
-        const results = await driver.readStale([{ sql: "pragma schema_version" }]).catch(() => []);
+        const results = await router.readStale([{ sql: "pragma schema_version" }]).catch(() => []);
         return results[0]?.rows[0]?.[0];
       },
-      timeoutMs: driver.link.migrationTimeoutMs,
+      timeoutMs: router.link.migrationTimeoutMs,
     });
   }
 }

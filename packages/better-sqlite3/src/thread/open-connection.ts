@@ -71,15 +71,15 @@ export class OpenConnection implements Methods {
   #hasCalledFunction = false;
 
   constructor(parts: Parts, target: Target, saved: SavedConnection | undefined) {
-    const { driver } = parts.database;
-    const { consistency = driver.consistency } = target;
+    const { router } = parts.database;
+    const { consistency = router.consistency } = target;
     const options = { mayWrite: !target.isReadonly, consistency };
     this.#consistency = consistency;
     this.#parts = parts;
     this.#beginsImmediate = target.beginsImmediate;
     this.#session = saved
-      ? Session.resume(driver, saved.session, options)
-      : new Session(driver, options);
+      ? Session.resume(router, saved.session, options)
+      : new Session(router, options);
     for (const [name, traits] of saved?.functions ?? []) this.addFunction(name, traits);
   }
 
@@ -137,7 +137,7 @@ export class OpenConnection implements Methods {
     const { database, lender, functions, turn, isGuest } = this.#parts;
     if (isGuest) return undefined;
     if (need === "rows") {
-      const confirm = () => database.driver.confirmRead({ consistency: this.#consistency });
+      const confirm = () => database.router.confirmRead({ consistency: this.#consistency });
       await (turn?.during(confirm) ?? confirm());
     }
     return functions.steps && lender.lend(held, functions.steps);
@@ -254,8 +254,8 @@ export class OpenConnection implements Methods {
   /** Needs no network if it succeeds. The file of this node may lack the latest tables. */
   async #compileLocally(sql: string): Promise<Result> {
     if (this.#hasOwnSchema) return this.#compile(sql);
-    const { driver } = this.#parts.database;
-    const [result] = await driver.readStale([{ sql, isOnlyCompiled: true }]).catch(() => []);
+    const { router } = this.#parts.database;
+    const [result] = await router.readStale([{ sql, isOnlyCompiled: true }]).catch(() => []);
     return result ?? this.#compile(sql);
   }
 
@@ -264,7 +264,7 @@ export class OpenConnection implements Methods {
     // In a deferred transaction, the session would choose its version before the first read.
     const isBeforeWrite = this.#session.isInTransaction && !this.#holdsLock && isReadonly(sql);
     const compiling = isBeforeWrite
-      ? this.#parts.database.driver.read(statements, { consistency: this.#consistency })
+      ? this.#parts.database.router.read(statements, { consistency: this.#consistency })
       : this.#session.run(statements);
     const [result] = await compiling.catch((error: unknown) => {
       throw explainLimit(error, [sql]);

@@ -110,9 +110,9 @@ export class SharedNode {
       signal: this.#closing.signal,
       timeoutMs,
     });
-    const { signal, driver, engine } = database;
+    const { signal, router, engine } = database;
     signal.addEventListener("abort", () => this.#events.onFailure(signal.reason));
-    const lender = new Lender({ driver, engine, revocations });
+    const lender = new Lender({ router, engine, revocations });
     const parts = { database, functions, lender, locks: locks(database) };
     return { ...parts, hasPeers: hasPeers(given), timeoutMs };
   }

@@ -57,7 +57,7 @@ export class LeaderLink {
   /** Resolves with the result, or rejects with the error of the request. */
   send(request: SqlRequest, options: SendOptions): Promise<unknown> {
     const sending = this.#send(request, options);
-    // The driver reports the other writes, which may wait before they are sent.
+    // The router reports the other writes, which may wait before they are sent.
     return request.type === "commit" ? this.node.monitor.observeWrite(sending) : sending;
   }
 

@@ -13,7 +13,7 @@ import type { SqlEngine } from "../engine/sql-engine.ts";
 import { tokensOf } from "../sql/tokens.ts";
 import { rejected } from "../sql/errors.ts";
 import type { Statement } from "../sql/statement.ts";
-import type { Driver } from "./driver.ts";
+import type { StatementRouter } from "./statement-router.ts";
 
 /** The options of `migrate`. */
 export type MigrateOptions = CallOptions & {
@@ -28,7 +28,7 @@ const HEADER = "select * from pragma_user_version, pragma_application_id";
 
 /** See `Database.migrate`. */
 export async function runSteps(
-  { driver, engine }: { readonly driver: Driver; readonly engine: SqlEngine },
+  { router, engine }: { readonly router: StatementRouter; readonly engine: SqlEngine },
   steps: readonly string[],
   { trustUserVersion, ...options }: MigrateOptions,
 ): Promise<void> {
@@ -38,7 +38,7 @@ export async function runSteps(
   const send = async (number: number, statements: readonly Statement[]): Promise<void> => {
     const work = { place: "migration", statements, steps: checksums.slice(0, number) } as const;
     try {
-      await driver.run(work, patient);
+      await router.run(work, patient);
       hasCommitted = true;
     } catch (error) {
       const failure = error instanceof QuorateError ? inStep(error, number) : error;
@@ -47,8 +47,8 @@ export async function runSteps(
   };
 
   // Which steps are written must not depend on a lease, and so on a clock.
-  await driver.catchUp(patient);
-  const [header] = await driver.read([{ sql: HEADER }], patient);
+  await router.catchUp(patient);
+  const [header] = await router.read([{ sql: HEADER }], patient);
   const [userVersion = 0, applicationId] = header?.rows[0]?.map(Number) ?? [];
   const { catalog } = engine.summary;
   checkUnchanged(catalog, checksums);

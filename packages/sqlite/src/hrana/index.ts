@@ -33,7 +33,7 @@ const optionsSchema = schema.exactObject<HranaOptions>({
 export function hrana<S extends State>(db: Database<S>, options: HranaOptions = {}): Hono {
   checkArgument(databaseSchema, "db", db);
   checkArgument(optionsSchema, "options", options);
-  const streams = new StreamRoutes(db.driver, options.maxBodyBytes ?? 1024 * 1024);
+  const streams = new StreamRoutes(db.router, options.maxBodyBytes ?? 1024 * 1024);
   const app = new Hono();
   const body = "application/json";
   for (const version of [2, 3]) {

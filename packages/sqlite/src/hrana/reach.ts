@@ -3,7 +3,7 @@
 // after each write. Their next call would commit by itself. Or it would drop a table with foreign
 // keys on, and so delete the rows of its children.
 
-import type { Driver } from "../calls/driver.ts";
+import type { StatementRouter } from "../calls/statement-router.ts";
 import { controlOf, foreignKeysIn, pragmaOf } from "../sessions/control.ts";
 import { rejected } from "../sql/errors.ts";
 import { flagPragmas } from "../sql/pragmas.ts";
@@ -23,7 +23,7 @@ export function lastBeforeClose(requests: readonly StreamRequest[]): StreamReque
  * `staysOff` is true if an earlier HTTP request has switched foreign keys off, and they still are.
  */
 export async function checkReach(
-  driver: Driver,
+  router: StatementRouter,
   statements: readonly string[],
   staysOff: boolean,
 ): Promise<void> {
@@ -43,7 +43,7 @@ export async function checkReach(
   if (!statements.every((sql) => keywordOf(sql) === "pragma")) return;
   const flags = statements.filter((sql) => flagPragmas.has(pragmaOf(sql)?.name ?? ""));
   // Without a session, SQLite's connection rejects each flag that would change.
-  if (flags.length > 0) await driver.read(flags.map((sql) => ({ sql })));
+  if (flags.length > 0) await router.read(flags.map((sql) => ({ sql })));
 }
 
 function endsWithOpening(statements: readonly string[]): boolean {

@@ -10,7 +10,7 @@ import {
   scopeOf,
 } from "@quorate/server/http/internal";
 import type { Context } from "hono";
-import type { Driver } from "../calls/driver.ts";
+import type { StatementRouter } from "../calls/statement-router.ts";
 import { Batons } from "./batons.ts";
 import { batonWith, settingsIn } from "./portable-batons.ts";
 import { parseCursor, parsePipeline } from "./requests.ts";
@@ -58,14 +58,14 @@ export const cursor: Endpoint<Iterable<object>> = {
 const ACTION = { path: "sql", input: undefined };
 
 export class StreamRoutes {
-  readonly #driver: Driver;
+  readonly #router: StatementRouter;
   readonly #maxBodyBytes: number;
   readonly #batons: Batons;
 
-  constructor(driver: Driver, maxBodyBytes: number) {
-    this.#driver = driver;
+  constructor(router: StatementRouter, maxBodyBytes: number) {
+    this.#router = router;
     this.#maxBodyBytes = maxBodyBytes;
-    this.#batons = new Batons(driver.link.node.id);
+    this.#batons = new Batons(router.link.node.id);
   }
 
   async handle<Results>(c: Context, endpoint: Endpoint<Results>): Promise<Response> {
@@ -101,20 +101,20 @@ export class StreamRoutes {
   async #admit<Results>(c: Context, endpoint: Endpoint<Results>): Promise<Admitted<Results>> {
     const owner = await ownerOf(c);
     const task = endpoint.parse(await this.#readBody(c));
-    this.#batons.closeExpired(this.#driver.clock.now());
+    this.#batons.closeExpired(this.#router.clock.now());
     return { task, stream: this.#streamOf(task.baton, owner), owner };
   }
 
   #streamOf(baton: string | null | undefined, owner: Owner): Stream {
-    if (typeof baton !== "string") return new Stream(this.#driver, owner);
+    if (typeof baton !== "string") return new Stream(this.#router, owner);
     const saved = settingsIn(baton);
-    return saved ? new Stream(this.#driver, owner, saved) : this.#batons.take(baton, owner);
+    return saved ? new Stream(this.#router, owner, saved) : this.#batons.take(baton, owner);
   }
 
   #batonOf(stream: Stream, owner: Owner): string | null {
     if (stream.isClosed) return null;
     const saved = stream.save();
-    return saved ? batonWith(saved) : this.#batons.keep(stream, owner, this.#driver.clock.now());
+    return saved ? batonWith(saved) : this.#batons.keep(stream, owner, this.#router.clock.now());
   }
 
   /** Any content type is accepted, because some clients send none. */

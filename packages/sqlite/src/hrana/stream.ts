@@ -1,7 +1,7 @@
 // A stream of Hrana: a session, and the strings of SQL that its client has stored.
 
 import { codeOf, type Outcome, QuorateError } from "@quorate/contracts";
-import type { Driver } from "../calls/driver.ts";
+import type { StatementRouter } from "../calls/statement-router.ts";
 import { bind } from "../sessions/parameters.ts";
 import { splitScript } from "../sessions/script.ts";
 import { Session } from "../sessions/session.ts";
@@ -35,21 +35,21 @@ export type Owner = {
 };
 
 export class Stream {
-  readonly #driver: Driver;
+  readonly #router: StatementRouter;
   readonly #session: Session;
   readonly #mayWrite: boolean;
   readonly #stored = new Map<number, string>();
   readonly #connection = new AbortController();
 
-  constructor(driver: Driver, { client, userId, mayWrite }: Owner, saved?: SavedSettings) {
-    this.#session = new Session(driver, {
+  constructor(router: StatementRouter, { client, userId, mayWrite }: Owner, saved?: SavedSettings) {
+    this.#session = new Session(router, {
       mayWrite,
       saved,
       client: JSON.stringify([client, userId]),
       signal: this.#connection.signal,
       isKillable: true,
     });
-    this.#driver = driver;
+    this.#router = router;
     this.#mayWrite = mayWrite;
   }
 
@@ -76,7 +76,7 @@ export class Stream {
       try {
         if (request === last) {
           const staysOff = wasOff && this.#session.hasForeignKeysOff;
-          await checkReach(this.#driver, this.#sqlIn(request), staysOff);
+          await checkReach(this.#router, this.#sqlIn(request), staysOff);
         }
         const fields = await this.#run(request, room);
         results.push({ type: "ok", response: { type: request.type, ...fields } });

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import type { DatabaseSync, DatabaseSyncOptions } from "node:sqlite";
 import { codeOf } from "@quorate/contracts";
 import { LeaseBorrower } from "@quorate/node/internal";
-import type { SqlConsistency } from "../calls/driver.ts";
+import type { SqlConsistency } from "../calls/statement-router.ts";
 import { LINK_PREFIX } from "../killable/protocol.ts";
 import { replaySetup } from "../killable/setup-replay.ts";
 import { databasePath } from "../pages/file-names.ts";

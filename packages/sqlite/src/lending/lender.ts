@@ -9,7 +9,7 @@
 
 import type { LentLease } from "@quorate/node/internal";
 import { stopped } from "@quorate/raft/internal";
-import type { Driver } from "../calls/driver.ts";
+import type { StatementRouter } from "../calls/statement-router.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { SetupStep } from "../killable/protocol.ts";
 import type { FilesName } from "../pages/file-names.ts";
@@ -38,7 +38,7 @@ export type LoanOpening = {
 };
 
 type Parts = {
-  readonly driver: Driver;
+  readonly router: StatementRouter;
   readonly engine: SqlEngine & { readonly repair: Repair };
   /** The counter that the borrower has too. */
   readonly revocations: Int32Array;
@@ -54,19 +54,19 @@ export class Lender {
   }
 
   /**
-   * Lends this node's committed version. For a current read, call `confirmRead` of the driver
+   * Lends this node's committed version. For a current read, call `confirmRead` of the router
    * first. Pass the result on at once, because the node's next statement waits for the borrower.
    */
   lend(held: LentVersion | undefined, setup: readonly SetupStep[]): Promise<Loan> {
-    const { driver, engine } = this.#parts;
-    return driver.gate.pass({}, (remaining) =>
-      engine.repair.whenIntact(() => this.#lend(held, setup), driver.link.boundsOf(remaining)),
+    const { router, engine } = this.#parts;
+    return router.gate.pass({}, (remaining) =>
+      engine.repair.whenIntact(() => this.#lend(held, setup), router.link.boundsOf(remaining)),
     );
   }
 
   #lend(held: LentVersion | undefined, setup: readonly SetupStep[]): Loan {
-    const { driver, engine } = this.#parts;
-    const { node } = driver.link;
+    const { router, engine } = this.#parts;
+    const { node } = router.link;
     if (node.signal.aborted) throw stopped(node.id, "none", node.signal.reason);
     engine.share(this.view);
     const { files, committed } = engine.pages.versions;

@@ -2,7 +2,7 @@
 // to its session.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import type { Driver } from "../calls/driver.ts";
+import type { StatementRouter } from "../calls/statement-router.ts";
 import { type AtomicMode, Session } from "../sessions/session.ts";
 import { type Statement } from "../sql/statement.ts";
 import { clientClosed, rethrow, rethrowOfBatch } from "./errors.ts";
@@ -23,14 +23,14 @@ const modeSchema = schema.oneOf("write", "read", "deferred");
 
 export class LibsqlClient implements Client {
   readonly protocol = "file";
-  readonly #driver: Driver;
+  readonly #router: StatementRouter;
   readonly #intMode: IntMode;
   #session: Session;
 
-  constructor(driver: Driver, intMode: IntMode) {
-    this.#driver = driver;
+  constructor(router: StatementRouter, intMode: IntMode) {
+    this.#router = router;
     this.#intMode = intMode;
-    this.#session = new Session(driver);
+    this.#session = new Session(router);
   }
 
   get closed(): boolean {
@@ -72,7 +72,7 @@ export class LibsqlClient implements Client {
 
   async sync(): Promise<undefined> {
     this.#checkOpen();
-    await this.#driver.catchUp().catch(rethrow);
+    await this.#router.catchUp().catch(rethrow);
     return undefined;
   }
 
@@ -82,7 +82,7 @@ export class LibsqlClient implements Client {
 
   reconnect(): void {
     this.close();
-    this.#session = new Session(this.#driver);
+    this.#session = new Session(this.#router);
   }
 
   async #runAtomically(statements: readonly Statement[], mode: AtomicMode): Promise<ResultSet[]> {

@@ -40,5 +40,5 @@ const optionsSchema = schema.exactObject<LibsqlOptions>({
 export function libsql<S extends State>(db: Database<S>, options: LibsqlOptions = {}): Client {
   checkArgument(databaseSchema, "db", db);
   checkArgument(optionsSchema, "options", options);
-  return new LibsqlClient(db.driver, options.intMode ?? "number");
+  return new LibsqlClient(db.router, options.intMode ?? "number");
 }

@@ -10,7 +10,7 @@
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
-import type { Driver, ReadOptions } from "../calls/driver.ts";
+import type { StatementRouter, ReadOptions } from "../calls/statement-router.ts";
 import { LOCAL_CLIENT, type Position } from "../calls/stray-writes.ts";
 import type { WriteSequence } from "../calls/write-sequence.ts";
 import type { SequenceMark, Work } from "../engine/requests.ts";
@@ -51,7 +51,7 @@ export const SESSION_CLOSED = "the session was closed";
 const modes = { begin: "deferred", beginWrite: "write", beginRead: "read" } as const;
 
 export class Session {
-  readonly #driver: Driver;
+  readonly #router: StatementRouter;
   /** If false, all statements run on read-only connections, and the write lock is never taken. */
   readonly #hasWriteAccess: boolean;
   readonly #bounds: CallOptions;
@@ -73,22 +73,22 @@ export class Session {
   #isClosed = false;
 
   constructor(
-    driver: Driver,
+    router: StatementRouter,
     { mayWrite = true, client = LOCAL_CLIENT, saved, ...bounds }: SessionOptions = {},
   ) {
     this.#client = client;
-    this.#driver = driver;
+    this.#router = router;
     this.#hasWriteAccess = mayWrite;
     this.#bounds = bounds;
     this.#settings = saved ? Settings.restore(saved) : new Settings(client !== LOCAL_CLIENT);
-    const { timeoutMs = Infinity } = driver.link.boundsOf(bounds);
-    this.#order = new CallOrder(driver.clock, timeoutMs, () => this.isInTransaction);
-    this.#writes = driver.newWriteSequence();
+    const { timeoutMs = Infinity } = router.link.boundsOf(bounds);
+    this.#order = new CallOrder(router.clock, timeoutMs, () => this.isInTransaction);
+    this.#writes = router.newWriteSequence();
   }
 
   /** Continues a session whose node has ended. Its transaction is lost, but stays open. */
-  static resume(driver: Driver, saved: SavedSession, options: SessionOptions): Session {
-    const session = new Session(driver, { ...options, saved: saved.settings });
+  static resume(router: StatementRouter, saved: SavedSession, options: SessionOptions): Session {
+    const session = new Session(router, { ...options, saved: saved.settings });
     if (saved.transaction !== undefined) session.#begin("lost", saved.transaction.savepoints);
     return session;
   }
@@ -169,7 +169,7 @@ export class Session {
     return this.#inOrder(mode === "read" ? "read" : "alone", () => {
       this.#checkNoTransaction();
       const options = { ...this.#bounds, mayWrite: this.#hasWriteAccess, client: this.#client };
-      const fork = new Session(this.#driver, { ...options, saved: this.save() });
+      const fork = new Session(this.#router, { ...options, saved: this.save() });
       fork.#parent = this;
       fork.#begin(mode);
       this.#forks.add(fork);
@@ -199,7 +199,7 @@ export class Session {
   #inOrder<Value>(kind: Kind, call: (position: Position) => Value | Promise<Value>) {
     if (this.#isClosed) return Promise.reject(closed());
     // A write that waits here may still belong to a transaction that is open now.
-    const position = this.#driver.strayWrites.positionOf(this.#client);
+    const position = this.#router.strayWrites.positionOf(this.#client);
     const start = () => {
       if (this.#parent !== undefined && !this.isInTransaction) throw closed();
       return call(position);
@@ -213,7 +213,7 @@ export class Session {
    * That read must not wait for their writes, because they wait for the transaction.
    */
   #mayBeCalledByLockHolder(): boolean {
-    if (this.#driver.isInCallback) return true;
+    if (this.#router.isInCallback) return true;
     return [...this.#forks].some((fork) => fork.#transaction?.blocksWrites);
   }
 
@@ -337,7 +337,7 @@ export class Session {
     const sent = this.#settings.attachTo(statements);
     try {
       const results = await (this.#transaction?.execute(sent) ??
-        this.#driver.read(sent, this.#bounds));
+        this.#router.read(sent, this.#bounds));
       this.#settings.record(sent, results);
       return results;
     } catch (error) {
@@ -353,10 +353,10 @@ export class Session {
 
   async #runAlone(work: Work, kind: Kind, position: Position): Promise<readonly Result[]> {
     const statements = this.#settings.attachTo(work.statements);
-    const timeoutMs = this.#driver.link.migrationTimeoutMs;
+    const timeoutMs = this.#router.link.migrationTimeoutMs;
     const bounds = work.place === "migration" ? { timeoutMs } : {};
     const send = (mark?: SequenceMark) =>
-      this.#driver.run({ ...work, statements }, { ...this.#bounds, ...bounds, mark }, position);
+      this.#router.run({ ...work, statements }, { ...this.#bounds, ...bounds, mark }, position);
     const results = await (kind === "write" ? this.#writes.run(send) : send());
     this.#settings.record(statements, results);
     return results;
@@ -364,7 +364,7 @@ export class Session {
 
   #begin(mode: Mode | "lost", savepoints?: string[]): void {
     this.#checkNoTransaction();
-    const parts = { driver: this.#driver, bounds: this.#bounds, client: this.#client };
+    const parts = { router: this.#router, bounds: this.#bounds, client: this.#client };
     const allowed = this.mayWrite || mode === "lost" ? mode : "read";
     this.#transaction = new SessionTransaction(parts, allowed, savepoints);
   }

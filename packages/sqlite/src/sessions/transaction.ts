@@ -3,7 +3,7 @@
 import { codeOf, type QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
-import type { Driver } from "../calls/driver.ts";
+import type { StatementRouter } from "../calls/statement-router.ts";
 import type { ReadTransaction } from "../calls/read-transaction.ts";
 import { missingParent } from "../engine/foreign-keys.ts";
 import { lostByOwnFault, transactionLost } from "../sql/errors.ts";
@@ -14,7 +14,11 @@ import { WriteTransaction } from "./write-transaction.ts";
 
 export type Mode = "read" | "write" | "deferred";
 
-type Parts = { readonly driver: Driver; readonly bounds: CallOptions; readonly client: string };
+type Parts = {
+  readonly router: StatementRouter;
+  readonly bounds: CallOptions;
+  readonly client: string;
+};
 
 const VIOLATION = { sql: "select * from pragma_foreign_key_check limit 1" };
 
@@ -36,9 +40,9 @@ export class SessionTransaction {
   /** The open savepoints, if the first of them has begun this transaction. */
   readonly savepoints: string[] | undefined;
 
-  constructor({ driver, bounds, client }: Parts, mode: Mode | "lost", savepoints?: string[]) {
-    const read = () => driver.beginRead(bounds);
-    const write = () => new WriteTransaction(driver, bounds, client);
+  constructor({ router, bounds, client }: Parts, mode: Mode | "lost", savepoints?: string[]) {
+    const read = () => router.beginRead(bounds);
+    const write = () => new WriteTransaction(router, bounds, client);
     const begin = { read, write, deferred: () => new DeferredTransaction({ read, write }) };
     this.#inner = mode === "lost" ? lost : begin[mode]();
     this.savepoints = savepoints;

@@ -2,7 +2,7 @@
 
 import { codeOf } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
-import type { Driver } from "../calls/driver.ts";
+import type { StatementRouter } from "../calls/statement-router.ts";
 import type { OpenTransaction } from "../calls/open-transaction.ts";
 import type { StrayWrites } from "../calls/stray-writes.ts";
 import type { Result, Statement } from "../sql/statement.ts";
@@ -16,9 +16,9 @@ export class WriteTransaction {
   readonly #client: string;
   #isLossReported = false;
 
-  constructor(driver: Driver, bounds: CallOptions, client: string) {
-    this.#open = driver.begin(bounds, client);
-    this.#strayWrites = driver.strayWrites;
+  constructor(router: StatementRouter, bounds: CallOptions, client: string) {
+    this.#open = router.begin(bounds, client);
+    this.#strayWrites = router.strayWrites;
     this.#client = client;
     // A stray write may come before the first statement, which takes the lock.
     this.#strayWrites.onActive(this.#open, client);

@@ -12,8 +12,8 @@ type Parts = Sender & { readonly directory: string };
 
 /** Rejects with `QUORATE_STORAGE_FULL`. */
 export async function checkImportFits(from: string, parts: Parts): Promise<void> {
-  const { directory, driver, engine } = parts;
-  const { node } = driver.link;
+  const { directory, router, engine } = parts;
+  const { node } = router.link;
   const work = `the import of ${from}`;
   const fileBytes = sizeOf(from) + sizeOf(`${from}-wal`);
   // An interrupted import continues.

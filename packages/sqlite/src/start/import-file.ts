@@ -36,7 +36,7 @@ const SQLITE_READONLY_ROLLBACK = 776;
  */
 export async function importFile(from: string, parts: Parts, options: CallOptions): Promise<void> {
   const path = join(parts.directory, COPY_NAME);
-  const { node } = parts.driver.link;
+  const { node } = parts.router.link;
   const isEnded = (): boolean => node.signal.aborted || options.signal?.aborted === true;
   await checkImportFits(from, parts);
   try {

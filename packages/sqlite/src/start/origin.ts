@@ -15,7 +15,7 @@ export type Origin = "empty" | "file" | "noDatabase" | "silent";
 
 const TIMEOUT_MS = 1000;
 
-/** What a driver knows beyond the option `from`. Its node starts before the program needs it. */
+/** For @quorate/better-sqlite3, whose node starts before the program needs a database. */
 export type CreationRules = {
   /** Present if the database has existed before. The cluster then never begins an empty one. */
   readonly loss?: QuorateError | undefined;

@@ -3,14 +3,14 @@
 
 import { type Clock, codeOf } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
-import type { Driver } from "../calls/driver.ts";
+import type { StatementRouter } from "../calls/statement-router.ts";
 import { encodePayload, type ImportedPages } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { checksumOf, PAGE_BYTES, setJournalMode } from "../pages/page.ts";
 import type { OpenFile } from "../wal/open-file.ts";
 
 export type Sender = {
-  readonly driver: Driver;
+  readonly router: StatementRouter;
   readonly clock: Clock;
   readonly engine: SqlEngine;
 };
@@ -39,7 +39,7 @@ export async function sendPages(copy: Copy, sender: Sender, options: CallOptions
 
 async function sendMissingPages({ file, hash }: Copy, sender: Sender, options: CallOptions) {
   const firstPage = readFirstPage(file);
-  const session = sender.driver.newLockSession();
+  const session = sender.router.newLockSession();
   await session.begin(options);
   const send = (pages: ImportedPages) => session.send("import", encodePayload(pages), options);
   for (const pages of missingPages(file, firstPage.readUInt32BE(28), sender.engine)) {

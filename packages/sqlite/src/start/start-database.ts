@@ -3,7 +3,7 @@
 
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
-import { Driver, type SqlConsistency } from "../calls/driver.ts";
+import { StatementRouter, type SqlConsistency } from "../calls/statement-router.ts";
 import { LeaderLink } from "../calls/leader-link.ts";
 import { Database } from "../database.ts";
 import { KillableReads } from "../killable/killable-reads.ts";
@@ -53,13 +53,13 @@ export async function startDatabase<S extends State>(
   const { repair } = engine;
   const { readPool: pool } = settings;
   const killable = pool && new KillableReads({ node, engine, repair, pool });
-  const driver = new Driver({ link, engine, repair, killable, clock, runId, consistency });
-  const database = new Database(node, driver, engine);
+  const router = new StatementRouter({ link, engine, repair, killable, clock, runId, consistency });
+  const database = new Database(node, router, engine);
   return { database, opened: open(database, settings) };
 }
 
 async function open<S extends State>(
-  { node, driver, engine }: Database<S>,
+  { node, router, engine }: Database<S>,
   settings: StartSettings<S>,
 ): Promise<void> {
   const { clock, signal } = settings;
@@ -67,15 +67,15 @@ async function open<S extends State>(
   try {
     using _ = reportProgress(node, engine, clock);
     await node.ready(patient);
-    await untilCreated({ ...settings, driver, engine }, patient);
+    await untilCreated({ ...settings, router, engine }, patient);
     // Without a peer, corruption ends in a stop. The start must report it, and not the first query.
     if (peersOf(node).length === 0) await engine.repair.whenIntact(() => {}, patient);
     await settings.onCreated?.();
-    driver.gate.open();
+    router.gate.open();
   } catch (error) {
     const failure = signal?.aborted === true ? undefined : error;
     // The waiting calls reject last, so that their callers find the directory free.
-    await node.abort(failure).finally(() => driver.gate.fail(error));
+    await node.abort(failure).finally(() => router.gate.fail(error));
     throw error;
   }
 }

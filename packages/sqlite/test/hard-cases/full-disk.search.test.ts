@@ -131,7 +131,7 @@ it("rejects a read with SQLITE_FULL if there is no space to open its connection"
   const query = { sql: "select item from orders" };
   const free = failCalls("linkSync", () => true);
 
-  const reads = [follower.execute(query.sql), follower.driver.beginRead().execute([query])];
+  const reads = [follower.execute(query.sql), follower.router.beginRead().execute([query])];
 
   const ends = await cluster.settle(Promise.allSettled(reads));
   expect(ends).toMatchObject(reads.map(() => ({ reason: { code: "SQLITE_FULL" } })));

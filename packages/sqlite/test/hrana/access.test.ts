@@ -117,17 +117,17 @@ describe("a baton", () => {
   });
 
   it("does not work for another user, or after the loss of the right to write", async () => {
-    const { driver } = (await VirtualCluster.start()).follower;
+    const { router } = (await VirtualCluster.start()).follower;
     const batons = new Batons("a");
 
-    const baton = batons.keep(new Stream(driver, owner), owner, 0);
+    const baton = batons.keep(new Stream(router, owner), owner, 0);
 
     expect(() => batons.take(baton, { ...owner, userId: "eve" })).toThrow("expired");
     expect(() => batons.take(baton, { ...owner, mayWrite: false })).toThrow("expired");
   });
 
   it("of a transaction expires after 10 s", async () => {
-    const stream = new Stream((await VirtualCluster.start()).follower.driver, owner);
+    const stream = new Stream((await VirtualCluster.start()).follower.router, owner);
     const stmt = { sql: "begin", args: [], named_args: [], want_rows: false };
     await stream.runPipeline([{ type: "execute", stmt }]);
     const batons = new Batons("a");
@@ -142,9 +142,9 @@ describe("a baton", () => {
   });
 
   it("beyond 128 of a client displaces its oldest stream without a transaction", async () => {
-    const { driver } = (await VirtualCluster.start()).follower;
+    const { router } = (await VirtualCluster.start()).follower;
     const batons = new Batons("a");
-    const streams = Array.from({ length: 130 }, () => new Stream(driver, owner));
+    const streams = Array.from({ length: 130 }, () => new Stream(router, owner));
     const stmt = { sql: "begin", args: [], named_args: [], want_rows: false };
     await streams[1]?.runPipeline([{ type: "execute", stmt }]);
 

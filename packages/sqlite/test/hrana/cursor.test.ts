@@ -98,7 +98,7 @@ describe("a cursor", () => {
 
   it("sends an atomic batch of @tursodatabase/serverless to the leader at once", async () => {
     const { cluster, cursor } = await start();
-    const send = vi.spyOn(cluster.follower.driver.link, "send");
+    const send = vi.spyOn(cluster.follower.router.link, "send");
     const ok = (at: number) => ({ type: "ok", step: at });
     const steps = [
       step("BEGIN IMMEDIATE"),

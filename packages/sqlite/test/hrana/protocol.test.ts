@@ -183,7 +183,7 @@ describe("rows that exceed the limit of a response", () => {
 describe("a batch", () => {
   it("of the libsql client is one request to the leader, or none if it only reads", async () => {
     const { cluster, service } = await start();
-    const send = vi.spyOn(cluster.follower.driver.link, "send");
+    const send = vi.spyOn(cluster.follower.router.link, "send");
     const client = service.client("write");
 
     await cluster.settle(client.batch(["select 1", "select 2"], "read"));

@@ -54,7 +54,7 @@ test("a process changes to the files of a received database", async () => {
   await cluster.settle(leader.node.takeSnapshot());
   cluster.network.heal();
   await runUntil(cluster, () => db.engine.generation > 0);
-  await cluster.settle(db.driver.catchUp());
+  await cluster.settle(db.router.catchUp());
 
   expect(await read()).toEqual([{ body: "received" }]);
 });

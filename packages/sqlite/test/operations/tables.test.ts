@@ -27,7 +27,7 @@ describe("a lock", () => {
       const db = cluster[role];
       const { clock } = cluster;
       const lock = await cluster.settle(locks(nodeOf(db), { clock }).acquire("a", { ttlMs: 900 }));
-      const open = db.driver.begin();
+      const open = db.router.begin();
       await cluster.settle(open.execute([{ sql: "insert into orders values (0)" }]));
       const writes = Array.from(
         { length: 200 },

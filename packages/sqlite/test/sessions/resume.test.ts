@@ -7,9 +7,9 @@ import { VirtualCluster } from "../support/virtual-cluster.ts";
 /** Returns a function that runs a statement in the resumed session, and returns its rows. */
 async function resumeAfter(script: string) {
   const cluster = await VirtualCluster.start(["create table t (id integer primary key)"]);
-  const first = new Session(cluster.follower.driver, {});
+  const first = new Session(cluster.follower.router, {});
   await cluster.settle(first.executeScript(script));
-  const next = Session.resume(cluster.leader.driver, structuredClone(first.saved), {});
+  const next = Session.resume(cluster.leader.router, structuredClone(first.saved), {});
   first.close();
   return async (sql: string) => (await cluster.settle(next.execute({ sql }))).rows;
 }

@@ -4,7 +4,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { startNode } from "@quorate/node";
 import { VirtualThread } from "@quorate/node/fixtures";
 import type { NodeEvent } from "@quorate/raft";
-import type { SqlConsistency } from "../../src/calls/driver.ts";
+import type { SqlConsistency } from "../../src/calls/statement-router.ts";
 import type { PageLimits } from "../../src/replication/replicated-pages.ts";
 import type { DatabaseEngine } from "../../src/start/database-engine.ts";
 import { startDatabase } from "../../src/start/start-database.ts";

@@ -20,7 +20,7 @@ import type { State } from "@quorate/state";
 import { seededRandom } from "@quorate/testkit/random";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { onTestFinished } from "vitest";
-import type { SqlConsistency } from "../../src/calls/driver.ts";
+import type { SqlConsistency } from "../../src/calls/statement-router.ts";
 import type { Database } from "../../src/database.ts";
 import type { ReadPool } from "../../src/killable/pool.ts";
 import { databasePath } from "../../src/pages/file-names.ts";
@@ -201,8 +201,8 @@ export class VirtualCluster {
   /** Makes a checkpoint on each running member, and returns the bytes of their database files. */
   async files(): Promise<Buffer[]> {
     const files: Buffer[] = [];
-    for (const { node, driver, engine } of this.running.values()) {
-      await this.settle(driver.catchUp());
+    for (const { node, router, engine } of this.running.values()) {
+      await this.settle(router.catchUp());
       await this.settle(node.takeSnapshot());
       const { directory } = engine;
       files.push(readFileSync(databasePath({ directory, generation: engine.generation })));

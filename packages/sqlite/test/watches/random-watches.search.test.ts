@@ -67,7 +67,7 @@ class Run {
     else if (dice < 96) await this.#rollBack();
     else await this.#cutOff(this.#anyMember());
     for (const sql of [...this.#queries.splice(0), this.#anyQuery()]) this.#watch(sql);
-    for (const { driver } of cluster.running.values()) await cluster.settle(driver.catchUp());
+    for (const { router } of cluster.running.values()) await cluster.settle(router.catchUp());
     await cluster.clock.run(DELIVERY_MS);
   }
 

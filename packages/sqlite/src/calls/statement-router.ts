@@ -45,7 +45,7 @@ type Parts = {
   readonly consistency: SqlConsistency;
 };
 
-export class Driver {
+export class StatementRouter {
   readonly link: LeaderLink;
   readonly clock: Clock;
   readonly consistency: SqlConsistency;
@@ -168,7 +168,7 @@ export class Driver {
     });
   }
 
-  /** Calls `callback`, in which other writes of this driver are rejected while `open` is open. */
+  /** Calls `callback`, in which other writes of this router are rejected while `open` is open. */
   during<Value>(open: OpenTransaction, callback: () => Value): Value {
     const run = () => this.#inCallback.run(open, callback);
     return open.span === undefined ? run() : open.span.activate(run);
