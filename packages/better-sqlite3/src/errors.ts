@@ -47,6 +47,14 @@ export function invalidSetting(message: string, hint: string): Error {
   return errorOf({ code: "QUORATE_OPTIONS_INVALID", message, hint, outcome: "none" });
 }
 
+export function notStarted(message: string, hint: string): Error {
+  return errorOf({ code: "QUORATE_WORKER_FAILED", message, hint, outcome: "none" });
+}
+
+export function busy(): TypeError {
+  return new TypeError("This database connection is busy executing a query");
+}
+
 export const cannotOpen = {
   code: "SQLITE_CANTOPEN",
   message: "unable to open database file",

@@ -12,15 +12,15 @@
 //   file/                                       what lies under the name of the program's file
 
 import { createRequire } from "node:module";
-import { constructorWith, type DatabaseConstructor } from "./constructor.ts";
-import type { Database as Connection } from "./database.ts";
+import { createConstructor, type DatabaseConstructor } from "./api/constructor.ts";
+import type { Database as Connection } from "./api/database.ts";
+import type * as options from "./api/options.ts";
+import type * as statements from "./api/statement.ts";
+import type * as transactions from "./api/transaction.ts";
 import { invalidSetting, SqliteError } from "./errors.ts";
-import { startAtLoad } from "./nodes.ts";
-import type * as options from "./options.ts";
-import type * as statements from "./statement.ts";
-import type * as transactions from "./transaction.ts";
+import { startConfiguredNode } from "./nodes.ts";
 
-startAtLoad();
+startConfiguredNode();
 
 /**
  * Opens a connection, with or without `new`. The first one blocks until its node has caught up.
@@ -33,7 +33,7 @@ startAtLoad();
  * const db = new Database("shop.db");
  * db.prepare("insert into orders (item) values (?)").run("tea");
  */
-const Database: DatabaseConstructor = constructorWith(loadOriginal);
+const Database: DatabaseConstructor = createConstructor(loadOriginal);
 type Database = Connection;
 
 function loadOriginal(): DatabaseConstructor {
@@ -73,14 +73,6 @@ declare namespace Database {
 // oxlint-disable-next-line import/no-default-export
 export { Database as default, Database as "module.exports", SqliteError };
 export type { Connection as Database };
-export type {
-  AggregateOptions,
-  BackupMetadata,
-  BackupOptions,
-  Options,
-  PragmaOptions,
-  RegistrationOptions,
-  SerializeOptions,
-} from "./options.ts";
-export type { ColumnDefinition, RunResult, Statement } from "./statement.ts";
-export type { Transaction } from "./transaction.ts";
+export type * from "./api/options.ts";
+export type { ColumnDefinition, RunResult, Statement } from "./api/statement.ts";
+export type { Transaction } from "./api/transaction.ts";

@@ -6,20 +6,19 @@
 
 import { existsSync } from "node:fs";
 import { cannotOpen, errorOf, invalidSetting } from "./errors.ts";
-import { checkNotDeleted } from "./file/deletion.ts";
-import { restoreMarker } from "./file/marker.ts";
+import { readManifest } from "./file/manifest.ts";
+import { checkNotDeleted, restoreMarker } from "./file/marker.ts";
 import { realPathOf } from "./file/paths.ts";
-import { readRecord } from "./file/record.ts";
 import { NodeHandle } from "./link/node-handle.ts";
-import type { Target } from "./protocol.ts";
-import { isOwnThread } from "./threads.ts";
+import type { ConnectionSettings } from "./protocol.ts";
+import { isDriverThread } from "./threads.ts";
 import { reportLocalFile } from "./unreplicated.ts";
 import {
+  configuredDirectory,
+  configuredFile,
   isConfigured,
   makePathsAbsolute,
-  namedDirectory,
-  namedFile,
-  placeOf,
+  pathsOf,
   watchVariables,
 } from "./variables.ts";
 
@@ -27,63 +26,64 @@ import {
 const nodes = new Map<string, NodeHandle>();
 /** The file of the configured node, once the program has opened it. */
 let openedFile: string | undefined;
-let checkVariables: (() => void) | undefined;
+let checkVariablesUnchanged: (() => void) | undefined;
 
 export function isReplicated(filename: unknown): boolean {
   const path = typeof filename === "string" ? filename.trim() : "";
   if (path === "" || path === ":memory:") return false;
-  const named = namedFile();
+  const configured = configuredFile();
   const file = realPathOf(path);
-  if (named === undefined || file === named) return true;
-  if (openedFile === undefined) reportLocalFile(file, named);
+  if (configured === undefined || file === configured) return true;
+  if (openedFile === undefined) reportLocalFile(file, configured);
   return false;
 }
 
 /** Starts the configured node, if its file is known. */
-export function startAtLoad(): void {
-  if (isOwnThread || nodes.size > 0) return;
-  const file = namedFile() ?? fileOfLastRun();
+export function startConfiguredNode(): void {
+  if (isDriverThread || nodes.size > 0) return;
+  const file = configuredFile() ?? fileInManifest();
   if (file === undefined) return;
   makePathsAbsolute();
-  checkVariables = watchVariables();
-  const place = placeOf(file);
-  checkNotDeleted(place);
-  restoreMarker(place);
-  const node = new NodeHandle({ ...place, timeoutMs: 0 }, "atLoad");
-  nodes.set(place.directory, node);
+  checkVariablesUnchanged = watchVariables();
+  const paths = pathsOf(file);
+  checkNotDeleted(paths);
+  restoreMarker(paths);
+  const node = new NodeHandle({ ...paths, timeoutMs: 0 }, { isEager: true });
+  nodes.set(paths.directory, node);
   // On a new machine, the program would take the missing file for a missing database.
-  if (!existsSync(file)) node.link.call({ type: "settle" });
+  if (!existsSync(file)) node.link.call({ type: "waitForMarker" });
 }
 
-export function nodeFor({ file, mustExist, timeoutMs }: Target): NodeHandle {
-  if (isOwnThread) throw openedInOwnThread(file);
-  if (openedFile === undefined) checkVariables?.();
-  const place = placeOf(file);
-  checkNotDeleted(place);
+export function acquireNode({ file, mustExist, timeoutMs }: ConnectionSettings): NodeHandle {
+  if (isDriverThread) throw openedInDriverThread(file);
+  if (openedFile === undefined) checkVariablesUnchanged?.();
+  const paths = pathsOf(file);
+  checkNotDeleted(paths);
   if (isConfigured()) {
     openedFile ??= file;
     if (file !== openedFile) throw secondFile(file, openedFile);
-  } else if (mustExist && !existsSync(file) && !existsSync(place.directory)) {
+  } else if (mustExist && !existsSync(file) && !existsSync(paths.directory)) {
     throw errorOf(cannotOpen);
   }
-  const node = nodes.get(place.directory) ?? new NodeHandle({ ...place, timeoutMs }, "atFirstCall");
-  nodes.set(place.directory, node);
+  const node =
+    nodes.get(paths.directory) ?? new NodeHandle({ ...paths, timeoutMs }, { isEager: false });
+  nodes.set(paths.directory, node);
   node.connectionCount += 1;
   return node;
 }
 
-/** Call it once for each result of `nodeFor`. */
-export function release(node: NodeHandle): void {
+/** Call it once for each result of `acquireNode`. */
+export function releaseNode(node: NodeHandle): void {
   node.connectionCount -= 1;
   if (node.connectionCount > 0 || isConfigured()) return;
   nodes.delete(node.directory);
   node.stop();
 }
 
-function fileOfLastRun(): string | undefined {
-  const directory = namedDirectory();
-  const record = directory === undefined ? undefined : readRecord(directory);
-  return record && realPathOf(record.path);
+function fileInManifest(): string | undefined {
+  const directory = configuredDirectory();
+  const manifest = directory === undefined ? undefined : readManifest(directory);
+  return manifest && realPathOf(manifest.path);
 }
 
 function secondFile(file: string, first: string): Error {
@@ -93,7 +93,7 @@ function secondFile(file: string, first: string): Error {
   );
 }
 
-function openedInOwnThread(file: string): Error {
+function openedInDriverThread(file: string): Error {
   return invalidSetting(
     `a module of --require, --import or QUORATE_OPTIONS_FILE opens ${file} in the node's thread`,
     "open it in that module only if isMainThread of node:worker_threads is true",

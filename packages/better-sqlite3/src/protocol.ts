@@ -1,7 +1,6 @@
 // The messages between the application's thread and the node's thread, and how a thread blocks
 // until one arrives.
 
-import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import type {
   LentVersion,
   Loan,
@@ -12,13 +11,10 @@ import type {
 } from "@quorate/sqlite/internal";
 
 /** Raise it with every change of a message: a command and its server may be different releases. */
-export const PROTOCOL_VERSION = 3;
-
-/** The absolute paths of a program's file, and of the directory that holds its database. */
-export type Place = { readonly file: string; readonly directory: string };
+export const PROTOCOL_VERSION = 4;
 
 /** The arguments of the constructor, and the settings of the process that has called it. */
-export type Target = {
+export type ConnectionSettings = {
   readonly protocolVersion: number;
   readonly file: string;
   readonly isReadonly: boolean;
@@ -97,12 +93,12 @@ export type Request =
   | {
       readonly type: "open";
       readonly id: number;
-      readonly target: Target;
+      readonly settings: ConnectionSettings;
       readonly saved: SavedConnection | undefined;
     }
   | { readonly type: "backup"; readonly path: string }
   /** Gets its response when the file exists if the database does, or after some seconds. */
-  | { readonly type: "settle" };
+  | { readonly type: "waitForMarker" };
 
 /** An error as data, because a message would carry only its text. */
 export type Failure = {
@@ -132,88 +128,22 @@ export type Response = {
   readonly failure?: Failure;
   readonly session?: SavedSession | undefined;
   /** Present while the connection may use local-reads.ts. */
-  readonly local?: LocalTerms | undefined;
+  readonly readPolicy?: ReadPolicy | undefined;
 };
 
-export type LocalTerms = {
+export type ReadPolicy = {
   readonly consistency: SqlConsistency;
   /** If true, the node must run a statement about the schema, to take the turn to migrate first. */
-  readonly awaitsTurn: boolean;
+  readonly needsMigrationLock: boolean;
 };
 
 /** The last message of a node that stops in order. It has responded to each call that has run. */
 export type Goodbye = { readonly type: "goodbye" };
 
 /** The supervisor's message that a link is of no further use. */
-export type Ending = {
-  readonly type: "ending";
+export type Disconnect = {
+  readonly type: "disconnect";
   readonly failure: Failure;
   /** True if the node starts again at once, here or elsewhere. A new link will reach it. */
   readonly isTakeover: boolean;
 };
-
-/** One end of a link. Each counter is raised after a message, and wakes its receiver. */
-export type End = {
-  readonly port: MessagePort;
-  readonly sent: Int32Array;
-  readonly received: Int32Array;
-};
-
-export function newEnds(): [End, End] {
-  const { port1, port2 } = new MessageChannel();
-  const forth = newCounter();
-  const back = newCounter();
-  return [
-    { port: port1, sent: forth, received: back },
-    { port: port2, sent: back, received: forth },
-  ];
-}
-
-export function newCounter(): Int32Array {
-  return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-}
-
-export function send({ port, sent }: End, message: unknown): void {
-  port.postMessage(message, []);
-  raise(sent);
-}
-
-export function raise(counter: Int32Array): void {
-  Atomics.add(counter, 0, 1);
-  Atomics.notify(counter, 0);
-}
-
-/** Blocks until a message arrives, or until `otherwise` returns a substitute for it. */
-export function receive({ port, received }: End, otherwise?: () => unknown): unknown {
-  for (;;) {
-    // If a message arrives after this line, the wait below returns at once.
-    const count = Atomics.load(received, 0);
-    const message: unknown = receiveMessageOnPort(port)?.message ?? otherwise?.();
-    if (message !== undefined) return message;
-    Atomics.wait(received, 0, count);
-  }
-}
-
-/** The data from which the node's thread starts. */
-export type NodeData = Place & {
-  /** The option `timeout` of the connection for which the node starts, or 0. */
-  readonly timeoutMs: number;
-  /** Raised whenever the application's thread must stop reading the version that it was lent. */
-  readonly revocations: Int32Array;
-};
-
-/** A link for the node's thread. A guest shares no memory with that thread. */
-export type Attachment = { readonly end: End; readonly isGuest: boolean };
-
-export type SupervisorData = {
-  readonly node: NodeData;
-  /** If true, the node starts without a link. */
-  readonly isEager: boolean;
-  /** Raised when the supervisor runs. */
-  readonly started: Int32Array;
-  /** Raised when it ends. */
-  readonly stopped: Int32Array;
-};
-
-/** The supervisor's part of a link. It posts the `Ending` to `endings`. */
-export type NewLink = { readonly end: End; readonly endings: MessagePort };

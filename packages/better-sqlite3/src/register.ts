@@ -6,42 +6,41 @@
 
 import { existsSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
-import { constructorWith } from "./constructor.ts";
+import { createConstructor } from "./api/constructor.ts";
 import { invalidSetting } from "./errors.ts";
-import { rememberFile } from "./file/deletion.ts";
-import { restoreMarker } from "./file/marker.ts";
-import { wrapAtLoad } from "./hooks.ts";
-import { startAtLoad } from "./nodes.ts";
+import { restoreMarker, watchForDeletion } from "./file/marker.ts";
+import { startConfiguredNode } from "./nodes.ts";
 import { checkRuntime } from "./threads.ts";
 import { watchForBypass } from "./unreplicated.ts";
-import { makePathsAbsolute, namedFile, placeOf } from "./variables.ts";
+import { configuredFile, makePathsAbsolute, pathsOf } from "./variables.ts";
+import { wrapOriginalOnLoad } from "./wrap-original.ts";
 
-const OWN_NAME = /(?<=--import[ =]+"?)@quorate\/better-sqlite3\/register/;
+const PRELOAD_SPECIFIER = /(?<=--import[ =]+"?)@quorate\/better-sqlite3\/register/;
 
 checkRuntime();
 // A fork with an environment of its own inherits the flag, and may need no database.
-const isUnrelatedFork = process.send !== undefined && namedFile() === undefined;
-if (isMainThread && !isUnrelatedFork) prepareProcess(requiredFile());
+const isUnrelatedChild = process.send !== undefined && configuredFile() === undefined;
+if (isMainThread && !isUnrelatedChild) prepareProcess(configuredFileOrThrow());
 
-wrapAtLoad((original) => {
-  requiredFile();
-  startAtLoad();
-  return constructorWith(() => original);
+wrapOriginalOnLoad((original) => {
+  configuredFileOrThrow();
+  startConfiguredNode();
+  return createConstructor(() => original);
 });
 
 function prepareProcess(file: string): void {
-  restoreMarker(placeOf(file));
-  rememberFile(file);
+  restoreMarker(pathsOf(file));
+  watchForDeletion(file);
   watchForBypass(file);
   // Without the file, the path may be meant for the folder in which npm starts the program.
   if (existsSync(file)) makePathsAbsolute();
   // A child process outside of the project would not find this package by its name.
   const flags = process.env["NODE_OPTIONS"];
-  if (flags) process.env["NODE_OPTIONS"] = flags.replace(OWN_NAME, () => import.meta.url);
+  if (flags) process.env["NODE_OPTIONS"] = flags.replace(PRELOAD_SPECIFIER, () => import.meta.url);
 }
 
-function requiredFile(): string {
-  const file = namedFile();
+function configuredFileOrThrow(): string {
+  const file = configuredFile();
   if (file !== undefined) return file;
   throw invalidSetting(
     "the variable QUORATE_DATABASE is not set, so nothing would be replicated",

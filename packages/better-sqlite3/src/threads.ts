@@ -2,25 +2,45 @@
 
 import { existsSync } from "node:fs";
 import { getEnvironmentData, SHARE_ENV, setEnvironmentData, Worker } from "node:worker_threads";
-import { errorOf } from "./errors.ts";
+import { errorOf, notStarted } from "./errors.ts";
+import type { DatabasePaths } from "./file/paths.ts";
 import type * as localReads from "./local-reads.ts";
 
-const OWN_THREAD = "quorate.driverThread";
+/** The data from which the node's thread starts. */
+export type NodeData = DatabasePaths & {
+  /** The option `timeout` of the connection for which the node starts, or 0. */
+  readonly timeoutMs: number;
+  /** Raised whenever the application's thread must stop reading the version that it was lent. */
+  readonly revocations: Int32Array;
+};
+
+export type SupervisorData = {
+  readonly node: NodeData;
+  /** If true, the node starts without a link. */
+  readonly isEager: boolean;
+  /** Raised when the supervisor runs. */
+  readonly started: Int32Array;
+  /** Raised when it ends. */
+  readonly stopped: Int32Array;
+};
+
+const DRIVER_THREAD = "quorate.driverThread";
 
 /**
  * True in these threads, and in those that they start. They run the modules of `--require` too. If
  * one of those loads the driver, each thread would start another one.
  */
-export const isOwnThread: boolean = getEnvironmentData(OWN_THREAD) === true;
+export const isDriverThread: boolean = getEnvironmentData(DRIVER_THREAD) === true;
 
 /** Runs main.ts of a folder. */
-export function startThread(folder: "supervisor" | "thread", workerData: unknown): Worker {
+export function startThread(folder: "supervisor" | "node-thread", workerData: unknown): Worker {
+  checkRuntime();
   const options = { eval: true, name: `quorate ${folder}`, env: SHARE_ENV, workerData } as const;
-  setEnvironmentData(OWN_THREAD, true);
+  setEnvironmentData(DRIVER_THREAD, true);
   try {
     return new Worker(scriptFor(folder), options);
   } finally {
-    setEnvironmentData(OWN_THREAD, isOwnThread);
+    setEnvironmentData(DRIVER_THREAD, isDriverThread);
   }
 }
 
@@ -55,10 +75,6 @@ export function checkRuntime(): void {
     hint: "use the latest release of Node 24, or of Node 26 or later",
     outcome: "none",
   });
-}
-
-export function notStarted(message: string, hint: string): Error {
-  return errorOf({ code: "QUORATE_WORKER_FAILED", message, hint, outcome: "none" });
 }
 
 /** With the flag `--input-type`, Node rejects a file as the entry point of a thread. */

@@ -12,11 +12,11 @@ const MAX_REPORTED = 10;
 const reported = new Set<string>();
 
 /** Call it for another file, while the named one was not opened. That name may be misspelt. */
-export function reportLocalFile(file: string, named: string): void {
+export function reportLocalFile(file: string, configured: string): void {
   if (reported.has(file) || reported.size >= MAX_REPORTED) return;
   reported.add(file);
   print(
-    `quorate: ${file} is not replicated. QUORATE_DATABASE names ${named}, which the program ` +
+    `quorate: ${file} is not replicated. QUORATE_DATABASE names ${configured}, which the program ` +
       "has not opened yet. If you meant the first file, correct the variable.",
   );
 }

@@ -2,8 +2,7 @@
 
 import { resolve } from "node:path";
 import { invalidSetting } from "./errors.ts";
-import { defaultDirectoryOf, realPathOf } from "./file/paths.ts";
-import type { Place } from "./protocol.ts";
+import { type DatabasePaths, defaultDirectoryOf, realPathOf } from "./file/paths.ts";
 
 /** A relative path in a variable keeps its meaning if the program calls `chdir`. */
 const startDirectory = process.cwd();
@@ -12,17 +11,17 @@ const NODE_VARIABLES = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_PEERS", "QU
 const REPLICATION_VARIABLES = ["QUORATE_PEERS", "QUORATE_LISTEN", "QUORATE_ARCHIVE"];
 const PATHS = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_OPTIONS_FILE", "QUORATE_ARCHIVE"];
 
-export function namedFile(): string | undefined {
+export function configuredFile(): string | undefined {
   const path = pathIn("QUORATE_DATABASE");
   return path === undefined ? undefined : realPathOf(path);
 }
 
-export function namedDirectory(): string | undefined {
+export function configuredDirectory(): string | undefined {
   return pathIn("QUORATE_DATA");
 }
 
-export function placeOf(file: string): Place {
-  return { file, directory: namedDirectory() ?? defaultDirectoryOf(file) };
+export function pathsOf(file: string): DatabasePaths {
+  return { file, directory: configuredDirectory() ?? defaultDirectoryOf(file) };
 }
 
 /** True if the variables describe one node, which then runs until the process exits. */

@@ -2,8 +2,8 @@
 
 import { VirtualCluster } from "@quorate/sqlite/fixtures";
 import { expect, test } from "vitest";
-import type { SavedConnection, Target } from "../src/protocol.ts";
-import { OpenConnection } from "../src/thread/open-connection.ts";
+import { OpenConnection } from "../src/node-thread/open-connection.ts";
+import type { ConnectionSettings, SavedConnection } from "../src/protocol.ts";
 
 const WRITE = "insert into t values (1)";
 const unknown = { code: "QUORATE_WORKER_FAILED", outcome: "unknown" };
@@ -13,13 +13,14 @@ const lost = { code: "QUORATE_TRANSACTION_LOST", outcome: "none" };
 async function takeOverAfter(script: string) {
   const cluster = await VirtualCluster.start(["create table t (a)"]);
   const parts = { database: cluster.leader, connections: new Map(), callbacks: { count: 0 } };
-  const open = (saved?: SavedConnection) => new OpenConnection(parts as never, {} as Target, saved);
+  const open = (saved?: SavedConnection) =>
+    new OpenConnection(parts as never, {} as ConnectionSettings, saved);
   const first = open();
   await cluster.settle(first.executeScript(script));
   const next = open({ session: first.saved, functions: new Map() });
   await cluster.settle(first.close());
-  const sender = (isRepeating: boolean) => (sql: string) => {
-    next.isRepeating = isRepeating;
+  const sender = (mayHaveRun: boolean) => (sql: string) => {
+    next.mayHaveRun = mayHaveRun;
     return cluster.settle(next.executeScript(sql));
   };
   return { run: sender(false), retry: sender(true) };

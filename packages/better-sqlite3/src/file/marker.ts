@@ -3,8 +3,9 @@
 
 import { closeSync, existsSync, mkdirSync, openSync, readSync } from "node:fs";
 import { dirname } from "node:path";
-import type { Place } from "../protocol.ts";
-import { isRecordOf, readRecord } from "./record.ts";
+import { unsupported } from "../errors.ts";
+import { isManifestOf, manifestPathIn, readManifest } from "./manifest.ts";
+import type { DatabasePaths } from "./paths.ts";
 import { replaceFile } from "./replace.ts";
 
 const FIRST_LINE =
@@ -13,7 +14,7 @@ const TEXT = `${FIRST_LINE}
 A copy of this file is NO BACKUP. Use db.backup() or QUORATE_ARCHIVE.
 To open the database, set QUORATE_DATABASE to this file, and run the program with
 node --import @quorate/better-sqlite3/register
-The data is in QUORATE_DATA, or else in the folder of this name with the ending .quorate.
+The data is in QUORATE_DATA, or else in the folder of this name with the disconnect .quorate.
 Deleting this file does not delete the database.
 `;
 
@@ -39,12 +40,29 @@ export function writeMarker(file: string): void {
 }
 
 /** A new container or release keeps the data directory, but may have lost the marker. */
-export function restoreMarker(place: Place): void {
-  if (existsSync(place.file) || existsSync(`${place.file}-wal`)) return;
+export function restoreMarker(paths: DatabasePaths): void {
+  if (existsSync(paths.file) || existsSync(`${paths.file}-wal`)) return;
   try {
-    const record = readRecord(place.directory);
-    if (record !== undefined && isRecordOf(place, record)) writeMarker(place.file);
+    const manifest = readManifest(paths.directory);
+    if (manifest !== undefined && isManifestOf(paths, manifest)) writeMarker(paths.file);
   } catch {
     // The node tries again, and reports the cause.
+  }
+}
+
+const seenFiles = new Set<string>();
+
+export function watchForDeletion(file: string): void {
+  if (existsSync(file)) seenFiles.add(file);
+}
+
+/** Throws if this thread has seen the file, and now only its database exists. */
+export function checkNotDeleted({ file, directory }: DatabasePaths): void {
+  watchForDeletion(file);
+  if (seenFiles.has(file) && !existsSync(file) && existsSync(manifestPathIn(directory))) {
+    throw unsupported(
+      `${file} was deleted, but it was only the marker of a database that still has its rows`,
+      `restart to keep them. To begin empty, stop all nodes, and delete ${directory} on each too`,
+    );
   }
 }

@@ -3,6 +3,9 @@
 import { lstatSync, readlinkSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 
+/** The absolute paths of a program's file, and of the directory that holds its database. */
+export type DatabasePaths = { readonly file: string; readonly directory: string };
+
 export function defaultDirectoryOf(file: string): string {
   return `${file}.quorate`;
 }

@@ -13,63 +13,64 @@ import { hashOfFile, versionOfFile } from "@quorate/sqlite/internal";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { rejection } from "../failures.ts";
 import { print } from "../print.ts";
-import type { Place } from "../protocol.ts";
+import { isManifestOf, manifestPathIn, readManifest, writeManifest } from "./manifest.ts";
 import { contentOf } from "./marker.ts";
 import { hasJournal, isInUse, replaceWithMarker } from "./move-aside.ts";
-import { isRecordOf, readRecord, recordPathIn, writeRecord } from "./record.ts";
+import type { DatabasePaths } from "./paths.ts";
 
 export class ProgramFile {
-  readonly #place: Place;
+  readonly #paths: DatabasePaths;
   readonly #signal: AbortSignal;
   readonly #versionAtStart: string;
   /** A file in a read-only folder stays, and must not be hashed again for every connection. */
-  #lastMarking: { readonly version: string; readonly done: Promise<void> } | undefined;
+  #lastAttempt: { readonly version: string; readonly done: Promise<void> } | undefined;
 
-  constructor(place: Place, signal: AbortSignal) {
-    this.#place = place;
+  constructor(paths: DatabasePaths, signal: AbortSignal) {
+    this.#paths = paths;
     this.#signal = signal;
-    this.#versionAtStart = versionOfFile(place.file);
+    this.#versionAtStart = versionOfFile(paths.file);
   }
 
   /** Rejects if the directory holds another database than the one that the name stands for. */
   async check(): Promise<void> {
-    const { file, directory } = this.#place;
+    const { file, directory } = this.#paths;
     if (isInUse(file)) throw inUse(file);
-    const record = readRecord(directory);
-    if (record === undefined) return;
-    if (!isRecordOf(this.#place, record)) throw otherDatabase(this.#place, basename(record.path));
+    const manifest = readManifest(directory);
+    if (manifest === undefined) return;
+    if (!isManifestOf(this.#paths, manifest))
+      throw otherDatabase(this.#paths, basename(manifest.path));
     const hash = await this.#hash();
-    if (hash !== undefined && hash !== record.hash) throw writtenLater(this.#place);
+    if (hash !== undefined && hash !== manifest.hash) throw writtenLater(this.#paths);
   }
 
   /** Puts the marker under the name. Call it when the database exists. */
-  mark(database: Database): Promise<void> {
-    const version = versionOfFile(this.#place.file);
-    if (this.#lastMarking?.version === version) return this.#lastMarking.done;
-    const done = this.#mark(database).catch((error: unknown) => {
-      this.#lastMarking = undefined;
+  ensureMarker(database: Database): Promise<void> {
+    const version = versionOfFile(this.#paths.file);
+    if (this.#lastAttempt?.version === version) return this.#lastAttempt.done;
+    const done = this.#ensureMarker(database).catch((error: unknown) => {
+      this.#lastAttempt = undefined;
       throw error;
     });
-    this.#lastMarking = { version, done };
+    this.#lastAttempt = { version, done };
     return done;
   }
 
-  async #mark(database: Database): Promise<void> {
-    const { file, directory } = this.#place;
+  async #ensureMarker(database: Database): Promise<void> {
+    const { file, directory } = this.#paths;
     await this.check();
-    if (readRecord(directory) === undefined) await this.#writeFirstRecord(database);
+    if (readManifest(directory) === undefined) await this.#createManifest(database);
     if (contentOf(file) === "marker" && !hasJournal(file)) return;
     try {
       const aside = await replaceWithMarker(file);
-      this.#lastMarking = undefined;
+      this.#lastAttempt = undefined;
       if (aside !== undefined) print(movedNotice(file, aside));
     } catch (error) {
-      database.node.reportIncident(notMarked(file, error));
+      database.node.reportIncident(markerNotWritten(file, error));
     }
   }
 
-  async #writeFirstRecord({ engine, node }: Database): Promise<void> {
-    const { file, directory } = this.#place;
+  async #createManifest({ engine, node }: Database): Promise<void> {
+    const { file, directory } = this.#paths;
     const { importedHash } = engine.summary.catalog;
     const hash = await this.#hash();
     const path = relative(process.cwd(), file);
@@ -78,15 +79,15 @@ export class ProgramFile {
     const hasChanged = versionOfFile(file) !== this.#versionAtStart;
     const isRejected = isDifferent && (hasChanged || importedHash === undefined);
     // Without the hash of a rejected file, every later start rejects that file too.
-    writeRecord(directory, { path, hash: isRejected ? importedHash : hash });
+    writeManifest(directory, { path, hash: isRejected ? importedHash : hash });
     await nodeFileSystem.syncDirectory(directory);
-    if (isRejected) throw writtenLater(this.#place);
+    if (isRejected) throw writtenLater(this.#paths);
     if (isDifferent) node.reportIncident(notImported(file));
   }
 
   /** Returns undefined unless the file is plain. Another node may replace it during the reading. */
   async #hash(): Promise<string | undefined> {
-    const { file } = this.#place;
+    const { file } = this.#paths;
     if (contentOf(file) !== "plain") return undefined;
     const hashing = hashOfFile(file, () => this.#signal.aborted);
     await Promise.allSettled([hashing]);
@@ -95,7 +96,7 @@ export class ProgramFile {
 }
 
 /** Returns the error for a marker whose database is nowhere. */
-export function databaseLost({ file, directory }: Place): QuorateError {
+export function databaseLost({ file, directory }: DatabasePaths): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",
     `${file} is the marker of a replicated database, but ${directory} does not have its data`,
@@ -110,16 +111,16 @@ function inUse(file: string): QuorateError {
   return rejection("QUORATE_DATA_LOCKED", message, "stop that program, and start again");
 }
 
-function otherDatabase({ file, directory }: Place, name: string): QuorateError {
+function otherDatabase({ file, directory }: DatabasePaths, name: string): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",
     `${directory} holds the database ${name}, so it cannot hold ${basename(file)} too`,
     "correct QUORATE_DATABASE, or give each file its own QUORATE_DATA. " +
-      `If you have renamed the file, delete ${recordPathIn(directory)}`,
+      `If you have renamed the file, delete ${manifestPathIn(directory)}`,
   );
 }
 
-function writtenLater({ file, directory }: Place): QuorateError {
+function writtenLater({ file, directory }: DatabasePaths): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",
     `${file} was written after the database in ${directory} was created, and would be ignored`,
@@ -136,7 +137,7 @@ function notImported(file: string) {
   };
 }
 
-function notMarked(file: string, cause: unknown) {
+function markerNotWritten(file: string, cause: unknown) {
   const consequence =
     contentOf(file) === "plain"
       ? "other tools and cp find an old copy of the database there"

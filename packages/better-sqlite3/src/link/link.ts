@@ -7,19 +7,9 @@ import {
   receiveMessageOnPort,
   type Worker,
 } from "node:worker_threads";
-import {
-  type Callback,
-  type End,
-  type Ending,
-  type Goodbye,
-  newEnds,
-  type NewLink,
-  receive,
-  type Request,
-  type Response,
-  type Returned,
-  send,
-} from "../protocol.ts";
+import { busy } from "../errors.ts";
+import type { Callback, Disconnect, Goodbye, Request, Response, Returned } from "../protocol.ts";
+import { type LinkEnd, newChannel, type NewLink, receive, send } from "./channel.ts";
 
 export type OnCallback = (callback: Callback) => Returned;
 
@@ -27,35 +17,35 @@ export class Link {
   /** True while a statement runs, so only a function of that statement can see it. */
   isInCall = false;
   /** If true, a request that has ended without a response has not run. */
-  hasHadGoodbye = false;
-  readonly #end: End;
-  readonly #endings: MessagePort;
-  #ending: Ending | undefined;
+  hasStoppedCleanly = false;
+  readonly #end: LinkEnd;
+  readonly #disconnects: MessagePort;
+  #disconnect: Disconnect | undefined;
 
   constructor(supervisor: Worker) {
-    const [own, end] = newEnds();
-    const { port1, port2: endings } = new MessageChannel();
+    const [own, end] = newChannel();
+    const { port1, port2: disconnects } = new MessageChannel();
     this.#end = own;
-    this.#endings = port1;
-    supervisor.postMessage({ end, endings } satisfies NewLink, [end.port, endings]);
+    this.#disconnects = port1;
+    supervisor.postMessage({ end, disconnects } satisfies NewLink, [end.port, disconnects]);
   }
 
   /** Undefined while the link is usable. */
-  get ending(): Ending | undefined {
-    this.#ending ??= receiveMessageOnPort(this.#endings)?.message;
-    return this.#ending;
+  get disconnect(): Disconnect | undefined {
+    this.#disconnect ??= receiveMessageOnPort(this.#disconnects)?.message;
+    return this.#disconnect;
   }
 
   /** Blocks until the node has responded or ended. */
-  call(request: Request, onCallback?: OnCallback): Response | Ending {
-    if (this.isInCall) throw new TypeError("This database connection is busy executing a query");
+  call(request: Request, onCallback?: OnCallback): Response | Disconnect {
+    if (this.isInCall) throw busy();
     this.isInCall = true;
     try {
       send(this.#end, request);
       for (;;) {
         const message = this.#receive();
-        if (message.type === "response" || message.type === "ending") return message;
-        if (message.type === "goodbye") this.hasHadGoodbye = true;
+        if (message.type === "response" || message.type === "disconnect") return message;
+        if (message.type === "goodbye") this.hasStoppedCleanly = true;
         else send(this.#end, onCallback?.(message) ?? { error: "no such function" });
       }
     } finally {
@@ -64,24 +54,24 @@ export class Link {
   }
 
   /** Sends the only request of this link, and does not block. */
-  async callOnce(request: Request): Promise<Response | Ending> {
+  async callOnce(request: Request): Promise<Response | Disconnect> {
     const response = new Promise<Response>((resolve) => {
       this.#end.port.on("message", (message: Response | Goodbye) => {
         if (message.type === "response") resolve(message);
       });
     });
-    const ending = once(this.#endings, "message").then(([message]): Ending => message);
+    const disconnect = once(this.#disconnects, "message").then(([message]): Disconnect => message);
     send(this.#end, request);
-    return Promise.race([response, ending]).finally(() => this.close());
+    return Promise.race([response, disconnect]).finally(() => this.close());
   }
 
   close(): void {
     this.#end.port.close();
-    this.#endings.close();
+    this.#disconnects.close();
   }
 
   #receive() {
     // The other end is thread/caller.ts.
-    return receive(this.#end, () => this.ending) as Response | Callback | Goodbye | Ending;
+    return receive(this.#end, () => this.disconnect) as Response | Callback | Goodbye | Disconnect;
   }
 }

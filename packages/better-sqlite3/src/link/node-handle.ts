@@ -2,16 +2,17 @@
 // the exit of the process.
 
 import type { Worker } from "node:worker_threads";
+import { notStarted } from "../errors.ts";
 import type { LocalReads } from "../local-reads.ts";
-import { newCounter, type NodeData, type SupervisorData } from "../protocol.ts";
-import { checkRuntime, loadLocalReads, notStarted, startThread } from "../threads.ts";
+import { loadLocalReads, type NodeData, startThread, type SupervisorData } from "../threads.ts";
+import { newCounter } from "./channel.ts";
 import { Link } from "./link.ts";
 
 /** A thread starts within seconds, unless a preloaded module fails in it. */
 const START_LIMIT_MS = 60_000;
 /** The node has a shorter deadline of its own. This one is for a statement that never ends. */
 const STOP_LIMIT_MS = 60_000;
-const MOVES_TO_END = Symbol.for("quorate.movesToEnd");
+const RUNS_LAST = Symbol.for("quorate.movesToEnd");
 
 export class NodeHandle {
   readonly directory: string;
@@ -22,14 +23,13 @@ export class NodeHandle {
   #link: Link | undefined;
   #localReads: LocalReads | undefined;
 
-  constructor(data: Omit<NodeData, "revocations">, start: "atLoad" | "atFirstCall") {
-    checkRuntime();
+  constructor(data: Omit<NodeData, "revocations">, { isEager }: { isEager: boolean }) {
     const node = { ...data, revocations: this.#revocations };
     this.directory = node.directory;
     const counters = { started: newCounter(), stopped: this.#stopped };
-    this.#supervisor = startSupervisor({ node, isEager: start === "atLoad", ...counters });
+    this.#supervisor = startSupervisor({ node, isEager, ...counters });
     // Two handles would otherwise overtake each other for ever.
-    Object.assign(this.stop, { [MOVES_TO_END]: true });
+    Object.assign(this.stop, { [RUNS_LAST]: true });
     this.#listenLastForExit();
     process.on("newListener", this.#onNewListener);
   }
@@ -54,7 +54,7 @@ export class NodeHandle {
   /** The link that all connections share. After the end of a node, this is a new one. */
   get link(): Link {
     this.#listenLastForExit();
-    if (this.#link === undefined || this.#link.ending !== undefined) {
+    if (this.#link === undefined || this.#link.disconnect !== undefined) {
       // The next node could not start beside a connection to the files of the last one.
       this.#localReads?.close();
       this.#link?.close();
@@ -84,7 +84,7 @@ export class NodeHandle {
   }
 
   readonly #onNewListener = (event: string | symbol, listener: object): void => {
-    if (event !== "exit" || MOVES_TO_END in listener) return;
+    if (event !== "exit" || RUNS_LAST in listener) return;
     // The other listener is added after this event.
     queueMicrotask(() => this.#listenLastForExit());
   };

@@ -5,7 +5,14 @@
 // that it may have run.
 
 import type { SavedSession } from "@quorate/sqlite/internal";
-import type { Call, Ending, FunctionTraits, LocalTerms, Response, Target } from "../protocol.ts";
+import type {
+  Call,
+  ConnectionSettings,
+  Disconnect,
+  FunctionTraits,
+  ReadPolicy,
+  Response,
+} from "../protocol.ts";
 import type { Link, OnCallback } from "./link.ts";
 import type { NodeHandle } from "./node-handle.ts";
 
@@ -19,30 +26,20 @@ let lastId = 0;
 export class RemoteSession {
   /** The functions that the node has accepted. */
   readonly functions: Map<string, FunctionTraits> = new Map();
+  /** This and `readPolicy` are those of the last response. */
+  saved: SavedSession | undefined;
+  readPolicy: ReadPolicy | undefined;
   readonly #node: NodeHandle;
-  readonly #target: Target;
+  readonly #settings: ConnectionSettings;
   readonly #id: number;
   /** The link on which the session is open. */
   #link: Link | undefined;
-  #saved: SavedSession | undefined;
-  #local: LocalTerms | undefined;
 
-  constructor(node: NodeHandle, target: Target) {
+  constructor(node: NodeHandle, settings: ConnectionSettings) {
     lastId += 1;
     this.#id = lastId;
     this.#node = node;
-    this.#target = target;
-  }
-
-  get isInTransaction(): boolean {
-    return this.#saved?.transaction !== undefined;
-  }
-
-  /** Undefined while the node must run every statement of this session. */
-  get localState(): { saved: SavedSession; terms: LocalTerms } | undefined {
-    const saved = this.#saved;
-    const terms = this.#local;
-    return saved && terms && { saved, terms };
+    this.#settings = settings;
   }
 
   open(): Result {
@@ -58,8 +55,8 @@ export class RemoteSession {
       if (opened?.failure !== undefined) return opened;
       const reply = link.call({ type: "call", id: this.#id, ...call, mayHaveRun }, onCallback);
       hasResponse = reply.type === "response";
-      if (reply.type === "response") this.#adopt(reply);
-      else mayHaveRun ||= !link.hasHadGoodbye;
+      if (reply.type === "response") this.#saveState(reply);
+      else mayHaveRun ||= !link.hasStoppedCleanly;
       return reply;
     });
     if (hasResponse || !mayHaveRun || result.failure === undefined) return result;
@@ -68,27 +65,27 @@ export class RemoteSession {
 
   /** Starts no node: one that has ended has also ended the session. */
   close(): void {
-    this.#saved = undefined;
+    this.saved = undefined;
     this.#link?.call({ type: "call", id: this.#id, method: "close", args: [], mayHaveRun: false });
   }
 
-  #openOn(link: Link): Response | Ending {
-    const saved = this.#saved && { session: this.#saved, functions: this.functions };
-    const reply = link.call({ type: "open", id: this.#id, target: this.#target, saved });
+  #openOn(link: Link): Response | Disconnect {
+    const saved = this.saved && { session: this.saved, functions: this.functions };
+    const reply = link.call({ type: "open", id: this.#id, settings: this.#settings, saved });
     if (reply.type === "response" && reply.failure === undefined) {
       this.#link = link;
-      this.#adopt(reply);
+      this.#saveState(reply);
     }
     return reply;
   }
 
-  #adopt({ session, local }: Response): void {
-    this.#saved = session;
-    this.#local = local;
+  #saveState({ session, readPolicy }: Response): void {
+    this.saved = session;
+    this.readPolicy = readPolicy;
   }
 }
 
-function acrossTakeovers(attempt: () => Response | Ending): Result {
+function acrossTakeovers(attempt: () => Response | Disconnect): Result {
   for (let takeovers = 0; ; takeovers += 1) {
     const reply = attempt();
     if (reply.type === "response" || !reply.isTakeover || takeovers === MAX_TAKEOVERS) return reply;

@@ -3,8 +3,9 @@
 import type { Socket } from "node:net";
 import { codeOf } from "@quorate/contracts";
 import { rejection } from "../failures.ts";
-import { type End, type Ending, send } from "../protocol.ts";
-import { type Run, takeover, unreachable } from "./run.ts";
+import { type LinkEnd, send } from "../link/channel.ts";
+import type { Disconnect } from "../protocol.ts";
+import { type NodeAccess, takeover, unreachable } from "./node-access.ts";
 import { connectTo, type Heartbeat, HEARTBEAT_MS, readMessages, writeMessage } from "./socket.ts";
 
 /** Counted and not timed, so that a guest that was suspended itself does not blame its host. */
@@ -21,9 +22,9 @@ export function checkMayTakeOver(): void {
 }
 
 /** Returns undefined if no host listens. */
-export async function visitHost(directory: string): Promise<Run | undefined> {
+export async function becomeGuest(directory: string): Promise<NodeAccess | undefined> {
   try {
-    return new Visit(directory, await connectTo(directory));
+    return new Guest(directory, await connectTo(directory));
   } catch (error) {
     if (codeOf(error) !== "EACCES") return undefined;
     const message = `the node of ${directory} belongs to another user`;
@@ -31,41 +32,41 @@ export async function visitHost(directory: string): Promise<Run | undefined> {
   }
 }
 
-class Visit implements Run {
-  readonly ended: Promise<Ending>;
+class Guest implements NodeAccess {
+  readonly ended: Promise<Disconnect>;
   readonly #directory: string;
-  readonly #end: (ending: Ending) => void;
+  readonly #resolveEnded: (disconnect: Disconnect) => void;
 
-  /** `watch` carries only heartbeats. Through it, a guest without a link notices the host's end. */
-  constructor(directory: string, watch: Socket) {
-    const { promise, resolve } = Promise.withResolvers<Ending>();
+  /** `heartbeats` carries only heartbeats. Through it, a guest without a link notices the host's end. */
+  constructor(directory: string, heartbeats: Socket) {
+    const { promise, resolve } = Promise.withResolvers<Disconnect>();
     let missed = 0;
     const timer = setInterval(() => {
       missed += 1;
       if (missed > MAX_MISSED_HEARTBEATS) resolve(unreachable(directory));
     }, HEARTBEAT_MS);
     this.#directory = directory;
-    this.#end = resolve;
+    this.#resolveEnded = resolve;
     this.ended = promise.finally(() => {
       clearInterval(timer);
-      watch.destroy();
+      heartbeats.destroy();
     });
     const onHeartbeat = (message: unknown): void => {
       missed = 0;
       if (isHeartbeat(message)) variablesOfHost = message.variables;
     };
-    void readMessages(watch, onHeartbeat).then(() => this.stop());
+    void readMessages(heartbeats, onHeartbeat).then(() => this.stop());
   }
 
-  attach(end: End): void {
+  attach(end: LinkEnd): void {
     this.#relay(end).catch(() => this.stop());
   }
 
   stop(): void {
-    this.#end(takeover);
+    this.#resolveEnded(takeover);
   }
 
-  async #relay(end: End): Promise<void> {
+  async #relay(end: LinkEnd): Promise<void> {
     const socket = await connectTo(this.#directory);
     let isClosedHere = false;
     const close = (): void => {

@@ -7,19 +7,11 @@ import type { Worker } from "node:worker_threads";
 import { codeOf, messageOf } from "@quorate/contracts";
 import { DatabaseFolder, nodeFileSystem } from "@quorate/storage-file/internal";
 import { rejection } from "../failures.ts";
-import {
-  type Attachment,
-  type End,
-  type Ending,
-  type Failure,
-  newEnds,
-  type NodeData,
-  raise,
-  send,
-} from "../protocol.ts";
-import { startThread } from "../threads.ts";
+import { type AttachedLink, type LinkEnd, newChannel, notify, send } from "../link/channel.ts";
+import type { Disconnect, Failure } from "../protocol.ts";
+import { type NodeData, startThread } from "../threads.ts";
 import { replicationVariables } from "../variables.ts";
-import { endedBy, failedWith, type Run, takeover } from "./run.ts";
+import { endedBy, failedWith, type NodeAccess, takeover } from "./node-access.ts";
 import {
   type Heartbeat,
   HEARTBEAT_MS,
@@ -33,14 +25,14 @@ import {
 const CALLBACK_LIMIT_MS = 10_000;
 
 /** Returns undefined if another supervisor has the lock. */
-export async function becomeHost(node: NodeData): Promise<Run | undefined> {
+export async function becomeHost(node: NodeData): Promise<NodeAccess | undefined> {
   const { directory } = node;
   checkIsOwner(directory);
   const lock = await tryToLock(directory);
   if (lock === undefined) return undefined;
   const server = createServer();
   const guests = new Set<Socket>();
-  const leave = async (): Promise<void> => {
+  const stopHosting = async (): Promise<void> => {
     server.close();
     removeSocket(directory);
     await lock.release();
@@ -48,10 +40,10 @@ export async function becomeHost(node: NodeData): Promise<Run | undefined> {
   };
   try {
     await listenIn(directory, server);
-    const thread = startThread("thread", node);
-    const post = (link: Attachment) => thread.postMessage(link, [link.end.port]);
-    const attach = (end: End) => post({ end, isGuest: false });
-    const attachGuest = (end: End) => post({ end, isGuest: true });
+    const thread = startThread("node-thread", node);
+    const post = (link: AttachedLink) => thread.postMessage(link, [link.end.port]);
+    const attach = (end: LinkEnd) => post({ end, isGuest: false });
+    const attachGuest = (end: LinkEnd) => post({ end, isGuest: true });
     // A guest that cannot be accepted, as without a free descriptor, tries again.
     server.on("error", () => {});
     server.on("connection", (socket) => {
@@ -59,15 +51,15 @@ export async function becomeHost(node: NodeData): Promise<Run | undefined> {
       void serveGuest(socket, attachGuest).then(() => guests.delete(socket));
     });
     const stop = () => thread.postMessage("stop", []);
-    const ended = untilEnded(thread).then(async (ending) => {
+    const ended = untilEnded(thread).then(async (disconnect) => {
       // A crashed node leaves its lease behind, and the next node must not write under it.
-      raise(node.revocations);
-      await leave();
-      return ending;
+      notify(node.revocations);
+      await stopHosting();
+      return disconnect;
     });
     return { attach, stop, ended };
   } catch (error) {
-    await leave();
+    await stopHosting();
     throw error;
   }
 }
@@ -98,20 +90,20 @@ async function tryToLock(directory: string) {
   }
 }
 
-function untilEnded(thread: Worker): Promise<Ending> {
-  let ending: Ending | undefined;
+function untilEnded(thread: Worker): Promise<Disconnect> {
+  let disconnect: Disconnect | undefined;
   thread.on("message", (cause: Failure | "restart") => {
-    ending ??= cause === "restart" ? takeover : failedWith(cause);
+    disconnect ??= cause === "restart" ? takeover : failedWith(cause);
   });
-  thread.on("error", (error) => (ending ??= endedBy(String(error))));
+  thread.on("error", (error) => (disconnect ??= endedBy(String(error))));
   return new Promise((resolve) => {
-    thread.on("exit", (code) => resolve(ending ?? endedBy(`it exited with code ${code}`)));
+    thread.on("exit", (code) => resolve(disconnect ?? endedBy(`it exited with code ${code}`)));
   });
 }
 
-async function serveGuest(socket: Socket, attach: (end: End) => void): Promise<void> {
-  const [end, ofNode] = newEnds();
-  attach(ofNode);
+async function serveGuest(socket: Socket, attach: (end: LinkEnd) => void): Promise<void> {
+  const [end, nodeEnd] = newChannel();
+  attach(nodeEnd);
   const heartbeat: Heartbeat = { type: "heartbeat", variables: replicationVariables() };
   writeMessage(socket, heartbeat);
   const timer = setInterval(() => writeMessage(socket, heartbeat), HEARTBEAT_MS);

@@ -12,11 +12,13 @@ import { setTimeout as delay } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
 import { errorOf } from "../errors.ts";
 import { failureOf } from "../failures.ts";
+import { type NewLink, notify } from "../link/channel.ts";
 import { print } from "../print.ts";
-import { type Ending, type NewLink, raise, type SupervisorData } from "../protocol.ts";
-import { checkMayTakeOver, visitHost } from "./guest.ts";
+import type { Disconnect } from "../protocol.ts";
+import type { SupervisorData } from "../threads.ts";
+import { becomeGuest, checkMayTakeOver } from "./guest.ts";
 import { becomeHost } from "./host.ts";
-import { endedBy, failedWith, type Run, unreachable } from "./run.ts";
+import { endedBy, failedWith, type NodeAccess, unreachable } from "./node-access.ts";
 
 /** A host has its lock for a moment before it listens, and for a moment afterwards. */
 const RETRY_MS = 50;
@@ -25,72 +27,74 @@ const MAX_ATTEMPTS = 600;
 const { node, isEager, started, stopped }: SupervisorData = workerData;
 const links = new Set<NewLink>();
 /** Undefined after a failure, until the next link tries again. */
-let current: Promise<Run> | undefined;
+let current: Promise<NodeAccess> | undefined;
 let isStopping = false;
 
 parentPort?.on("message", (message: NewLink | "stop") => {
   void (message === "stop" ? stop() : attach(message));
 });
 process.on("exit", () => {
-  raise(node.revocations);
-  raise(stopped);
-  endLinks(endedBy("it was stopped"));
+  notify(node.revocations);
+  notify(stopped);
+  disconnectLinks(endedBy("it was stopped"));
 });
-if (isEager) current = begin("unasked");
-raise(started);
+if (isEager) current = connect("eager");
+notify(started);
 
 async function attach(link: NewLink): Promise<void> {
   links.add(link);
-  link.endings.on("close", () => links.delete(link)).start();
-  current ??= begin("asked");
-  const run = await current;
-  if (links.has(link)) run.attach(link.end);
+  link.disconnects.on("close", () => links.delete(link)).start();
+  current ??= connect("onRequest");
+  const access = await current;
+  if (links.has(link)) access.attach(link.end);
 }
 
 async function stop(): Promise<void> {
   isStopping = true;
-  const run = await current;
-  run?.stop();
-  await run?.ended;
+  const access = await current;
+  access?.stop();
+  await access?.ended;
   process.exit();
 }
 
-async function begin(cause: "asked" | "unasked"): Promise<Run> {
-  const run = await reachNode().catch((error: unknown) => endedRun(failedWith(failureOf(error))));
-  void run.ended.then((ending) => onEnded(ending, cause));
-  return run;
+async function connect(cause: "onRequest" | "eager"): Promise<NodeAccess> {
+  const access = await becomeGuestOrHost().catch((error: unknown) =>
+    failedAccess(failedWith(failureOf(error))),
+  );
+  void access.ended.then((disconnect) => onEnded(disconnect, cause));
+  return access;
 }
 
-function onEnded(ending: Ending, cause: "asked" | "unasked"): void {
+function onEnded(disconnect: Disconnect, cause: "onRequest" | "eager"): void {
   if (isStopping) return;
   // No call may come that could throw this failure.
-  if (cause === "unasked" && !ending.isTakeover) print(errorOf(ending.failure).message);
-  endLinks(ending);
+  if (cause === "eager" && !disconnect.isTakeover) print(errorOf(disconnect.failure).message);
+  disconnectLinks(disconnect);
   // An idle process must take over too, or the cluster would lose a voter.
-  current = ending.isTakeover ? begin("unasked") : undefined;
+  current = disconnect.isTakeover ? connect("eager") : undefined;
 }
 
-async function reachNode(): Promise<Run> {
+async function becomeGuestOrHost(): Promise<NodeAccess> {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
     if (isStopping) break;
-    const visit = await visitHost(node.directory);
-    if (visit !== undefined) return visit;
+    const guest = await becomeGuest(node.directory);
+    if (guest !== undefined) return guest;
     checkMayTakeOver();
-    const run = await becomeHost(node);
-    if (run !== undefined) return run;
+    const access = await becomeHost(node);
+    if (access !== undefined) return access;
     await delay(RETRY_MS);
   }
-  return endedRun(unreachable(node.directory));
+  return failedAccess(unreachable(node.directory));
 }
 
-function endedRun(ending: Ending): Run {
-  return { attach() {}, stop() {}, ended: Promise.resolve(ending) };
+function failedAccess(disconnect: Disconnect): NodeAccess {
+  return { attach() {}, stop() {}, ended: Promise.resolve(disconnect) };
 }
 
-function endLinks(ending: Ending): void {
-  for (const { end, endings } of links) {
-    endings.postMessage(ending, []);
-    raise(end.sent);
+function disconnectLinks(disconnect: Disconnect): void {
+  for (const { end, disconnects } of links) {
+    disconnects.postMessage(disconnect, []);
+    notify(end.sent);
   }
   links.clear();
 }

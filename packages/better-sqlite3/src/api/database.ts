@@ -3,9 +3,11 @@
 
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { booleanOption, checkType, unsupported } from "../errors.ts";
+import { realPathOf } from "../file/paths.ts";
+import { type FunctionKind, PROTOCOL_VERSION } from "../protocol.ts";
+import { beginsImmediate, replicationVariables } from "../variables.ts";
 import { Connection } from "./connection.ts";
-import { booleanOption, checkType, unsupported } from "./errors.ts";
-import { realPathOf } from "./file/paths.ts";
 import type { Callable, Definition } from "./functions.ts";
 import type {
   AggregateOptions,
@@ -16,10 +18,8 @@ import type {
   RegistrationOptions,
   SerializeOptions,
 } from "./options.ts";
-import { type FunctionKind, PROTOCOL_VERSION } from "./protocol.ts";
 import { Statement } from "./statement.ts";
 import { type Body, type Transaction, transactionOf } from "./transaction.ts";
-import { beginsImmediate, replicationVariables } from "./variables.ts";
 
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
@@ -37,7 +37,7 @@ export class Database {
     this.name = filename;
     this.readonly = booleanOption(given, "readonly");
     checkPath(path, "open database");
-    const target = {
+    const settings = {
       protocolVersion: PROTOCOL_VERSION,
       file: realPathOf(path),
       isReadonly: this.readonly,
@@ -48,7 +48,7 @@ export class Database {
       replicationVariables: replicationVariables(),
       listen: process.env["QUORATE_LISTEN"] || undefined,
     };
-    this.#connection = new Connection(target, given.verbose?.bind(this));
+    this.#connection = new Connection(settings, given.verbose?.bind(this));
   }
 
   /** @internal */
@@ -73,9 +73,7 @@ export class Database {
   /** Runs the statements of a script until one fails. */
   exec(script: string): this {
     checkType(script, "string", "first");
-    this.#connection.checkMayWrite();
-    this.#connection.log(script, []);
-    this.#connection.call("executeScript", script);
+    this.#connection.executeScript(script);
     return this;
   }
 
@@ -195,13 +193,11 @@ export class Database {
     checkType(name, "string", "first");
     checkType(options, "object", "second");
     if (name === "") throw new TypeError("User-defined function name cannot be an empty string");
-    const connection = this.#connection;
     const arity = booleanOption(options, "varargs") ? undefined : parts.arity;
-    const hasSafeIntegers = options.safeIntegers ?? connection.hasSafeIntegers;
+    const hasSafeIntegers = options.safeIntegers ?? this.#connection.hasSafeIntegers;
     const isDirectOnly = booleanOption(options, "directOnly");
-    connection.checkNoIterators();
-    connection.announceFunction(name.toLowerCase(), { kind, isDirectOnly });
-    connection.functions.add(name.toLowerCase(), { ...parts, arity, hasSafeIntegers });
+    const definition = { ...parts, arity, hasSafeIntegers };
+    this.#connection.addFunction(name.toLowerCase(), { kind, isDirectOnly }, definition);
     return this;
   }
 }

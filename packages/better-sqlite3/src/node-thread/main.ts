@@ -11,9 +11,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
 import { failureOf } from "../failures.ts";
+import type { AttachedLink } from "../link/channel.ts";
 import { print } from "../print.ts";
-import type { Attachment, Failure } from "../protocol.ts";
-import { Caller } from "./caller.ts";
+import type { Failure } from "../protocol.ts";
+import { LinkServer } from "./link-server.ts";
 import { SharedNode } from "./shared-node.ts";
 
 /** The time in which the calls of guests may still end. Later, their outcome is unknown. */
@@ -22,22 +23,22 @@ const LAST_CALLS_MS = 5000;
 console.warn = print;
 console.error = print;
 
-const callers = new Set<Caller>();
+const servers = new Set<LinkServer>();
 const node = new SharedNode(workerData, {
   onFailure: (error) => stopWith(failureOf(error)),
   onNewFile: () => stopWith("restart"),
 });
 let isStopping = false;
 
-parentPort?.on("message", (message: Attachment | "stop") => {
+parentPort?.on("message", (message: AttachedLink | "stop") => {
   if (message === "stop") void stop();
-  else if (!isStopping) admit(message);
+  else if (!isStopping) serve(message);
 });
 
-function admit(link: Attachment): void {
-  const caller = new Caller(link, node);
-  callers.add(caller);
-  link.end.port.on("close", () => void caller.close().then(() => callers.delete(caller)));
+function serve(link: AttachedLink): void {
+  const server = new LinkServer(link, node);
+  servers.add(server);
+  link.end.port.on("close", () => void server.close().then(() => servers.delete(server)));
 }
 
 function stopWith(cause: Failure | "restart"): void {
@@ -49,7 +50,7 @@ async function stop(): Promise<void> {
   if (isStopping) return;
   isStopping = true;
   // Otherwise an open transaction would keep the write lock until the leader notices the exit.
-  const closing = Promise.all(Array.from(callers, (caller) => caller.close()));
+  const closing = Promise.all(Array.from(servers, (server) => server.close()));
   await Promise.race([closing, delay(LAST_CALLS_MS)]);
   await node.close();
   process.exit();

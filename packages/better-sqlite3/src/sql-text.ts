@@ -1,22 +1,50 @@
 // What a statement does, as far as its text tells, and how its values reach its parameters.
 
 import {
+  asksForPreviousWrite,
   categoryOf,
   controlOf,
+  isBlank,
   isQuery,
   keywordOf,
   parametersOf,
   type Result,
+  splitScript,
   type Statement,
   tokensOf,
   traitsOfPragma,
   type Value,
 } from "@quorate/sqlite/internal";
-import type { Column, Prepared } from "../protocol.ts";
+import type { Column, Prepared } from "./protocol.ts";
 
 type Traits = Omit<Prepared, "parameters">;
 
+export type Analysis = {
+  readonly parameters: Prepared["parameters"];
+  readonly isReadonly: boolean;
+  /** Present for a statement that `prepare` does not compile. */
+  readonly control: Traits | undefined;
+  readonly bind: Binder;
+  readonly isSingle: boolean;
+  readonly concernsSchema: boolean;
+  readonly mayRunLocally: boolean;
+};
+
 const SCHEMA_WORDS = /sqlite_(?:master|schema)|user_version|table_(?:x?info|list)|migration/i;
+
+export function analyse(sql: string): Analysis {
+  const isSingle = !isBlank(sql) && (!sql.includes(";") || splitScript(sql).length === 1);
+  const asksForConnection = asksForPreviousWrite({ sql }) || /\bpragma_/i.test(sql);
+  return {
+    parameters: parametersOf(sql).all,
+    isReadonly: isReadonly(sql),
+    control: traitsOfControl(sql),
+    bind: binderOf(sql),
+    isSingle,
+    concernsSchema: concernsSchema(sql),
+    mayRunLocally: isSingle && isQuery(sql) && !asksForConnection,
+  };
+}
 
 /**
  * Returns the traits of a pragma, or of a statement that controls a transaction. These are not
@@ -63,7 +91,7 @@ export function concernsSchema(sql: string): boolean {
 }
 
 /** Returns a statement that `node:sqlite` accepts: with a list of values, or with only names. */
-export type Binder = (values: readonly Value[]) => Required<Pick<Statement, "sql" | "args">>;
+type Binder = (values: readonly Value[]) => Required<Pick<Statement, "sql" | "args">>;
 
 export function binderOf(sql: string): Binder {
   const { names, all } = parametersOf(sql);

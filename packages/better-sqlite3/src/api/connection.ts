@@ -1,49 +1,49 @@
 // The state that a database and its statements share, and their calls to the node's thread.
 
 import type { Value } from "@quorate/sqlite/internal";
-import { errorOf } from "./errors.ts";
-import { rememberFile } from "./file/deletion.ts";
-import { Functions } from "./functions.ts";
-import type { NodeHandle } from "./link/node-handle.ts";
-import { RemoteSession } from "./link/remote-session.ts";
-import type { LocalCaller } from "./local-reads.ts";
-import { nodeFor, release } from "./nodes.ts";
+import { busy, errorOf } from "../errors.ts";
+import { watchForDeletion } from "../file/marker.ts";
+import type { NodeHandle } from "../link/node-handle.ts";
+import { RemoteSession } from "../link/remote-session.ts";
+import type { LocalCaller } from "../local-reads.ts";
+import { acquireNode, releaseNode } from "../nodes.ts";
 import type {
   Column,
+  ConnectionSettings,
   Executed,
   Execution,
   FunctionTraits,
   Methods,
   Prepared,
-  Target,
-} from "./protocol.ts";
+} from "../protocol.ts";
+import { type Definition, Functions } from "./functions.ts";
 
 type Logger = (sql: string) => void;
 
 export class Connection {
-  readonly functions: Functions = new Functions();
   isOpen = true;
   isUnsafe = false;
   hasSafeIntegers = false;
   openIterators = 0;
+  readonly #functions = new Functions();
   readonly #node: NodeHandle;
   readonly #session: RemoteSession;
   readonly #logger: Logger | undefined;
 
-  constructor(target: Target, logger: Logger | undefined) {
-    this.#node = nodeFor(target);
-    this.#session = new RemoteSession(this.#node, target);
+  constructor(settings: ConnectionSettings, logger: Logger | undefined) {
+    this.#node = acquireNode(settings);
+    this.#session = new RemoteSession(this.#node, settings);
     this.#logger = logger;
     const { failure } = this.#session.open();
     if (failure !== undefined) {
-      release(this.#node);
+      releaseNode(this.#node);
       throw errorOf(failure);
     }
-    rememberFile(target.file);
+    watchForDeletion(settings.file);
   }
 
   get isInTransaction(): boolean {
-    return this.#session.isInTransaction;
+    return this.#session.saved?.transaction !== undefined;
   }
 
   prepare(sql: string): Prepared {
@@ -62,6 +62,12 @@ export class Connection {
     return executed ?? this.call("execute", execution);
   }
 
+  executeScript(script: string): void {
+    this.checkMayWrite();
+    this.log(script, []);
+    this.call("executeScript", script);
+  }
+
   /** Blocks until the method has ended in the node's thread. */
   call<Method extends keyof Methods>(
     method: Method,
@@ -69,19 +75,20 @@ export class Connection {
   ): Awaited<ReturnType<Methods[Method]>> {
     this.checkOpen();
     const { value, failure } = this.#session.call({ method, args }, (callback) =>
-      this.functions.respond(callback),
+      this.#functions.respond(callback),
     );
     if (method === "execute" || method === "executeScript") this.#node.onRemoteStatement();
-    this.functions.endStatement();
+    this.#functions.endStatement();
     if (failure !== undefined) throw errorOf(failure);
     // The thread has called the same method.
     return value as Awaited<ReturnType<Methods[Method]>>;
   }
 
-  /** Tells the node, and its successors, that reads may call this function. */
-  announceFunction(name: string, traits: FunctionTraits): void {
+  addFunction(name: string, traits: FunctionTraits, definition: Definition): void {
+    this.checkNoIterators();
     this.call("addFunction", name, traits);
     this.#session.functions.set(name, traits);
+    this.#functions.add(name, definition);
   }
 
   /** Uses a link of its own, so that statements can run meanwhile. */
@@ -102,7 +109,7 @@ export class Connection {
     this.checkOpen();
     this.#session.close();
     this.isOpen = false;
-    release(this.#node);
+    releaseNode(this.#node);
   }
 
   checkOpen(): void {
@@ -121,18 +128,18 @@ export class Connection {
 
   #localCaller(): LocalCaller | undefined {
     this.checkOpen();
-    const state = this.#session.localState;
-    if (state === undefined) return undefined;
-    const { saved, terms } = state;
-    const { consistency } = terms;
-    return { saved, consistency, awaitsTurn: this.#awaitsTurn, borrow: this.#borrow };
+    const { saved, readPolicy } = this.#session;
+    if (saved === undefined || readPolicy === undefined) return undefined;
+    const { consistency } = readPolicy;
+    return {
+      saved,
+      consistency,
+      needsMigrationLock: this.#needsMigrationLock,
+      borrow: this.#borrow,
+    };
   }
 
-  readonly #awaitsTurn = (): boolean => this.#session.localState?.terms.awaitsTurn ?? true;
+  readonly #needsMigrationLock = () => this.#session.readPolicy?.needsMigrationLock ?? true;
 
   readonly #borrow: LocalCaller["borrow"] = (need, held) => this.call("borrow", need, held);
-}
-
-function busy(): TypeError {
-  return new TypeError("This database connection is busy executing a query");
 }

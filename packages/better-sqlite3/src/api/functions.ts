@@ -1,8 +1,8 @@
 // The functions and aggregates of a connection. They stay in the application's thread, with their
 // closures. A read calls them while that thread waits for its rows: see thread/functions.ts.
 
+import type { Callback, Returned } from "../protocol.ts";
 import { toDriverValue } from "./parameters.ts";
-import type { Callback, Returned } from "./protocol.ts";
 import { fromValue } from "./rows.ts";
 
 /** An argument from SQL. Programs use it without a check, as `@types/better-sqlite3` allows. */

@@ -4,27 +4,26 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { errorOf } from "../errors.ts";
-import type { Place } from "../protocol.ts";
-import { defaultDirectoryOf } from "./paths.ts";
+import { type DatabasePaths, defaultDirectoryOf } from "./paths.ts";
 import { replaceFile } from "./replace.ts";
 
-export type FileRecord = {
+export type Manifest = {
   /** Relative to the working directory, which may differ between releases. */
   readonly path: string;
   /** The hash of the plain file that this node had at first, if it had one. */
   readonly hash?: string | undefined;
 };
 
-export function recordPathIn(directory: string): string {
+export function manifestPathIn(directory: string): string {
   return join(directory, "better-sqlite3.json");
 }
 
-export function readRecord(directory: string): FileRecord | undefined {
-  const path = recordPathIn(directory);
+export function readManifest(directory: string): Manifest | undefined {
+  const path = manifestPathIn(directory);
   if (!existsSync(path)) return undefined;
   try {
-    const record: FileRecord = JSON.parse(readFileSync(path, "utf8"));
-    if (typeof record.path === "string") return record;
+    const manifest: Manifest = JSON.parse(readFileSync(path, "utf8"));
+    if (typeof manifest.path === "string") return manifest;
     throw new Error("it names no file");
   } catch (error) {
     throw errorOf({
@@ -36,11 +35,11 @@ export function readRecord(directory: string): FileRecord | undefined {
   }
 }
 
-export function writeRecord(directory: string, record: FileRecord): void {
-  replaceFile(recordPathIn(directory), JSON.stringify(record));
+export function writeManifest(directory: string, manifest: Manifest): void {
+  replaceFile(manifestPathIn(directory), JSON.stringify(manifest));
 }
 
 /** The default directory has the name of its file, so it can be renamed with that file. */
-export function isRecordOf({ file, directory }: Place, record: FileRecord): boolean {
-  return basename(record.path) === basename(file) || directory === defaultDirectoryOf(file);
+export function isManifestOf({ file, directory }: DatabasePaths, manifest: Manifest): boolean {
+  return basename(manifest.path) === basename(file) || directory === defaultDirectoryOf(file);
 }

@@ -2,10 +2,10 @@
 // and cached wherever they run.
 
 import type { Value } from "@quorate/sqlite/internal";
+import { checkType } from "../errors.ts";
+import type { Executed, Prepared } from "../protocol.ts";
 import type { Connection } from "./connection.ts";
-import { checkType } from "./errors.ts";
 import { bindValues } from "./parameters.ts";
-import type { Executed, Prepared } from "./protocol.ts";
 import { type RowMode, rowOf } from "./rows.ts";
 
 export type RunResult = { changes: number; lastInsertRowid: number | bigint };

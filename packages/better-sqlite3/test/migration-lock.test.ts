@@ -1,15 +1,15 @@
-// A node keeps its turn while it migrates, and no longer. Other nodes wait for a bounded time.
+// A node keeps the lock while it migrates, and no longer. Other nodes wait for a bounded time.
 
 import type { Lock, Locks } from "@quorate/locks";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { MigrationTurn } from "../src/thread/migration-turn.ts";
+import { MigrationLock } from "../src/node-thread/migration-lock.ts";
 
 const CREATE = ["create table if not exists t (a)"];
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] }));
 afterEach(() => void vi.useRealTimers());
 
-/** Returns the turns of two nodes, and the state that they share. */
+/** Returns the migration locks of two nodes, and the state that they share. */
 function twoNodes() {
   const shared = { isLocked: false, schemaVersion: 0, localReadEndsAtMs: -Infinity };
   const release = async () => {
@@ -27,19 +27,19 @@ function twoNodes() {
     schemaVersion: async () => shared.schemaVersion,
     timeoutMs: 15_000,
   };
-  return { shared, first: new MigrationTurn(parts), second: new MigrationTurn(parts) };
+  return { shared, first: new MigrationLock(parts), second: new MigrationLock(parts) };
 }
 
 /** Runs a statement in each of 20 seconds, so the node is never quiet. */
-async function keepBusy(turn: MigrationTurn, effect: () => unknown): Promise<void> {
+async function keepBusy(migrationLock: MigrationLock, effect: () => unknown): Promise<void> {
   for (let second = 0; second < 20; second += 1) {
-    await turn.take(CREATE);
-    await turn.during(async () => effect());
+    await migrationLock.acquireFor(CREATE);
+    await migrationLock.during(async () => effect());
     await vi.advanceTimersByTimeAsync(1000);
   }
 }
 
-test("a node that repeats a CREATE without an effect loses its turn", async () => {
+test("a node that repeats a CREATE without an effect loses the lock", async () => {
   const { shared, first } = twoNodes();
 
   await keepBusy(first, () => {});
@@ -47,7 +47,7 @@ test("a node that repeats a CREATE without an effect loses its turn", async () =
   expect(shared.isLocked).toBe(false);
 });
 
-test("a node keeps its turn while the schema changes, and until it is quiet", async () => {
+test("a node keeps the lock while the schema changes, and until it is quiet", async () => {
   const { shared, first } = twoNodes();
 
   await keepBusy(first, () => (shared.schemaVersion += 1));
@@ -57,20 +57,20 @@ test("a node keeps its turn while the schema changes, and until it is quiet", as
   expect(shared.isLocked).toBe(false);
 });
 
-test("the wait for the turn fails after its timeout", async () => {
+test("the wait for the lock fails after its timeout", async () => {
   const { shared, first, second } = twoNodes();
   const onFailure = vi.fn<(error: unknown) => void>();
-  await first.take(CREATE);
+  await first.acquireFor(CREATE);
 
-  second.take(CREATE).catch(onFailure);
+  second.acquireFor(CREATE).catch(onFailure);
   await keepBusy(first, () => (shared.schemaVersion += 1));
 
   expect(onFailure.mock.calls).toMatchObject([[{ code: "SQLITE_BUSY", outcome: "none" }]]);
 });
 
-test("a node keeps its turn during a long read in the application's thread", async () => {
+test("a node keeps the lock during a long read in the application's thread", async () => {
   const { shared, first } = twoNodes();
-  await first.take(CREATE);
+  await first.acquireFor(CREATE);
   shared.localReadEndsAtMs = performance.now() + 5000;
 
   await vi.advanceTimersByTimeAsync(6900);

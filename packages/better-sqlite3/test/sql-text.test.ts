@@ -2,7 +2,7 @@
 
 import { splitScript } from "@quorate/sqlite/internal";
 import { expect, test } from "vitest";
-import { mayCommit, withImmediateBegin } from "../src/thread/statements.ts";
+import { mayCommit, withImmediateBegin } from "../src/sql-text.ts";
 
 test.for([
   { sql: "select 1", alone: false, inside: false },

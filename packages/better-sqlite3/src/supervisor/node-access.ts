@@ -1,23 +1,24 @@
 // One run of a node as a supervisor sees it, and the ways in which it ends.
 
-import type { End, Ending, Failure } from "../protocol.ts";
+import type { LinkEnd } from "../link/channel.ts";
+import type { Disconnect, Failure } from "../protocol.ts";
 
-export type Run = {
+export type NodeAccess = {
   /** Lets the node serve the requests that arrive at `end`. */
-  attach(end: End): void;
+  attach(end: LinkEnd): void;
   /** A host closes its node. A guest only leaves. */
   stop(): void;
-  readonly ended: Promise<Ending>;
+  readonly ended: Promise<Disconnect>;
 };
 
-export const takeover: Ending = { ...endedBy("its process has ended"), isTakeover: true };
+export const takeover: Disconnect = { ...endedBy("its process has ended"), isTakeover: true };
 
 /** Only the application's thread knows whether a call was under way, and corrects the outcome. */
-export function failedWith(failure: Omit<Failure, "outcome">): Ending {
-  return { type: "ending", failure: { ...failure, outcome: "none" }, isTakeover: false };
+export function failedWith(failure: Omit<Failure, "outcome">): Disconnect {
+  return { type: "disconnect", failure: { ...failure, outcome: "none" }, isTakeover: false };
 }
 
-export function endedBy(reason: string): Ending {
+export function endedBy(reason: string): Disconnect {
   return failedWith({
     code: "QUORATE_WORKER_FAILED",
     message: `the thread of the database has ended: ${reason}`,
@@ -25,7 +26,7 @@ export function endedBy(reason: string): Ending {
   });
 }
 
-export function unreachable(directory: string): Ending {
+export function unreachable(directory: string): Disconnect {
   return failedWith({
     code: "QUORATE_DATA_LOCKED",
     message: `another process runs the node of ${directory}, and does not respond`,

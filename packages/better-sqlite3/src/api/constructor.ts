@@ -4,9 +4,9 @@
 // Both kinds of connections have one prototype, which passes each call to the right class. So
 // `instanceof`, a subclass and a patch of that prototype work for both.
 
+import { SqliteError } from "../errors.ts";
+import { isReplicated } from "../nodes.ts";
 import { Database as Replicated } from "./database.ts";
-import { SqliteError } from "./errors.ts";
-import { isReplicated } from "./nodes.ts";
 import type { Options } from "./options.ts";
 
 type Opening = [filename?: string | Buffer, options?: Options];
@@ -19,7 +19,7 @@ export type DatabaseConstructor = {
 };
 
 /** `loadOriginal` is called only if a database needs the original. */
-export function constructorWith(loadOriginal: () => DatabaseConstructor): DatabaseConstructor {
+export function createConstructor(loadOriginal: () => DatabaseConstructor): DatabaseConstructor {
   let original: DatabaseConstructor | undefined;
 
   function Database(...opening: Opening): Replicated {

@@ -11,8 +11,9 @@ import { cannotOpen } from "../errors.ts";
 import { rejection } from "../failures.ts";
 import { contentOf } from "../file/marker.ts";
 import { databaseLost, ProgramFile } from "../file/program-file.ts";
-import type { NodeData, Target } from "../protocol.ts";
-import { FunctionProxies } from "./functions.ts";
+import type { ConnectionSettings } from "../protocol.ts";
+import type { NodeData } from "../threads.ts";
+import { FunctionProxies } from "./function-proxies.ts";
 import { loadOptions } from "./options-file.ts";
 
 export type RunningNode = {
@@ -33,7 +34,7 @@ type Events = {
 /** The default of `openDatabase`. An election must fit into it. */
 const MIN_TIMEOUT_MS = 30_000;
 /** The first node of a cluster finds no leader, and must not keep its program from starting. */
-const SETTLE_MS = 5000;
+const LEADER_WAIT_MS = 5000;
 
 export class SharedNode {
   /** Without peers, this resolves only when the database exists. */
@@ -44,9 +45,9 @@ export class SharedNode {
   /** By path. The callers may run in the folders of different releases. */
   readonly #files = new Map<string, ProgramFile>();
   /** Resolves when this node has caught up with the database, and has written the marker. */
-  readonly #marked: Promise<void>;
+  readonly #markerWritten: Promise<void>;
   #isReady = false;
-  #isWanted = false;
+  #mayCreate = false;
   /** Resolves when the node next finds that no database exists, and that none is coming. */
   #missing = Promise.withResolvers<"missing">();
 
@@ -57,36 +58,39 @@ export class SharedNode {
     // This handler runs before those of the callers. A guest so never gets a failure that the
     // host's variables have caused, but tries its own.
     this.running.catch(events.onFailure);
-    this.#marked = this.#markWhenReady();
-    this.#marked.catch(events.onFailure);
+    this.#markerWritten = this.#writeMarkerWhenReady();
+    this.#markerWritten.catch(events.onFailure);
   }
 
-  /** Resolves when the database exists, and the name of `target` shows that. */
-  async open(target: Target): Promise<RunningNode> {
-    this.#isWanted ||= !target.mustExist || existsSync(target.file);
+  /** Resolves when the database exists, and the name of `settings` shows that. */
+  async open(settings: ConnectionSettings): Promise<RunningNode> {
+    this.#mayCreate ||= !settings.mustExist || existsSync(settings.file);
     if (!this.#isReady) {
-      const state = await Promise.race([this.#untilReady(target), this.#missing.promise]);
+      const state = await Promise.race([this.#untilReady(settings), this.#missing.promise]);
       if (state === "missing") throw new QuorateError<string>(cannotOpen);
     }
     const running = await this.running;
-    await this.#fileAt(target.file).mark(running.database);
+    await this.#fileAt(settings.file).ensureMarker(running.database);
     return running;
   }
 
   /** Resolves when the file exists if the database does, or if the cluster cannot tell. */
-  async settle(): Promise<void> {
+  async waitForMarker(): Promise<void> {
     const giveUp = async () => {
       const { database, timeoutMs } = await this.running;
-      await delay(SETTLE_MS);
+      await delay(LEADER_WAIT_MS);
       const isCatchingUp = database.node.raft.currentStatus().leaderId !== undefined;
       if (isCatchingUp) await delay(Math.min(timeoutMs, MIN_TIMEOUT_MS));
     };
-    await Promise.race([this.#marked, this.#missing.promise, giveUp()]);
+    await Promise.race([this.#markerWritten, this.#missing.promise, giveUp()]);
   }
 
   async close(): Promise<void> {
     this.#closing.abort();
-    await Promise.allSettled([this.running.then(({ database }) => database.close()), this.#marked]);
+    await Promise.allSettled([
+      this.running.then(({ database }) => database.close()),
+      this.#markerWritten,
+    ]);
   }
 
   async #start(): Promise<RunningNode> {
@@ -119,38 +123,38 @@ export class SharedNode {
 
   #mayBeginEmpty(): boolean {
     if (contentOf(this.#data.file) === "plain") {
-      if (this.#isWanted) this.#events.onNewFile();
+      if (this.#mayCreate) this.#events.onNewFile();
       return false;
     }
-    if (this.#isWanted) return true;
+    if (this.#mayCreate) return true;
     this.#missing.resolve("missing");
     this.#missing = Promise.withResolvers();
     return false;
   }
 
-  async #markWhenReady(): Promise<void> {
+  async #writeMarkerWhenReady(): Promise<void> {
     const { database } = await this.running;
     await database.ready();
-    await this.#fileAt(this.#data.file).mark(database);
+    await this.#fileAt(this.#data.file).ensureMarker(database);
     this.#isReady = true;
   }
 
-  async #untilReady(target: Target): Promise<void> {
+  async #untilReady(settings: ConnectionSettings): Promise<void> {
     const { database, timeoutMs } = await this.running;
     try {
-      await database.ready({ timeoutMs: Math.max(timeoutMs, target.timeoutMs) });
+      await database.ready({ timeoutMs: Math.max(timeoutMs, settings.timeoutMs) });
     } catch (error) {
       const { monitor, summary } = database.engine;
       if (summary.catalog.isCreated || monitor.notCreated === undefined) throw error;
       const { code, detail, hint = "" } = monitor.notCreated;
       throw rejection(code, detail, hint);
     }
-    await this.#marked;
+    await this.#markerWritten;
   }
 
   #fileAt(file: string): ProgramFile {
-    const place = { file, directory: this.#data.directory };
-    const known = this.#files.get(file) ?? new ProgramFile(place, this.#closing.signal);
+    const paths = { file, directory: this.#data.directory };
+    const known = this.#files.get(file) ?? new ProgramFile(paths, this.#closing.signal);
     this.#files.set(file, known);
     return known;
   }

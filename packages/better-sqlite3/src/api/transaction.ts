@@ -43,11 +43,7 @@ export function transactionOf<Run extends Body>(
 }
 
 function runBetween(connection: Connection, statements: Statements, body: () => unknown): unknown {
-  const run = (sql: string): void => {
-    connection.checkMayWrite();
-    connection.log(sql, []);
-    connection.call("executeScript", sql);
-  };
+  const run = (sql: string) => connection.executeScript(sql);
   run(statements.begin);
   try {
     const result = body();

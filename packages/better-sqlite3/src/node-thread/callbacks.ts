@@ -2,18 +2,19 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Value } from "@quorate/sqlite/internal";
-import { type Callback, type End, receive, type Returned, send } from "../protocol.ts";
+import { type LinkEnd, receive, send } from "../link/channel.ts";
+import type { Callback, Returned } from "../protocol.ts";
 
 /** All callers share the connections of SQLite, so only the context tells whose statement it is. */
 const running = new AsyncLocalStorage<Callbacks>();
 
 export class Callbacks {
   count = 0;
-  readonly #end: End;
+  readonly #end: LinkEnd;
   /** Undefined while the caller waits for callbacks. At other times, one would block for ever. */
-  #obstacle: string | undefined;
+  #unavailableReason: string | undefined;
 
-  constructor(end: End) {
+  constructor(end: LinkEnd) {
     this.#end = end;
   }
 
@@ -26,7 +27,7 @@ export class Callbacks {
 
   /** Gives the statements of `run` the functions of this caller. */
   async during(run: () => unknown): Promise<unknown> {
-    this.#obstacle = undefined;
+    this.#unavailableReason = undefined;
     try {
       return await running.run(this, run);
     } finally {
@@ -35,17 +36,17 @@ export class Callbacks {
   }
 
   end(): void {
-    this.#obstacle = "the function's caller has left";
+    this.#unavailableReason = "the function's caller has left";
   }
 
   #call(callback: Omit<Callback, "type">): Value {
-    if (this.#obstacle !== undefined) throw new Error(this.#obstacle);
+    if (this.#unavailableReason !== undefined) throw new Error(this.#unavailableReason);
     this.count += 1;
     send(this.#end, { type: "callback", ...callback });
     // The application sends no request until its statement has ended.
     const returned = receive(this.#end) as Returned;
     if ("value" in returned) return returned.value;
-    this.#obstacle = returned.error;
+    this.#unavailableReason = returned.error;
     throw new Error(returned.error);
   }
 }

@@ -21,20 +21,15 @@ import {
 } from "@quorate/sqlite/internal";
 import type {
   Column,
+  ConnectionSettings,
   Executed,
   Execution,
   FunctionTraits,
-  LocalTerms,
   Methods,
   Prepared,
+  ReadPolicy,
   SavedConnection,
-  Target,
 } from "../protocol.ts";
-import type { Callbacks } from "./callbacks.ts";
-import { explainMissing, functionInTransaction } from "./functions.ts";
-import type { MigrationTurn } from "./migration-turn.ts";
-import { explainLimit, interruptedWrite, lockedByOwnThread, outdatedRead } from "./remedies.ts";
-import type { RunningNode } from "./shared-node.ts";
 import {
   binderOf,
   changesSchema,
@@ -44,7 +39,12 @@ import {
   traitsOfControl,
   withImmediateBegin,
   withLiterals,
-} from "./statements.ts";
+} from "../sql-text.ts";
+import type { Callbacks } from "./callbacks.ts";
+import { explainMissing, functionInTransaction } from "./function-proxies.ts";
+import type { MigrationLock } from "./migration-lock.ts";
+import { explainLimit, interruptedWrite, lockedByOwnThread, outdatedRead } from "./remedies.ts";
+import type { RunningNode } from "./shared-node.ts";
 
 /** The node, and what the connections of one caller share. */
 type Parts = RunningNode & {
@@ -52,31 +52,31 @@ type Parts = RunningNode & {
   readonly callbacks: Callbacks;
   readonly isGuest: boolean;
   /** Undefined for a node without peers. */
-  readonly turn: MigrationTurn | undefined;
+  readonly migrationLock: MigrationLock | undefined;
 };
 
 export class OpenConnection implements Methods {
   /** True if the running call may already have run on a node that has ended. */
-  isRepeating = false;
+  mayHaveRun = false;
   readonly #parts: Parts;
   readonly #session: Session;
   readonly #beginsImmediate: boolean;
   readonly #consistency: SqlConsistency;
   readonly #functionNames = new Set<string>();
   /** True if the open transaction has written, or has begun with `BEGIN IMMEDIATE`. */
-  #holdsLock = false;
+  #holdsWriteLock = false;
   /** True if the open transaction may have changed the schema. */
   #hasOwnSchema = false;
   /** True if a read of the open transaction has called a function of the application. */
   #hasCalledFunction = false;
 
-  constructor(parts: Parts, target: Target, saved: SavedConnection | undefined) {
+  constructor(parts: Parts, settings: ConnectionSettings, saved: SavedConnection | undefined) {
     const { router } = parts.database;
-    const { consistency = router.consistency } = target;
-    const options = { mayWrite: !target.isReadonly, consistency };
+    const { consistency = router.consistency } = settings;
+    const options = { mayWrite: !settings.isReadonly, consistency };
     this.#consistency = consistency;
     this.#parts = parts;
-    this.#beginsImmediate = target.beginsImmediate;
+    this.#beginsImmediate = settings.beginsImmediate;
     this.#session = saved
       ? Session.resume(router, saved.session, options)
       : new Session(router, options);
@@ -91,12 +91,12 @@ export class OpenConnection implements Methods {
     return this.#session.saved;
   }
 
-  /** See `Response.local`. The lent version lacks the tables of an open transaction. */
-  get localTerms(): LocalTerms | undefined {
-    const { isGuest, functions, turn } = this.#parts;
+  /** See `Response.readPolicy`. The lent version lacks the tables of an open transaction. */
+  get readPolicy(): ReadPolicy | undefined {
+    const { isGuest, functions, migrationLock } = this.#parts;
     if (isGuest || this.#hasOwnSchema || functions.steps === undefined) return undefined;
-    const awaitsTurn = this.#session.mayWrite && turn?.hasHadTurn === false;
-    return { consistency: this.#consistency, awaitsTurn };
+    const needsMigrationLock = this.#session.mayWrite && migrationLock?.wasAcquired === false;
+    return { consistency: this.#consistency, needsMigrationLock };
   }
 
   async prepare(sql: string): Promise<Prepared> {
@@ -105,7 +105,7 @@ export class OpenConnection implements Methods {
     }
     const [first = sql, second] = sql.includes(";") ? splitScript(sql) : [];
     // A migrator may learn from the error of `prepare` that its table is missing.
-    await this.#takeTurn([first]);
+    await this.#lockForMigration([first]);
     const traits = traitsOfControl(first) ?? {
       returnsRows: (await this.#compileLocally(first)).columns.length > 0,
       isReadonly: isReadonly(first),
@@ -134,11 +134,11 @@ export class OpenConnection implements Methods {
   }
 
   async borrow(need: "schema" | "rows", held: LentVersion | undefined): Promise<Loan | undefined> {
-    const { database, lender, functions, turn, isGuest } = this.#parts;
+    const { database, lender, functions, migrationLock, isGuest } = this.#parts;
     if (isGuest) return undefined;
     if (need === "rows") {
       const confirm = () => database.router.confirmRead({ consistency: this.#consistency });
-      await (turn?.during(confirm) ?? confirm());
+      await (migrationLock?.during(confirm) ?? confirm());
     }
     return functions.steps && lender.lend(held, functions.steps);
   }
@@ -187,32 +187,32 @@ export class OpenConnection implements Methods {
     onlyReads: boolean,
     run: () => Promise<Returned>,
   ): Promise<Returned | undefined> {
-    const { turn, callbacks } = this.#parts;
-    if (this.isRepeating) await this.#checkMayRepeat(statements);
-    let takesLock = !onlyReads && this.#session.mayWrite;
-    if (takesLock) this.#checkLockIsFree();
-    await this.#takeTurn(statements);
+    const { migrationLock, callbacks } = this.#parts;
+    if (this.mayHaveRun) await this.#checkMayRetry(statements);
+    let takesWriteLock = !onlyReads && this.#session.mayWrite;
+    if (takesWriteLock) this.#checkWriteLockIsFree();
+    await this.#lockForMigration(statements);
     const wasInTransaction = this.#session.isInTransaction;
     const callCount = callbacks.count;
     try {
-      return await (turn?.during(run) ?? run());
+      return await (migrationLock?.during(run) ?? run());
     } catch (error) {
       if (wasInTransaction && this.#hasRolledBackAnyway(statements, error)) return undefined;
       if (codeOf(error) !== "SQLITE_BUSY_SNAPSHOT" || Object(error).outcome !== "none") {
         throw explainMissing(explainLimit(error, statements), this.#functionNames);
       }
-      takesLock = false;
+      takesWriteLock = false;
       // The leader cannot repeat a read that calls a closure, so a retry would fail for ever.
       throw this.#hasCalledFunction ? functionInTransaction() : outdatedRead(this.#parts.hasPeers);
     } finally {
       const isOpen = this.#session.isInTransaction;
-      this.#holdsLock = isOpen && (this.#holdsLock || takesLock);
+      this.#holdsWriteLock = isOpen && (this.#holdsWriteLock || takesWriteLock);
       this.#hasOwnSchema = isOpen && (this.#hasOwnSchema || statements.some(changesSchema));
       this.#hasCalledFunction = isOpen && (this.#hasCalledFunction || callbacks.count > callCount);
     }
   }
 
-  async #checkMayRepeat(statements: readonly string[]): Promise<void> {
+  async #checkMayRetry(statements: readonly string[]): Promise<void> {
     const session = this.#session;
     if (!session.mayWrite || !mayCommit(statements, session.isInTransaction)) return;
     // The lost transaction ends as after any failed commit. A RELEASE may be that of an inner
@@ -232,23 +232,23 @@ export class OpenConnection implements Methods {
     return !this.#session.isInTransaction || codeOf(error) === "QUORATE_TRANSACTION_LOST";
   }
 
-  async #takeTurn(statements: readonly string[]): Promise<void> {
-    const { turn } = this.#parts;
-    if (turn === undefined || !this.#session.mayWrite) return;
+  async #lockForMigration(statements: readonly string[]): Promise<void> {
+    const { migrationLock } = this.#parts;
+    if (migrationLock === undefined || !this.#session.mayWrite) return;
     // The node that has the turn would wait for that write lock.
-    if (this.#lockHolder() !== undefined) return;
-    await turn.take(statements);
+    if (this.#writeLockHolder() !== undefined) return;
+    await migrationLock.acquireFor(statements);
   }
 
   /** Waiting cannot help: the holder runs in the thread that this call blocks. */
-  #checkLockIsFree(): void {
-    const holder = this.#lockHolder() ?? this;
+  #checkWriteLockIsFree(): void {
+    const holder = this.#writeLockHolder() ?? this;
     if (holder !== this) throw lockedByOwnThread(this.#beginsImmediate);
   }
 
   /** Returns the connection of this caller that has the write lock, if there is one. */
-  #lockHolder(): OpenConnection | undefined {
-    return [...this.#parts.connections.values()].find((each) => each.#holdsLock);
+  #writeLockHolder(): OpenConnection | undefined {
+    return [...this.#parts.connections.values()].find((each) => each.#holdsWriteLock);
   }
 
   /** Needs no network if it succeeds. The file of this node may lack the latest tables. */
@@ -262,7 +262,7 @@ export class OpenConnection implements Methods {
   async #compile(sql: string): Promise<Result> {
     const statements = [{ sql, isOnlyCompiled: true }];
     // In a deferred transaction, the session would choose its version before the first read.
-    const isBeforeWrite = this.#session.isInTransaction && !this.#holdsLock && isReadonly(sql);
+    const isBeforeWrite = this.#session.isInTransaction && !this.#holdsWriteLock && isReadonly(sql);
     const compiling = isBeforeWrite
       ? this.#parts.database.router.read(statements, { consistency: this.#consistency })
       : this.#session.run(statements);

@@ -10,7 +10,7 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { Lock, Locks } from "@quorate/locks";
 import { rejection } from "../failures.ts";
-import { concernsSchema } from "./statements.ts";
+import { concernsSchema } from "../sql-text.ts";
 
 const LOCK_NAME = "better-sqlite3/migration";
 /** The turn ends after this time without a statement. */
@@ -30,10 +30,11 @@ type Parts = {
   readonly timeoutMs: number;
 };
 
-export class MigrationTurn {
+export class MigrationLock {
+  /** Stays true after the release: each link takes the lock only once. */
+  wasAcquired = false;
   readonly #parts: Parts;
   #schemaVersion: unknown;
-  #hasHadTurn = false;
   #lock: Lock | undefined;
   #changedAtMs = 0;
   #lastStatementAtMs = 0;
@@ -43,19 +44,15 @@ export class MigrationTurn {
     this.#parts = parts;
   }
 
-  get hasHadTurn(): boolean {
-    return this.#hasHadTurn;
-  }
-
   /** Waits while another node migrates, if these are the first statements about the schema. */
-  async take(statements: readonly string[]): Promise<void> {
-    if (this.#hasHadTurn || !statements.some(concernsSchema)) return;
+  async acquireFor(statements: readonly string[]): Promise<void> {
+    if (this.wasAcquired || !statements.some(concernsSchema)) return;
     this.#lock = await this.#acquire();
-    this.#hasHadTurn = true;
+    this.wasAcquired = true;
     this.#schemaVersion = await this.#parts.schemaVersion();
     this.#changedAtMs = performance.now();
     this.#lastStatementAtMs = this.#changedAtMs;
-    this.#endWhenQuiet();
+    this.#releaseWhenQuiet();
   }
 
   /** Calls `run`, which runs the statements. The turn does not end meanwhile. */
@@ -71,35 +68,32 @@ export class MigrationTurn {
       this.#lastStatementAtMs = nowMs;
       if (schemaVersion !== this.#schemaVersion) this.#changedAtMs = nowMs;
       this.#schemaVersion = schemaVersion;
-      if (nowMs - this.#changedAtMs >= WITHOUT_CHANGE_MS) this.#endUnlessInTransaction();
-      else this.#endWhenQuiet();
+      if (nowMs - this.#changedAtMs >= WITHOUT_CHANGE_MS) this.#releaseUnlessInTransaction();
+      else this.#releaseWhenQuiet();
     }
   }
 
-  async end(): Promise<void> {
+  async release(): Promise<void> {
     const lock = this.#lock;
     this.#lock = undefined;
     await lock?.release();
   }
 
-  #endWhenQuiet(waitMs = QUIET_MS): void {
-    this.#timer = setTimeout(() => this.#endIfQuiet(), waitMs).unref();
+  #releaseWhenQuiet(waitMs = QUIET_MS): void {
+    this.#timer = setTimeout(() => this.#releaseIfQuiet(), waitMs).unref();
   }
 
-  #endIfQuiet(): void {
+  #releaseIfQuiet(): void {
     const remainingMs = QUIET_MS - this.#parts.msSinceLocalRead();
-    if (remainingMs > 0) this.#endWhenQuiet(remainingMs);
-    else this.#endUnlessInTransaction();
+    if (remainingMs > 0) this.#releaseWhenQuiet(remainingMs);
+    else this.#releaseUnlessInTransaction();
   }
 
-  #endUnlessInTransaction(): void {
+  #releaseUnlessInTransaction(): void {
     // The leader has rolled back a transaction that is still open at this time.
     const isAbandoned = performance.now() - this.#lastStatementAtMs > WITHOUT_CHANGE_MS;
-    if (this.#parts.isInTransaction() && !isAbandoned) {
-      this.#endWhenQuiet();
-      return;
-    }
-    void this.end();
+    if (this.#parts.isInTransaction() && !isAbandoned) this.#releaseWhenQuiet();
+    else void this.release();
   }
 
   /** Unlike `acquire`, this fails if the cluster does not respond. */

@@ -1,34 +1,32 @@
 // Serves the requests of one link. They come one at a time, because their thread waits for each.
 
 import { failureOf, rejection } from "../failures.ts";
+import { type AttachedLink, type LinkEnd, send } from "../link/channel.ts";
 import {
-  type Attachment,
   type Call,
-  type End,
+  type ConnectionSettings,
   type Goodbye,
   PROTOCOL_VERSION,
   type Request,
   type Response,
   type SavedConnection,
-  send,
-  type Target,
 } from "../protocol.ts";
 import { Callbacks } from "./callbacks.ts";
-import { MigrationTurn } from "./migration-turn.ts";
+import { MigrationLock } from "./migration-lock.ts";
 import { OpenConnection } from "./open-connection.ts";
 import type { RunningNode, SharedNode } from "./shared-node.ts";
 
-export class Caller {
-  readonly #end: End;
+export class LinkServer {
+  readonly #end: LinkEnd;
   readonly #isGuest: boolean;
   readonly #node: SharedNode;
   readonly #callbacks: Callbacks;
   readonly #connections = new Map<number, OpenConnection>();
-  #turn: MigrationTurn | undefined;
+  #migrationLock: MigrationLock | undefined;
   #lastCall: Promise<void> | undefined;
   #isClosed = false;
 
-  constructor({ end, isGuest }: Attachment, node: SharedNode) {
+  constructor({ end, isGuest }: AttachedLink, node: SharedNode) {
     this.#isGuest = isGuest;
     this.#end = end;
     this.#node = node;
@@ -47,7 +45,7 @@ export class Caller {
     await this.#lastCall;
     send(this.#end, { type: "goodbye" } satisfies Goodbye);
     await Promise.allSettled(Array.from(this.#connections.values(), (each) => each.close()));
-    await this.#turn?.end();
+    await this.#migrationLock?.release();
   }
 
   #onRequest(request: Request): void {
@@ -63,16 +61,16 @@ export class Caller {
     // The next node can serve this request.
     if (this.#isClosed && request.type !== "call") return;
     const connection = "id" in request ? this.#connections.get(request.id) : undefined;
-    const state = { session: connection?.saved, local: connection?.localTerms };
+    const state = { session: connection?.saved, readPolicy: connection?.readPolicy };
     send(this.#end, { type: "response", ...result, ...state } satisfies Response);
   }
 
   async #serve(request: Request): Promise<unknown> {
     switch (request.type) {
-      case "settle":
-        return this.#node.settle();
+      case "waitForMarker":
+        return this.#node.waitForMarker();
       case "open":
-        return this.#open(request.id, request.target, request.saved);
+        return this.#open(request.id, request.settings, request.saved);
       case "call":
         return this.#call(request);
       case "backup":
@@ -80,26 +78,34 @@ export class Caller {
     }
   }
 
-  async #open(id: number, target: Target, saved: SavedConnection | undefined): Promise<void> {
-    checkIsOwnNode(target);
+  async #open(
+    id: number,
+    settings: ConnectionSettings,
+    saved: SavedConnection | undefined,
+  ): Promise<void> {
+    checkIsIntendedNode(settings);
     // A resumed connection does not wait for a majority, because its ROLLBACK must not fail.
-    const node = await (saved === undefined ? this.#node.open(target) : this.#node.running);
-    if (node.hasPeers) this.#turn ??= this.#newTurn(node);
-    const caller = { connections: this.#connections, callbacks: this.#callbacks, turn: this.#turn };
-    const parts = { ...node, ...caller, isGuest: this.#isGuest };
-    this.#connections.set(id, new OpenConnection(parts, target, saved));
+    const node = await (saved === undefined ? this.#node.open(settings) : this.#node.running);
+    if (node.hasPeers) this.#migrationLock ??= this.#newMigrationLock(node);
+    const shared = {
+      connections: this.#connections,
+      callbacks: this.#callbacks,
+      migrationLock: this.#migrationLock,
+    };
+    const parts = { ...node, ...shared, isGuest: this.#isGuest };
+    this.#connections.set(id, new OpenConnection(parts, settings, saved));
   }
 
   #call({ id, method, args, mayHaveRun }: Call): Promise<unknown> {
     const connection = this.#connections.get(id);
     if (connection === undefined) throw new Error(`connection ${id} is not open`);
     if (method === "close") this.#connections.delete(id);
-    connection.isRepeating = mayHaveRun;
+    connection.mayHaveRun = mayHaveRun;
     return this.#callbacks.during(() => Reflect.apply(connection[method], connection, args));
   }
 
-  #newTurn({ database: { router }, locks, lender }: RunningNode): MigrationTurn {
-    return new MigrationTurn({
+  #newMigrationLock({ database: { router }, locks, lender }: RunningNode): MigrationLock {
+    return new MigrationLock({
       locks,
       isInTransaction: () => [...this.#connections.values()].some((each) => each.isInTransaction),
       msSinceLocalRead: () => (this.#isGuest ? Infinity : lender.view.idleMs),
@@ -113,7 +119,11 @@ export class Caller {
   }
 }
 
-function checkIsOwnNode({ protocolVersion, listen, replicationVariables }: Target): void {
+function checkIsIntendedNode({
+  protocolVersion,
+  listen,
+  replicationVariables,
+}: ConnectionSettings): void {
   const host = `process ${process.pid} runs the node of this data directory`;
   if (protocolVersion !== PROTOCOL_VERSION) {
     const message = `${host} with another release of @quorate/better-sqlite3`;
