@@ -16,7 +16,7 @@ export class SqliteError extends Error {
     Object.defineProperty(this.prototype, "name", { value: "SqliteError", writable: true });
   }
 
-  /** A program knows only this class, but its other files throw that of the original. */
+  /** Also matches the errors of the original, which databases that are not replicated throw. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     if (this !== SqliteError) return super[Symbol.hasInstance](value);
     return value instanceof Error && value.name === "SqliteError";
@@ -31,7 +31,7 @@ export class SqliteError extends Error {
 
 export function errorOf({ code, message, hint, outcome, retryable = false }: Failure): Error {
   if (code === undefined) return new RangeError(message);
-  // Tools print only the message. That of SQLite stays as it is, because tools also parse it.
+  // Tools print only the message, so it gets the hint. But they parse SQLite's own messages.
   const period = /[.?]$/.test(message) ? "" : ".";
   const remedy = hint === "" ? "" : `${period} To do: ${hint}`;
   const text = code.startsWith("SQLITE_") ? message : `${code}: ${message}${remedy}`;

@@ -1,4 +1,4 @@
-// Turns errors into the data from which the application's thread creates them again.
+// Turns errors into the data from which the program's thread creates them again.
 
 import { messageOf, QuorateError, reasonOf } from "@quorate/contracts";
 import { SqliteError } from "./errors.ts";
@@ -27,7 +27,7 @@ export function failureOf(error: unknown): Failure {
   return { code, message, hint: hintOf(error), outcome, retryable };
 }
 
-/** The original hint is for a caller of `openDatabase`. A program has variables instead. */
+/** The hint of an error is for a caller of `openDatabase`. A program has variables instead. */
 function hintOf(error: QuorateError): string {
   const { code, hint, details } = error;
   if (reasonOf(error) === "notImported") {

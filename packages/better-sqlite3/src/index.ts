@@ -1,15 +1,20 @@
-// The interface of better-sqlite3 on a replicated database. The node runs in another thread, and
-// each call blocks until that thread responds. Only queries and `prepare` need no such hop.
+// The *driver*: the interface of better-sqlite3 (the *original*) on a replicated database, for an
+// unchanged *program*. Read these rules, and then register.ts for the path to the first query.
 //
-//   register.ts, hooks.ts, constructor.ts       the preload, and the choice of the original
-//   nodes.ts, variables.ts, unreplicated.ts     which file is replicated, and when its node runs
-//   database.ts, statement.ts, transaction.ts   the interface for applications
-//   parameters.ts, rows.ts, functions.ts        values, by the rules of better-sqlite3
-//   local-reads.ts                              the calls without a hop
-//   connection.ts, link/, protocol.ts           the blocking calls
-//   supervisor/                                 runs the node, or reaches it in another process
-//   thread/                                     the node's thread
-//   file/                                       what lies under the name of the program's file
+// 1. With variables such as `QUORATE_DATABASE`, a process has one *configured* node. It runs until
+//    the exit, because an idle process must still vote. Without them, each file has a node that
+//    stops with its last connection. (nodes.ts)
+// 2. The interface is synchronous, so the node has its own thread. A call sends a request over a
+//    message channel, the *link*, and blocks until the response. (api/, link/, node-thread/)
+// 3. Most reads need no request. The node grants a *loan*: the right to read one committed version
+//    of its files directly, until the node revokes that right. (local-reads.ts)
+// 4. A blocked thread receives no events, and would wait for a crashed node for ever. So a third
+//    thread, the *supervisor*, starts the node's thread and reports its end. (supervisor/)
+// 5. A data directory has one node. The supervisor that locks the directory runs it, as the *host*.
+//    Those of other processes and threads are *guests*, and relay their links over a socket. When
+//    the host ends, a guest becomes the host: a *takeover*.
+// 6. The program's file is imported once. A short text, the *marker*, then replaces it, so that no
+//    tool uses outdated data. The *manifest* in the data directory names that file. (file/)
 
 import { createRequire } from "node:module";
 import { createConstructor, type DatabaseConstructor } from "./api/constructor.ts";

@@ -1,5 +1,5 @@
-// Runs queries and `prepare` in the application's thread, on a version that the node has lent.
-// Each method returns undefined if the node must do the work, as for every statement that fails.
+// Runs queries and `prepare` in the program's thread, under a loan (rule 3 of index.ts). A method
+// returns undefined if the node must do the work instead, as for every statement that fails.
 
 import {
   Borrower,
@@ -20,7 +20,7 @@ export type LocalCaller = {
   readonly consistency: SqlConsistency;
   /** See `ReadPolicy`. */
   readonly needsMigrationLock: () => boolean;
-  /** Blocks for a hop. */
+  /** Asks the node's thread for a loan, and blocks until it responds. */
   readonly borrow: (...args: Parameters<Methods["borrow"]>) => Loan | undefined;
 };
 
@@ -29,7 +29,7 @@ type CachedAnalysis = Analysis & { skippedRuns: number };
 
 const MAX_CACHED_ANALYSES = 500;
 const MAX_CACHED_SQL_LENGTH = 20_000;
-/** A query that has needed a function would probably do its work up to that call twice again. */
+/** A query that calls a user-defined function fails here, and runs again in the node's thread. */
 const SKIPPED_AFTER_FUNCTION = 100;
 
 export class LocalReads {
@@ -43,7 +43,7 @@ export class LocalReads {
     this.#borrower = new Borrower(revocations);
   }
 
-  /** Needs no lease, because a change of the schema revokes the lent version. */
+  /** Any loan will do, however old, because a change of the schema revokes it. */
   prepare(sql: string, caller: LocalCaller): Prepared | undefined {
     const analysis = this.#analysisOf(sql);
     const { control, parameters } = analysis;
@@ -94,7 +94,7 @@ export class LocalReads {
     const isCurrent = !this.#mayHaveWritten && borrower.admitsRead(caller.consistency);
     if (!isCurrent && !this.#borrow("rows", caller)) return undefined;
     this.#mayHaveWritten = false;
-    // After the loan, because it may have come from a new node, which has not had the turn.
+    // Check after `#borrow`: it may have reached a new node, which needs the migration lock again.
     if (analysis.concernsSchema && caller.needsMigrationLock()) return undefined;
     const { functionCalls } = borrower;
     const result = borrower.read(statement);

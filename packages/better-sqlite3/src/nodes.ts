@@ -1,8 +1,4 @@
-// Decides which files are replicated, and when their nodes start and stop.
-//
-// A process with variables such as `QUORATE_DATABASE` has one *configured* node. It runs from the
-// loading of the driver until the exit, because an idle process must still vote. Without variables,
-// each file has a node of its own, which stops with its last connection.
+// Decides which files are replicated, and when their nodes start and stop (rule 1 of index.ts).
 
 import { existsSync } from "node:fs";
 import { cannotOpen, errorOf, invalidSetting } from "./errors.ts";
@@ -26,6 +22,7 @@ import {
 const nodes = new Map<string, NodeHandle>();
 /** The file of the configured node, once the program has opened it. */
 let openedFile: string | undefined;
+/** Set when the node starts early, and called at the first connection. */
 let checkVariablesUnchanged: (() => void) | undefined;
 
 export function isReplicated(filename: unknown): boolean {
@@ -38,7 +35,7 @@ export function isReplicated(filename: unknown): boolean {
   return false;
 }
 
-/** Starts the configured node, if its file is known. */
+/** Starts the node before any connection, if a variable or the manifest names its file. */
 export function startConfiguredNode(): void {
   if (isDriverThread || nodes.size > 0) return;
   const file = configuredFile() ?? fileInManifest();
@@ -50,10 +47,11 @@ export function startConfiguredNode(): void {
   restoreMarker(paths);
   const node = new NodeHandle({ ...paths, timeoutMs: 0 }, { isEager: true });
   nodes.set(paths.directory, node);
-  // On a new machine, the program would take the missing file for a missing database.
+  // A new machine has no marker yet, so the program would conclude that it has no database.
   if (!existsSync(file)) node.link.call({ type: "waitForMarker" });
 }
 
+/** Returns the node for a new connection. With the preload, that node has already started. */
 export function acquireNode({ file, mustExist, timeoutMs }: ConnectionSettings): NodeHandle {
   if (isDriverThread) throw openedInDriverThread(file);
   if (openedFile === undefined) checkVariablesUnchanged?.();

@@ -1,5 +1,4 @@
-// The messages between the application's thread and the node's thread, and how a thread blocks
-// until one arrives.
+// The messages on a link, between the program's thread and the node's thread.
 
 import type {
   LentVersion,
@@ -10,7 +9,7 @@ import type {
   Value,
 } from "@quorate/sqlite/internal";
 
-/** Raise it with every change of a message: a command and its server may be different releases. */
+/** Increment it with every change of a message: a guest and its host may be different releases. */
 export const PROTOCOL_VERSION = 4;
 
 /** The arguments of the constructor, and the settings of the process that has called it. */
@@ -66,8 +65,8 @@ export type Methods = {
   columns(sql: string): Promise<Column[]>;
   execute(execution: Execution): Promise<Executed>;
   /**
-   * Lends a version for local-reads.ts. For `rows`, it is current for one read, which has begun.
-   * Returns undefined if the node of another thread has taken over.
+   * Returns a loan for local-reads.ts, or undefined for a guest. With `rows`, the node first
+   * confirms that its version is current. `held` is the version of the previous loan.
    */
   borrow(need: "schema" | "rows", held: LentVersion | undefined): Promise<Loan | undefined>;
   executeScript(script: string): Promise<void>;
@@ -97,10 +96,10 @@ export type Request =
       readonly saved: SavedConnection | undefined;
     }
   | { readonly type: "backup"; readonly path: string }
-  /** Gets its response when the file exists if the database does, or after some seconds. */
+  /** See `SharedNode.waitForMarker`. */
   | { readonly type: "waitForMarker" };
 
-/** An error as data, because a message would carry only its text. */
+/** An error as plain data, because `postMessage` would drop its code and its hint. */
 export type Failure = {
   /** Undefined for a `RangeError`. */
   readonly code: string | undefined;
@@ -111,7 +110,7 @@ export type Failure = {
   readonly retryable?: boolean;
 };
 
-/** A running statement calls a function of the application. The response is a `Returned`. */
+/** A running statement calls a function of the program. The response is a `Returned`. */
 export type Callback = {
   readonly type: "callback";
   readonly name: string;
@@ -133,14 +132,14 @@ export type Response = {
 
 export type ReadPolicy = {
   readonly consistency: SqlConsistency;
-  /** If true, the node must run a statement about the schema, to take the turn to migrate first. */
+  /** If true, statements about the schema go to the node, which takes the migration lock first. */
   readonly needsMigrationLock: boolean;
 };
 
-/** The last message of a node that stops in order. It has responded to each call that has run. */
+/** The last message of a node that stops cleanly. It has responded to each call that has run. */
 export type Goodbye = { readonly type: "goodbye" };
 
-/** The supervisor's message that a link is of no further use. */
+/** The supervisor's message that a link is dead, because its node has ended or cannot start. */
 export type Disconnect = {
   readonly type: "disconnect";
   readonly failure: Failure;

@@ -1,8 +1,15 @@
-// The preload: `node --import @quorate/better-sqlite3/register`. It wraps the program's own
-// better-sqlite3, so that the file of `QUORATE_DATABASE` is replicated.
+// The preload: `node --import @quorate/better-sqlite3/register`. index.ts defines the terms.
 //
-// `npm start` and every child process run this file too, because they inherit `NODE_OPTIONS`. So no
-// node starts until a program loads better-sqlite3.
+// 1. This file runs before the program, and hooks the loading of the original. It starts no node,
+//    because `npm start` and every child process inherit `NODE_OPTIONS`, and run this file too.
+// 2. The program imports better-sqlite3, and gets api/constructor.ts. `startConfiguredNode` starts
+//    supervisor/main.ts, which as the host starts node-thread/main.ts. There, shared-node.ts joins
+//    the cluster, imports an existing file, and writes the marker, while the program continues.
+//    Only if the file is missing does the program wait here, in case the cluster has a database.
+// 3. `new Database(file)` creates an api/connection.ts, which sends the request `open`. That blocks
+//    until `SharedNode.open` has a database that has caught up. Other files go to the original.
+// 4. The first query gets a loan, and runs in local-reads.ts. Writes, and all statements of guests
+//    and of transactions, run in node-thread/open-connection.ts.
 
 import { existsSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
@@ -18,7 +25,7 @@ import { wrapOriginalOnLoad } from "./wrap-original.ts";
 const PRELOAD_SPECIFIER = /(?<=--import[ =]+"?)@quorate\/better-sqlite3\/register/;
 
 checkRuntime();
-// A fork with an environment of its own inherits the flag, and may need no database.
+// A child of `fork` inherits `--import` even without the variables, and may need no database.
 const isUnrelatedChild = process.send !== undefined && configuredFile() === undefined;
 if (isMainThread && !isUnrelatedChild) prepareProcess(configuredFileOrThrow());
 
@@ -32,7 +39,7 @@ function prepareProcess(file: string): void {
   restoreMarker(pathsOf(file));
   watchForDeletion(file);
   watchForBypass(file);
-  // Without the file, the path may be meant for the folder in which npm starts the program.
+  // If the file is missing, this process may be npm, which starts the program in another folder.
   if (existsSync(file)) makePathsAbsolute();
   // A child process outside of the project would not find this package by its name.
   const flags = process.env["NODE_OPTIONS"];

@@ -1,4 +1,4 @@
-// Starts the threads of this package, loads its late module, and checks that the runtime fits.
+// Starts the driver's threads, loads local-reads.ts on demand, and checks the version of Node.
 
 import { existsSync } from "node:fs";
 import { getEnvironmentData, SHARE_ENV, setEnvironmentData, Worker } from "node:worker_threads";
@@ -10,25 +10,24 @@ import type * as localReads from "./local-reads.ts";
 export type NodeData = DatabasePaths & {
   /** The option `timeout` of the connection for which the node starts, or 0. */
   readonly timeoutMs: number;
-  /** Raised whenever the application's thread must stop reading the version that it was lent. */
+  /** Incremented to end a loan: the program's thread must then stop reading that version. */
   readonly revocations: Int32Array;
 };
 
 export type SupervisorData = {
   readonly node: NodeData;
-  /** If true, the node starts without a link. */
+  /** If true, the node starts at once. Otherwise it starts with the first link. */
   readonly isEager: boolean;
-  /** Raised when the supervisor runs. */
+  /** Counters on which the program's thread waits for the supervisor's start and exit. */
   readonly started: Int32Array;
-  /** Raised when it ends. */
   readonly stopped: Int32Array;
 };
 
 const DRIVER_THREAD = "quorate.driverThread";
 
 /**
- * True in these threads, and in those that they start. They run the modules of `--require` too. If
- * one of those loads the driver, each thread would start another one.
+ * True in the supervisor's and the node's threads, and in any thread that they start. All run the
+ * modules of `--require`. If such a module loads the driver, threads would start without end.
  */
 export const isDriverThread: boolean = getEnvironmentData(DRIVER_THREAD) === true;
 
@@ -45,10 +44,10 @@ export function startThread(folder: "supervisor" | "node-thread", workerData: un
 }
 
 /**
- * That module needs a large part of @quorate/sqlite. With a static import, every process that
- * inherits the preload would load it, and an old Node would fail before `checkRuntime`.
+ * local-reads.ts needs much of @quorate/sqlite. With a static import, every process that inherits
+ * the preload would load that package, and an old Node would fail before `checkRuntime`.
  *
- * Returns undefined if Node refuses, as while an `import()` is loading one of the same modules.
+ * Returns undefined if `require` fails, as while an `import()` is loading the same modules.
  */
 export function loadLocalReads(): typeof localReads | undefined {
   const { url } = import.meta;
@@ -61,7 +60,7 @@ export function loadLocalReads(): typeof localReads | undefined {
   }
 }
 
-/** The node checks more. But here its thread would fail while it loads, with an obscure error. */
+/** On an unsupported runtime, the node's thread would fail to load, with an obscure error. */
 export function checkRuntime(): void {
   const { versions } = process;
   const other = ["Bun", "Deno"].find((name) => name.toLowerCase() in versions);

@@ -11,7 +11,7 @@ const MAX_REPORTED = 10;
 
 const reported = new Set<string>();
 
-/** Call it for another file, while the named one was not opened. That name may be misspelt. */
+/** Warns that the program opens another file first: `QUORATE_DATABASE` may be misspelt. */
 export function reportLocalFile(file: string, configured: string): void {
   if (reported.has(file) || reported.size >= MAX_REPORTED) return;
   reported.add(file);

@@ -24,12 +24,12 @@ export function pathsOf(file: string): DatabasePaths {
   return { file, directory: configuredDirectory() ?? defaultDirectoryOf(file) };
 }
 
-/** True if the variables describe one node, which then runs until the process exits. */
+/** True if this process has a configured node: see rule 1 of index.ts. */
 export function isConfigured(): boolean {
   return NODE_VARIABLES.some((name) => process.env[name] !== undefined);
 }
 
-/** Returns the names of those variables of this process through which its node replicates. */
+/** Returns the names of the `REPLICATION_VARIABLES` that are set in this process. */
 export function replicationVariables(): string[] {
   return REPLICATION_VARIABLES.filter((name) => process.env[name]);
 }

@@ -1,5 +1,5 @@
-// Changes what the program's own better-sqlite3 exports, by a line at the end of its source. Unlike
-// a hook for `resolve`, that keeps `require.resolve`, and works for each installed copy.
+// Replaces the export of the original better-sqlite3, by a line at the end of its source. Unlike a
+// hook for `resolve`, that keeps `require.resolve`, and works for each installed copy.
 
 import { readFileSync } from "node:fs";
 import Module from "node:module";

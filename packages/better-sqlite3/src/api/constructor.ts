@@ -38,7 +38,7 @@ export function createConstructor(loadOriginal: () => DatabaseConstructor): Data
       const { prototype } = Replicated.hasCreated(this) ? Replicated : (original ?? Replicated);
       return Reflect.apply(Reflect.get(prototype, name), this, args);
     };
-    // The original defines its getters on each connection, where they hide these.
+    // The original defines its getters on each instance, so they need no forwarding.
     const isGetter = "get" in member;
     Object.defineProperty(Database.prototype, name, isGetter ? member : { ...member, value });
   }

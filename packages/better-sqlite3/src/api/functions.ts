@@ -1,5 +1,5 @@
-// The functions and aggregates of a connection. They stay in the application's thread, with their
-// closures. A read calls them while that thread waits for its rows: see thread/functions.ts.
+// The user-defined functions of a connection. They stay in the program's thread, with their
+// closures. A read calls them while that thread waits: see node-thread/function-proxies.ts.
 
 import type { Callback, Returned } from "../protocol.ts";
 import { toDriverValue } from "./parameters.ts";

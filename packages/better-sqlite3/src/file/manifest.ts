@@ -1,5 +1,5 @@
-// The record in a data directory that names the program's file. It is written once the database
-// exists, so a failed import leaves none.
+// The manifest: a file in the data directory that names the program's file. It is written once the
+// database exists, so a failed import leaves none.
 
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";

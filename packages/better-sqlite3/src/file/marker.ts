@@ -1,5 +1,5 @@
-// The marker: a text under the name of the program's file, while the cluster has the database.
-// A program finds that its file exists, and any other SQLite fails with "file is not a database".
+// The marker: a short text that replaces the program's file while the cluster has the database. The
+// program finds that its file exists, and any other SQLite fails with "file is not a database".
 
 import { closeSync, existsSync, mkdirSync, openSync, readSync } from "node:fs";
 import { dirname } from "node:path";
@@ -18,7 +18,7 @@ The data is in QUORATE_DATA, or else in the folder of this name with the disconn
 Deleting this file does not delete the database.
 `;
 
-/** An empty file counts as none, because tools create one before they connect. */
+/** `plain` is an ordinary SQLite file. An empty file is `none`: tools create one before opening. */
 export function contentOf(file: string): "none" | "marker" | "plain" {
   const head = Buffer.alloc(FIRST_LINE.length);
   let descriptor: number | undefined;
@@ -56,7 +56,10 @@ export function watchForDeletion(file: string): void {
   if (existsSync(file)) seenFiles.add(file);
 }
 
-/** Throws if this thread has seen the file, and now only its database exists. */
+/**
+ * Throws if the program has deleted its file to begin afresh. It has deleted only the marker, and
+ * would add its first rows to the old ones.
+ */
 export function checkNotDeleted({ file, directory }: DatabasePaths): void {
   watchForDeletion(file);
   if (seenFiles.has(file) && !existsSync(file) && existsSync(manifestPathIn(directory))) {

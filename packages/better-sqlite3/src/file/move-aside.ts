@@ -1,6 +1,6 @@
 // Replaces a plain SQLite file with the marker, and keeps that file under another name.
 //
-// The file and its WAL get their second names before they lose their first ones. So a crash never
+// The file and its WAL get hard links before their old names are removed. So a crash never
 // separates them, and never leaves the name free for an empty database. The nodes of one machine
 // may do this to the same file at once.
 
@@ -23,7 +23,7 @@ export async function replaceWithMarker(file: string): Promise<string | undefine
   const parts = contentOf(file) === "plain" ? ["", ...JOURNALS] : JOURNALS;
   const aside = freeNameFor(file, parts);
   for (const suffix of parts) await keep(file + suffix, aside + suffix);
-  // Another node has replaced the file since the first line.
+  // Another node has written the marker meanwhile, so the new link has no data.
   if (contentOf(aside) === "marker") rmSync(aside, { force: true });
   if (existsSync(aside)) await nodeFileSystem.syncDirectory(dirname(file));
   writeMarker(file);
@@ -36,7 +36,7 @@ export async function replaceWithMarker(file: string): Promise<string | undefine
 
 /**
  * True if a program has the file open in WAL mode. It would go on writing to the file under its new
- * name. In the other modes, SQLite notices the move itself. Only Linux tells.
+ * name. In the other modes, SQLite notices the move itself. Always false except on Linux.
  */
 export function isInUse(file: string): boolean {
   const inode = inodeOf(`${file}-shm`);
@@ -51,7 +51,8 @@ function freeNameFor(file: string, parts: readonly string[]): string {
     const name = `${file}.before-quorate${number === 1 ? "" : `-${number}`}`;
     const isKept = (suffix: string) =>
       existsSync(name + suffix) && inodeOf(name + suffix) === inodeOf(file + suffix);
-    // In the other order, a link that another node makes between the two checks would look foreign.
+    // Check before `isKept`, or a link that another node makes in between would cause a second
+    // copy.
     const isUnused = !existsSync(name) && !hasJournal(name);
     if (isUnused || parts.some(isKept)) return name;
   }

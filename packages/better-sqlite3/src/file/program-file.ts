@@ -1,6 +1,6 @@
-// Keeps the name of the program's file truthful. Start reading here.
+// Decides what happens to the file that the program opens (rule 6 of index.ts).
 //
-// | Under the name | The cluster has no database     | The cluster has one                   |
+// | At its path    | The cluster has no database     | The cluster has one                   |
 // | -------------- | ------------------------------- | ------------------------------------- |
 // | nothing        | the first connection creates it | the marker is written                 |
 // | a plain file   | it is imported                  | it is moved aside, or rejected if new |
@@ -31,19 +31,20 @@ export class ProgramFile {
     this.#versionAtStart = versionOfFile(paths.file);
   }
 
-  /** Rejects if the directory holds another database than the one that the name stands for. */
+  /** Rejects if the file is in use, has changed since its import, or is not in the manifest. */
   async check(): Promise<void> {
     const { file, directory } = this.#paths;
     if (isInUse(file)) throw inUse(file);
     const manifest = readManifest(directory);
     if (manifest === undefined) return;
-    if (!isManifestOf(this.#paths, manifest))
+    if (!isManifestOf(this.#paths, manifest)) {
       throw otherDatabase(this.#paths, basename(manifest.path));
+    }
     const hash = await this.#hash();
     if (hash !== undefined && hash !== manifest.hash) throw writtenLater(this.#paths);
   }
 
-  /** Puts the marker under the name. Call it when the database exists. */
+  /** Writes the manifest and the marker, if they are missing. Call it when the database exists. */
   ensureMarker(database: Database): Promise<void> {
     const version = versionOfFile(this.#paths.file);
     if (this.#lastAttempt?.version === version) return this.#lastAttempt.done;

@@ -2,17 +2,17 @@
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 
-/** One end of a link. Each counter is raised after a message, and wakes its receiver. */
+/** One end of a link. The counters count messages in shared memory, for `Atomics.wait`. */
 export type LinkEnd = {
   readonly port: MessagePort;
   readonly sent: Int32Array;
   readonly received: Int32Array;
 };
 
-/** The supervisor's part of a link. It posts the `Disconnect` to `disconnects`. */
+/** From the program to its supervisor: the node's end of a link, and a port for `Disconnect`. */
 export type NewLink = { readonly end: LinkEnd; readonly disconnects: MessagePort };
 
-/** A link for the node's thread. A guest shares no memory with that thread. */
+/** From the host to the node's thread. A guest shares no memory with it, and so gets no loans. */
 export type AttachedLink = { readonly end: LinkEnd; readonly isGuest: boolean };
 
 export function newChannel(): [LinkEnd, LinkEnd] {
@@ -31,10 +31,10 @@ export function newCounter(): Int32Array {
 
 export function send({ port, sent }: LinkEnd, message: unknown): void {
   port.postMessage(message, []);
-  notify(sent);
+  incrementAndWake(sent);
 }
 
-export function notify(counter: Int32Array): void {
+export function incrementAndWake(counter: Int32Array): void {
   Atomics.add(counter, 0, 1);
   Atomics.notify(counter, 0);
 }

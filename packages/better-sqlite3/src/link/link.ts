@@ -1,4 +1,4 @@
-// A link carries requests to one run of a node. It ends with that run.
+// The program's end of a link. It is usable until the node ends; a restart needs a new link.
 
 import { once } from "node:events";
 import {
@@ -14,7 +14,7 @@ import { type LinkEnd, newChannel, type NewLink, receive, send } from "./channel
 export type OnCallback = (callback: Callback) => Returned;
 
 export class Link {
-  /** True while a statement runs, so only a function of that statement can see it. */
+  /** True during `call`. Only a user-defined function of the running statement can observe that. */
   isInCall = false;
   /** If true, a request that has ended without a response has not run. */
   hasStoppedCleanly = false;
@@ -71,7 +71,7 @@ export class Link {
   }
 
   #receive() {
-    // The other end is thread/caller.ts.
+    // The other end is node-thread/link-server.ts.
     return receive(this.#end, () => this.disconnect) as Response | Callback | Goodbye | Disconnect;
   }
 }

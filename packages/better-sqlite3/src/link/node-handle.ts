@@ -1,5 +1,5 @@
-// The application's hold on a node. It starts the supervisor, gets links from it, and stops it at
-// the exit of the process.
+// Represents a node in the program's thread. It starts the supervisor, creates links through it,
+// and stops it at the exit of the process.
 
 import type { Worker } from "node:worker_threads";
 import { notStarted } from "../errors.ts";
@@ -28,7 +28,7 @@ export class NodeHandle {
     this.directory = node.directory;
     const counters = { started: newCounter(), stopped: this.#stopped };
     this.#supervisor = startSupervisor({ node, isEager, ...counters });
-    // Two handles would otherwise overtake each other for ever.
+    // Without this tag, two handles would move their exit listeners behind each other for ever.
     Object.assign(this.stop, { [RUNS_LAST]: true });
     this.#listenLastForExit();
     process.on("newListener", this.#onNewListener);
@@ -38,7 +38,7 @@ export class NodeHandle {
     return this.#link?.isInCall === true;
   }
 
-  /** All connections share them. Undefined if their module cannot be loaded at this moment. */
+  /** Shared by all connections. Undefined if local-reads.ts cannot be loaded at this moment. */
   get localReads(): LocalReads | undefined {
     if (this.#localReads !== undefined) return this.#localReads;
     const loaded = loadLocalReads();
@@ -55,7 +55,7 @@ export class NodeHandle {
   get link(): Link {
     this.#listenLastForExit();
     if (this.#link === undefined || this.#link.disconnect !== undefined) {
-      // The next node could not start beside a connection to the files of the last one.
+      // The next node cannot start while this thread has the database's files open.
       this.#localReads?.close();
       this.#link?.close();
       this.#link = this.newLink();
@@ -68,7 +68,7 @@ export class NodeHandle {
     throw notStarted("the threads of the database have ended", "restart the process");
   }
 
-  /** If the node runs here, it hands its leadership over, and completes the database file. */
+  /** Stops the supervisor. A host's node first hands its leadership over, and closes its files. */
   readonly stop = (): void => {
     // The node would wait for the result of the function that has called `process.exit`.
     if (this.isInCall) return;
@@ -89,7 +89,7 @@ export class NodeHandle {
     queueMicrotask(() => this.#listenLastForExit());
   };
 
-  /** The application's own listeners may still write. */
+  /** Makes `stop` the last listener for `exit`, because the program's listeners may still write. */
   #listenLastForExit(): void {
     if (this.#hasStopped || process.listeners("exit").at(-1) === this.stop) return;
     process.off("exit", this.stop);

@@ -16,7 +16,7 @@ import type {
 import type { Link, OnCallback } from "./link.ts";
 import type { NodeHandle } from "./node-handle.ts";
 
-/** Short commands that run side by side pass the node on, so a call may meet many of them. */
+/** Short-lived processes become the host one after another, so a call may see many takeovers. */
 const MAX_TAKEOVERS = 50;
 
 type Result = Pick<Response, "value" | "failure">;
@@ -24,7 +24,7 @@ type Result = Pick<Response, "value" | "failure">;
 let lastId = 0;
 
 export class RemoteSession {
-  /** The functions that the node has accepted. */
+  /** The user-defined functions, which the next node must register again. */
   readonly functions: Map<string, FunctionTraits> = new Map();
   /** This and `readPolicy` are those of the last response. */
   saved: SavedSession | undefined;
@@ -63,7 +63,7 @@ export class RemoteSession {
     return { failure: { ...result.failure, outcome: "unknown" } };
   }
 
-  /** Starts no node: one that has ended has also ended the session. */
+  /** Uses the old link, so that no node restarts only to close a session. */
   close(): void {
     this.saved = undefined;
     this.#link?.call({ type: "call", id: this.#id, method: "close", args: [], mayHaveRun: false });

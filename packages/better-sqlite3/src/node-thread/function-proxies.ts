@@ -1,6 +1,6 @@
-// Lets reads call the functions that the application has added with `function` or `aggregate`.
+// Lets reads call the functions that the program has added with `function` or `aggregate`.
 //
-// A read runs on this node while the application waits for it, so it can call a closure in that
+// A read runs on this node while the program waits for it, so it can call a closure in that
 // thread. A write runs on the leader, which may be another process. So the writer gets no proxies,
 // even if this node leads: a program would otherwise work until the first failover.
 
@@ -47,7 +47,7 @@ export class FunctionProxies {
     return this.#usersSetup?.(connection);
   };
 
-  /** What `setup` does for a reader. Undefined if another thread cannot repeat that. */
+  /** The calls of `setup` as data, which local reads replay. Undefined if that is impossible. */
   get steps(): readonly SetupStep[] | undefined {
     this.#recorded ??= { steps: this.#record() };
     return this.#recorded.steps;
@@ -93,7 +93,7 @@ export class FunctionProxies {
       );
       return;
     }
-    // The accumulator stays in the application's thread. SQLite holds only its number.
+    // The accumulator stays in the program's thread. SQLite holds only its number.
     const stepOf =
       (step: "step" | "inverse") =>
       (group: number, ...args: SQLOutputValue[]) => {
@@ -121,7 +121,7 @@ export class FunctionProxies {
   }
 }
 
-/** Adds the cause and the remedy if the leader lacks one of these functions of the application. */
+/** Adds the remedy if the leader lacks one of `names`. SQLite has no code for this error. */
 export function explainMissing(error: unknown, names: ReadonlySet<string>): unknown {
   const name = /(?:no such|unknown) function: (\w+)/.exec(messageOf(error))?.[1] ?? "";
   const isMissing = names.has(name.toLowerCase()) && Object(error).outcome === "none";

@@ -32,13 +32,13 @@ export class LinkServer {
     this.#node = node;
     this.#callbacks = new Callbacks(end);
     end.port.on("message", (message) => {
-      // A message without a type is the result of a function whose guest has died or was late.
+      // Only a `Returned` has no type. It arrives here if a guest has died or has responded late.
       if (message?.type === undefined) this.#callbacks.end();
       else if (!this.#isClosed) this.#onRequest(message);
     });
   }
 
-  /** Lets the running call end, ignores later ones, and releases all locks of this caller. */
+  /** Lets the running call end, ignores later calls, and releases all locks of this link. */
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -87,12 +87,13 @@ export class LinkServer {
     // A resumed connection does not wait for a majority, because its ROLLBACK must not fail.
     const node = await (saved === undefined ? this.#node.open(settings) : this.#node.running);
     if (node.hasPeers) this.#migrationLock ??= this.#newMigrationLock(node);
-    const shared = {
+    const parts = {
+      ...node,
+      isGuest: this.#isGuest,
       connections: this.#connections,
       callbacks: this.#callbacks,
       migrationLock: this.#migrationLock,
     };
-    const parts = { ...node, ...shared, isGuest: this.#isGuest };
     this.#connections.set(id, new OpenConnection(parts, settings, saved));
   }
 
@@ -110,7 +111,7 @@ export class LinkServer {
       isInTransaction: () => [...this.#connections.values()].some((each) => each.isInTransaction),
       msSinceLocalRead: () => (this.#isGuest ? Infinity : lender.view.idleMs),
       async schemaVersion() {
-        // A failure here must not replace the result of the application's statement.
+        // A failure here must not replace the result of the program's statement.
         const results = await router.readStale([{ sql: "pragma schema_version" }]).catch(() => []);
         return results[0]?.rows[0]?.[0];
       },
@@ -119,11 +120,8 @@ export class LinkServer {
   }
 }
 
-function checkIsIntendedNode({
-  protocolVersion,
-  listen,
-  replicationVariables,
-}: ConnectionSettings): void {
+function checkIsIntendedNode(settings: ConnectionSettings): void {
+  const { protocolVersion, listen, replicationVariables } = settings;
   const host = `process ${process.pid} runs the node of this data directory`;
   if (protocolVersion !== PROTOCOL_VERSION) {
     const message = `${host} with another release of @quorate/better-sqlite3`;

@@ -1,12 +1,5 @@
-// The node's thread. It ends with its node, and the supervisor then reports the cause.
-//
-//   shared-node.ts       starts and stops the node; see also options-file.ts
-//   caller.ts            serves one thread of an application, in this process or in another
-//   open-connection.ts   one connection, as a session of @quorate/sqlite
-//   statements.ts        what a statement does, judged by its text
-//   remedies.ts          the errors of SQL whose remedy only this driver knows
-//   migration-turn.ts    lets the nodes migrate one after the other
-//   functions.ts         calls the functions of the application; see also callbacks.ts
+// The node's thread. It has one `SharedNode`, and a `LinkServer` for each link, which in turn has
+// an `OpenConnection` for each connection. It ends with its node; the supervisor reports the cause.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
@@ -17,7 +10,7 @@ import type { Failure } from "../protocol.ts";
 import { LinkServer } from "./link-server.ts";
 import { SharedNode } from "./shared-node.ts";
 
-/** The time in which the calls of guests may still end. Later, their outcome is unknown. */
+/** How long a stop waits for calls in flight. After that, their outcome is unknown. */
 const LAST_CALLS_MS = 5000;
 
 console.warn = print;

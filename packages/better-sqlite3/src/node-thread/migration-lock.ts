@@ -13,20 +13,20 @@ import { rejection } from "../failures.ts";
 import { concernsSchema } from "../sql-text.ts";
 
 const LOCK_NAME = "better-sqlite3/migration";
-/** The turn ends after this time without a statement. */
+/** The lock is released after this time without a statement. */
 const QUIET_MS = 2000;
-/** A process that serves requests is never quiet. */
+/** A busy process is never quiet, so it releases after this time without a change of the schema. */
 const WITHOUT_CHANGE_MS = 10_000;
 const POLL_MS = 100;
 
 type Parts = {
   readonly locks: Locks;
   readonly isInTransaction: () => boolean;
-  /** The node does not see the reads in the application's thread. 0 while one is running. */
+  /** The node does not see the reads in the program's thread. 0 while one is running. */
   readonly msSinceLocalRead: () => number;
   /** Returns a value that changes with the committed schema. */
   readonly schemaVersion: () => Promise<unknown>;
-  /** The longest wait for the turn. */
+  /** The longest wait for the lock. */
   readonly timeoutMs: number;
 };
 
@@ -55,14 +55,14 @@ export class MigrationLock {
     this.#releaseWhenQuiet();
   }
 
-  /** Calls `run`, which runs the statements. The turn does not end meanwhile. */
+  /** Calls `run`, which runs the statements. The lock is not released meanwhile. */
   async during<Value>(run: () => Promise<Value>): Promise<Value> {
     if (this.#lock === undefined) return run();
     clearTimeout(this.#timer);
     try {
       return await run();
     } finally {
-      // The statements do not tell: CREATE TABLE IF NOT EXISTS may run for every request.
+      // The SQL does not show a change: CREATE TABLE IF NOT EXISTS may run for every request.
       const schemaVersion = await this.#parts.schemaVersion();
       const nowMs = performance.now();
       this.#lastStatementAtMs = nowMs;
@@ -96,7 +96,7 @@ export class MigrationLock {
     else void this.release();
   }
 
-  /** Unlike `acquire`, this fails if the cluster does not respond. */
+  /** Polls, because `locks.acquire` would not fail if the cluster does not respond. */
   async #acquire(): Promise<Lock | undefined> {
     const { locks, timeoutMs } = this.#parts;
     const deadlineMs = performance.now() + timeoutMs;

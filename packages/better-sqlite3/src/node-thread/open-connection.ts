@@ -1,4 +1,4 @@
-// One connection of the application, as a session of @quorate/sqlite.
+// One connection of the program, as a session of @quorate/sqlite.
 
 import { mkdtempDisposable, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -46,7 +46,7 @@ import type { MigrationLock } from "./migration-lock.ts";
 import { explainLimit, interruptedWrite, lockedByOwnThread, outdatedRead } from "./remedies.ts";
 import type { RunningNode } from "./shared-node.ts";
 
-/** The node, and what the connections of one caller share. */
+/** The node, and the state that the connections of one link share. */
 type Parts = RunningNode & {
   readonly connections: ReadonlyMap<number, OpenConnection>;
   readonly callbacks: Callbacks;
@@ -67,7 +67,7 @@ export class OpenConnection implements Methods {
   #holdsWriteLock = false;
   /** True if the open transaction may have changed the schema. */
   #hasOwnSchema = false;
-  /** True if a read of the open transaction has called a function of the application. */
+  /** True if a read of the open transaction has called a function of the program. */
   #hasCalledFunction = false;
 
   constructor(parts: Parts, settings: ConnectionSettings, saved: SavedConnection | undefined) {
@@ -91,7 +91,7 @@ export class OpenConnection implements Methods {
     return this.#session.saved;
   }
 
-  /** See `Response.readPolicy`. The lent version lacks the tables of an open transaction. */
+  /** Undefined if local reads are impossible. A loan lacks the tables of an open transaction. */
   get readPolicy(): ReadPolicy | undefined {
     const { isGuest, functions, migrationLock } = this.#parts;
     if (isGuest || this.#hasOwnSchema || functions.steps === undefined) return undefined;
@@ -155,7 +155,7 @@ export class OpenConnection implements Methods {
 
   addFunction(name: string, traits: FunctionTraits): void {
     const { functions, lender } = this.#parts;
-    // The connection of the application's thread may have another function with this name.
+    // Local reads may still use an earlier function with this name.
     if (functions.add(name, traits)) lender.view.revoke();
     this.#functionNames.add(name);
   }
@@ -235,7 +235,7 @@ export class OpenConnection implements Methods {
   async #lockForMigration(statements: readonly string[]): Promise<void> {
     const { migrationLock } = this.#parts;
     if (migrationLock === undefined || !this.#session.mayWrite) return;
-    // The node that has the turn would wait for that write lock.
+    // Avoid a deadlock: the holder of the migration lock would wait for this link's write lock.
     if (this.#writeLockHolder() !== undefined) return;
     await migrationLock.acquireFor(statements);
   }
@@ -246,7 +246,7 @@ export class OpenConnection implements Methods {
     if (holder !== this) throw lockedByOwnThread(this.#beginsImmediate);
   }
 
-  /** Returns the connection of this caller that has the write lock, if there is one. */
+  /** Returns the connection of this link that has the write lock, if there is one. */
   #writeLockHolder(): OpenConnection | undefined {
     return [...this.#parts.connections.values()].find((each) => each.#holdsWriteLock);
   }
@@ -261,7 +261,7 @@ export class OpenConnection implements Methods {
 
   async #compile(sql: string): Promise<Result> {
     const statements = [{ sql, isOnlyCompiled: true }];
-    // In a deferred transaction, the session would choose its version before the first read.
+    // Compiling in the session would fix a deferred transaction's snapshot before its first read.
     const isBeforeWrite = this.#session.isInTransaction && !this.#holdsWriteLock && isReadonly(sql);
     const compiling = isBeforeWrite
       ? this.#parts.database.router.read(statements, { consistency: this.#consistency })

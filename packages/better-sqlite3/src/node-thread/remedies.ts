@@ -1,4 +1,4 @@
-// The errors of SQL whose remedy only this driver knows.
+// The errors of SQL whose remedy is specific to this driver.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { categoryOf, tokensOf } from "@quorate/sqlite/internal";
@@ -19,7 +19,7 @@ export function explainLimit(error: unknown, statements: readonly string[]): unk
   });
 }
 
-/** Tools print only the message. Without peers, it stays that of SQLite, which fails alike. */
+/** Tools print only the message, so it has the remedy. A single node fails exactly like SQLite. */
 export function outdatedRead(hasPeers: boolean): QuorateError {
   const remedy = "set QUORATE_BEGIN_IMMEDIATE=true, so that a plain BEGIN waits for other writers";
   return rejection(

@@ -1,5 +1,5 @@
-// The node that all callers share. It starts at once, but an empty database is created only for a
-// connection: programs create their tables if their file does not exist yet.
+// The node that all links share. It starts at once, but creates an empty database only for a
+// connection. With an earlier marker, a program would find its file, and skip creating its tables.
 
 import { existsSync, readdirSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
@@ -27,7 +27,7 @@ export type RunningNode = {
 
 type Events = {
   readonly onFailure: (error: unknown) => void;
-  /** The program has copied a template to its file since the start, which must be repeated. */
+  /** The program has put a SQLite file at its path. The node must restart to import that file. */
   readonly onNewFile: () => void;
 };
 
@@ -42,39 +42,40 @@ export class SharedNode {
   readonly #data: NodeData;
   readonly #events: Events;
   readonly #closing = new AbortController();
-  /** By path. The callers may run in the folders of different releases. */
+  /** By path. Guests may run in the folders of different releases, and each needs a marker. */
   readonly #files = new Map<string, ProgramFile>();
   /** Resolves when this node has caught up with the database, and has written the marker. */
   readonly #markerWritten: Promise<void>;
   #isReady = false;
+  /** True once the program has opened a connection that may create the database. */
   #mayCreate = false;
   /** Resolves when the node next finds that no database exists, and that none is coming. */
-  #missing = Promise.withResolvers<"missing">();
+  #noDatabase = Promise.withResolvers<"noDatabase">();
 
   constructor(data: NodeData, events: Events) {
     this.#events = events;
     this.#data = data;
     this.running = this.#start();
-    // This handler runs before those of the callers. A guest so never gets a failure that the
-    // host's variables have caused, but tries its own.
+    // This handler runs before those of the links, and closes them. So a guest never gets a failure
+    // that the host's variables have caused, but tries to become the host with its own variables.
     this.running.catch(events.onFailure);
     this.#markerWritten = this.#writeMarkerWhenReady();
     this.#markerWritten.catch(events.onFailure);
   }
 
-  /** Resolves when the database exists, and the name of `settings` shows that. */
+  /** Resolves when the database exists, this node has caught up, and the marker is written. */
   async open(settings: ConnectionSettings): Promise<RunningNode> {
     this.#mayCreate ||= !settings.mustExist || existsSync(settings.file);
     if (!this.#isReady) {
-      const state = await Promise.race([this.#untilReady(settings), this.#missing.promise]);
-      if (state === "missing") throw new QuorateError<string>(cannotOpen);
+      const state = await Promise.race([this.#untilReady(settings), this.#noDatabase.promise]);
+      if (state === "noDatabase") throw new QuorateError<string>(cannotOpen);
     }
     const running = await this.running;
     await this.#fileAt(settings.file).ensureMarker(running.database);
     return running;
   }
 
-  /** Resolves when the file exists if the database does, or if the cluster cannot tell. */
+  /** Resolves when the marker is written, when no database exists, or after a bounded wait. */
   async waitForMarker(): Promise<void> {
     const giveUp = async () => {
       const { database, timeoutMs } = await this.running;
@@ -82,34 +83,33 @@ export class SharedNode {
       const isCatchingUp = database.node.raft.currentStatus().leaderId !== undefined;
       if (isCatchingUp) await delay(Math.min(timeoutMs, MIN_TIMEOUT_MS));
     };
-    await Promise.race([this.#markerWritten, this.#missing.promise, giveUp()]);
+    await Promise.race([this.#markerWritten, this.#noDatabase.promise, giveUp()]);
   }
 
   async close(): Promise<void> {
     this.#closing.abort();
-    await Promise.allSettled([
-      this.running.then(({ database }) => database.close()),
-      this.#markerWritten,
-    ]);
+    const closed = this.running.then(({ database }) => database.close());
+    await Promise.allSettled([closed, this.#markerWritten]);
   }
 
   async #start(): Promise<RunningNode> {
     const { file, directory, revocations } = this.#data;
-    const given = await loadOptions();
+    const userOptions = await loadOptions();
     await this.#fileAt(file).check();
     const content = contentOf(file);
-    const loss = content === "marker" ? databaseLost(this.#data) : undefined;
+    // A marker proves that a database has existed. This is the error if no node has it any more.
+    const errorIfLost = content === "marker" ? databaseLost(this.#data) : undefined;
     // A start would fill the directory with a new cluster, which could no longer join or restore.
-    if (loss !== undefined && !mayFindData(directory, given)) throw loss;
-    const functions = new FunctionProxies(given.setup);
-    const timeoutMs = given.timeoutMs ?? Math.max(MIN_TIMEOUT_MS, this.#data.timeoutMs);
+    if (errorIfLost !== undefined && !mayFindData(directory, userOptions)) throw errorIfLost;
+    const functions = new FunctionProxies(userOptions.setup);
+    const timeoutMs = userOptions.timeoutMs ?? Math.max(MIN_TIMEOUT_MS, this.#data.timeoutMs);
     const database = await openDatabase({
-      ...given,
+      ...userOptions,
       data: directory,
-      // After a loss, the seed in the option `from` would look like the database.
-      from: { plain: file, none: given.from, marker: undefined }[content],
-      creation: { loss, mayBeginEmpty: () => this.#mayBeginEmpty() },
-      state: { ...given.state, locks: locks.state },
+      // If data was lost, an import of the user's `from` would hide that loss.
+      from: { plain: file, none: userOptions.from, marker: undefined }[content],
+      creation: { loss: errorIfLost, mayBeginEmpty: () => this.#mayBeginEmpty() },
+      state: { ...userOptions.state, locks: locks.state },
       setup: functions.setup,
       signal: this.#closing.signal,
       timeoutMs,
@@ -118,17 +118,18 @@ export class SharedNode {
     signal.addEventListener("abort", () => this.#events.onFailure(signal.reason));
     const lender = new Lender({ router, engine, revocations });
     const parts = { database, functions, lender, locks: locks(database) };
-    return { ...parts, hasPeers: hasPeers(given), timeoutMs };
+    return { ...parts, hasPeers: hasPeers(userOptions), timeoutMs };
   }
 
+  /** `openDatabase` polls this while no database exists, and no node has a file to import. */
   #mayBeginEmpty(): boolean {
     if (contentOf(this.#data.file) === "plain") {
       if (this.#mayCreate) this.#events.onNewFile();
       return false;
     }
     if (this.#mayCreate) return true;
-    this.#missing.resolve("missing");
-    this.#missing = Promise.withResolvers();
+    this.#noDatabase.resolve("noDatabase");
+    this.#noDatabase = Promise.withResolvers();
     return false;
   }
 

@@ -8,12 +8,12 @@ import type { Disconnect } from "../protocol.ts";
 import { type NodeAccess, takeover, unreachable } from "./node-access.ts";
 import { connectTo, type Heartbeat, HEARTBEAT_MS, readMessages, writeMessage } from "./socket.ts";
 
-/** Counted and not timed, so that a guest that was suspended itself does not blame its host. */
+/** Counted and not timed, so that a guest that was suspended does not report its host as dead. */
 const MAX_MISSED_HEARTBEATS = 30;
 
 let variablesOfHost: readonly string[] = [];
 
-/** Throws if the node would stop voting or archiving in this process, unlike in its last host. */
+/** Throws if this process lacks a variable with which the last host has voted or archived. */
 export function checkMayTakeOver(): void {
   const missing = variablesOfHost.find((name) => !process.env[name]);
   if (missing === undefined) return;
@@ -37,7 +37,7 @@ class Guest implements NodeAccess {
   readonly #directory: string;
   readonly #resolveEnded: (disconnect: Disconnect) => void;
 
-  /** `heartbeats` carries only heartbeats. Through it, a guest without a link notices the host's end. */
+  /** The socket `heartbeats` lets even a guest without a link notice that its host has ended. */
   constructor(directory: string, heartbeats: Socket) {
     const { promise, resolve } = Promise.withResolvers<Disconnect>();
     let missed = 0;

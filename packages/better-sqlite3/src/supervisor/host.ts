@@ -7,7 +7,13 @@ import type { Worker } from "node:worker_threads";
 import { codeOf, messageOf } from "@quorate/contracts";
 import { DatabaseFolder, nodeFileSystem } from "@quorate/storage-file/internal";
 import { rejection } from "../failures.ts";
-import { type AttachedLink, type LinkEnd, newChannel, notify, send } from "../link/channel.ts";
+import {
+  type AttachedLink,
+  type LinkEnd,
+  newChannel,
+  incrementAndWake,
+  send,
+} from "../link/channel.ts";
 import type { Disconnect, Failure } from "../protocol.ts";
 import { type NodeData, startThread } from "../threads.ts";
 import { replicationVariables } from "../variables.ts";
@@ -21,7 +27,7 @@ import {
   writeMessage,
 } from "./socket.ts";
 
-/** A guest that is suspended inside of its function would otherwise block the node for ever. */
+/** A guest that is suspended in a user-defined function would otherwise block the node for ever. */
 const CALLBACK_LIMIT_MS = 10_000;
 
 /** Returns undefined if another supervisor has the lock. */
@@ -52,8 +58,8 @@ export async function becomeHost(node: NodeData): Promise<NodeAccess | undefined
     });
     const stop = () => thread.postMessage("stop", []);
     const ended = untilEnded(thread).then(async (disconnect) => {
-      // A crashed node leaves its lease behind, and the next node must not write under it.
-      notify(node.revocations);
+      // A crashed node has not ended its loan, and local reads would miss the next node's writes.
+      incrementAndWake(node.revocations);
       await stopHosting();
       return disconnect;
     });

@@ -1,18 +1,14 @@
-// The supervisor connects the links of one application thread to the node of a data directory, and
-// tells them when that node ends. The application's thread cannot notice that itself: while it
-// waits for a response, it receives no events.
+// The supervisor's thread (rules 4 and 5 of index.ts). It connects the links of one thread of the
+// program to the node of a data directory, and disconnects them when that node ends.
 //
-// The supervisor that gets the directory's lock is the *host*, and starts the node's thread. Those
-// of other threads and processes are its *guests*. When the host ends, they compete for the lock.
-//
-//   host:    application ──────────────────────────────────▶ node's thread
-//   guest:   application ─▶ guest.ts ─▶ socket ─▶ host.ts ─▶ node's thread
+//   host:    program ──────────────────────────────────▶ node's thread
+//   guest:   program ─▶ guest.ts ─▶ socket ─▶ host.ts ─▶ node's thread
 
 import { setTimeout as delay } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
 import { errorOf } from "../errors.ts";
 import { failureOf } from "../failures.ts";
-import { type NewLink, notify } from "../link/channel.ts";
+import { type NewLink, incrementAndWake } from "../link/channel.ts";
 import { print } from "../print.ts";
 import type { Disconnect } from "../protocol.ts";
 import type { SupervisorData } from "../threads.ts";
@@ -20,7 +16,7 @@ import { becomeGuest, checkMayTakeOver } from "./guest.ts";
 import { becomeHost } from "./host.ts";
 import { endedBy, failedWith, type NodeAccess, unreachable } from "./node-access.ts";
 
-/** A host has its lock for a moment before it listens, and for a moment afterwards. */
+/** A host that starts or stops holds the lock without listening, so both roles can fail briefly. */
 const RETRY_MS = 50;
 const MAX_ATTEMPTS = 600;
 
@@ -34,12 +30,12 @@ parentPort?.on("message", (message: NewLink | "stop") => {
   void (message === "stop" ? stop() : attach(message));
 });
 process.on("exit", () => {
-  notify(node.revocations);
-  notify(stopped);
+  incrementAndWake(node.revocations);
+  incrementAndWake(stopped);
   disconnectLinks(endedBy("it was stopped"));
 });
 if (isEager) current = connect("eager");
-notify(started);
+incrementAndWake(started);
 
 async function attach(link: NewLink): Promise<void> {
   links.add(link);
@@ -67,7 +63,7 @@ async function connect(cause: "onRequest" | "eager"): Promise<NodeAccess> {
 
 function onEnded(disconnect: Disconnect, cause: "onRequest" | "eager"): void {
   if (isStopping) return;
-  // No call may come that could throw this failure.
+  // Without a waiting call that throws it, this failure would go unnoticed.
   if (cause === "eager" && !disconnect.isTakeover) print(errorOf(disconnect.failure).message);
   disconnectLinks(disconnect);
   // An idle process must take over too, or the cluster would lose a voter.
@@ -94,7 +90,7 @@ function failedAccess(disconnect: Disconnect): NodeAccess {
 function disconnectLinks(disconnect: Disconnect): void {
   for (const { end, disconnects } of links) {
     disconnects.postMessage(disconnect, []);
-    notify(end.sent);
+    incrementAndWake(end.sent);
   }
   links.clear();
 }

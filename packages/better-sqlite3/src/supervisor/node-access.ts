@@ -1,4 +1,4 @@
-// One run of a node as a supervisor sees it, and the ways in which it ends.
+// A supervisor's access to a node, as its host or as a guest, and the ways in which it ends.
 
 import type { LinkEnd } from "../link/channel.ts";
 import type { Disconnect, Failure } from "../protocol.ts";
@@ -13,7 +13,7 @@ export type NodeAccess = {
 
 export const takeover: Disconnect = { ...endedBy("its process has ended"), isTakeover: true };
 
-/** Only the application's thread knows whether a call was under way, and corrects the outcome. */
+/** The outcome is `none`. remote-session.ts makes it `unknown` if a call was in flight. */
 export function failedWith(failure: Omit<Failure, "outcome">): Disconnect {
   return { type: "disconnect", failure: { ...failure, outcome: "none" }, isTakeover: false };
 }

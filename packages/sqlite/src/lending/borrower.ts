@@ -23,7 +23,7 @@ import type { LentVersion, Loan, LoanOpening } from "./lender.ts";
 
 /** As often as the node looks for outside writes. */
 const LOOK_EVERY_MS = 1;
-/** On a full disk, each attempt to open a connection would cost a hop and stop the node briefly. */
+/** On a full disk, each attempt to open a connection would need a loan, and pause the node. */
 const PAUSE_AFTER_FAILURE_MS = 1000;
 
 type Opened = {

@@ -1,7 +1,7 @@
 // Lends the committed version to one other thread of this process. Start reading here.
 //
-// The program of the better-sqlite3 driver runs in another thread than its node, and a hop between
-// them costs thirty times as much as a small read. So that thread has a connection of its own.
+// The program of the better-sqlite3 driver runs in another thread than its node, and a request to
+// the node costs thirty times as much as a small read. So that thread has its own connection.
 //
 //   lender.ts               in the node's thread: confirms a read, and describes the version
 //   borrower.ts             in the other thread: reads that version while a lease covers it
