@@ -75,7 +75,7 @@ export class StartGate {
       message: `the database was not ready within ${timeoutMs} ms: ${condition?.detail ?? cause}`,
       hint:
         condition?.hint ??
-        "check that the peers run. Raise timeoutMs, or await db.ready() if you call openDatabase",
+        "check that the peers run; raise timeoutMs, or await db.ready() if you call openDatabase",
       details: condition === undefined ? { option: "timeoutMs" } : {},
       retryable: true,
       outcome: "none",
