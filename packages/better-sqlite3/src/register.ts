@@ -1,47 +1,53 @@
-// The preload: `node --import @quorate/better-sqlite3/register`. It wraps the program's own
-// better-sqlite3, so that the file of `QUORATE_DATABASE` is replicated.
+// The preload: `node --import @quorate/better-sqlite3/register`. index.ts defines the terms.
 //
-// `npm start` and every child process run this file too, because they inherit `NODE_OPTIONS`. So no
-// node starts until a program loads better-sqlite3.
+// 1. This file runs before the program, and hooks the loading of the original. It starts no node,
+//    because `npm start` and every child process inherit `NODE_OPTIONS`, and run this file too.
+// 2. The program imports better-sqlite3, and gets api/constructor.ts. `startConfiguredNode` starts
+//    supervisor/main.ts, which as the host starts node-thread/main.ts. There, shared-node.ts joins
+//    the cluster, imports an existing file, and writes the marker, while the program continues.
+//    Only if the file is missing does the program wait here, in case the cluster has a database.
+// 3. `new Database(file)` creates an api/connection.ts, which sends the request `open`. That blocks
+//    until `SharedNode.open` has a database that has caught up. Other files go to the original.
+// 4. The first query gets a loan, and runs in local-reads.ts. Writes, and all statements of guests
+//    and of transactions, run in node-thread/open-connection.ts.
 
 import { existsSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
-import { constructorWith } from "./constructor.ts";
+import { createConstructor } from "./api/constructor.ts";
 import { invalidSetting } from "./errors.ts";
-import { rememberFile } from "./file/deletion.ts";
-import { restoreMarker } from "./file/marker.ts";
-import { wrapAtLoad } from "./hooks.ts";
-import { startAtLoad } from "./nodes.ts";
+import { restoreMarker, watchForDeletion } from "./file/marker.ts";
+import { startConfiguredNode } from "./nodes.ts";
 import { checkRuntime } from "./threads.ts";
 import { watchForBypass } from "./unreplicated.ts";
-import { makePathsAbsolute, namedFile, placeOf } from "./variables.ts";
+import { configuredFile, makePathsAbsolute, pathsOf } from "./variables.ts";
+import { wrapOriginalOnLoad } from "./wrap-original.ts";
 
-const OWN_NAME = /(?<=--import[ =]+"?)@quorate\/better-sqlite3\/register/;
+const PRELOAD_SPECIFIER = /(?<=--import[ =]+"?)@quorate\/better-sqlite3\/register/;
 
 checkRuntime();
-// A fork with an environment of its own inherits the flag, and may need no database.
-const isUnrelatedFork = process.send !== undefined && namedFile() === undefined;
-if (isMainThread && !isUnrelatedFork) prepareProcess(requiredFile());
+// A child of `fork` inherits `--import` even without the variables, and may need no database.
+const isUnrelatedChild = process.send !== undefined && configuredFile() === undefined;
+if (isMainThread && !isUnrelatedChild) prepareProcess(configuredFileOrThrow());
 
-wrapAtLoad((original) => {
-  requiredFile();
-  startAtLoad();
-  return constructorWith(() => original);
+wrapOriginalOnLoad((original) => {
+  configuredFileOrThrow();
+  startConfiguredNode();
+  return createConstructor(() => original);
 });
 
 function prepareProcess(file: string): void {
-  restoreMarker(placeOf(file));
-  rememberFile(file);
+  restoreMarker(pathsOf(file));
+  watchForDeletion(file);
   watchForBypass(file);
-  // Without the file, the path may be meant for the folder in which npm starts the program.
+  // If the file is missing, this process may be npm, which starts the program in another folder.
   if (existsSync(file)) makePathsAbsolute();
   // A child process outside of the project would not find this package by its name.
   const flags = process.env["NODE_OPTIONS"];
-  if (flags) process.env["NODE_OPTIONS"] = flags.replace(OWN_NAME, () => import.meta.url);
+  if (flags) process.env["NODE_OPTIONS"] = flags.replace(PRELOAD_SPECIFIER, () => import.meta.url);
 }
 
-function requiredFile(): string {
-  const file = namedFile();
+function configuredFileOrThrow(): string {
+  const file = configuredFile();
   if (file !== undefined) return file;
   throw invalidSetting(
     "the variable QUORATE_DATABASE is not set, so nothing would be replicated",

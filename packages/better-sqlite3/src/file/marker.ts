@@ -1,10 +1,11 @@
-// The marker: a text under the name of the program's file, while the cluster has the database.
-// A program finds that its file exists, and any other SQLite fails with "file is not a database".
+// The marker: a short text that replaces the program's file while the cluster has the database. The
+// program finds that its file exists, and any other SQLite fails with "file is not a database".
 
 import { closeSync, existsSync, mkdirSync, openSync, readSync } from "node:fs";
 import { dirname } from "node:path";
-import type { Place } from "../protocol.ts";
-import { isRecordOf, readRecord } from "./record.ts";
+import { unsupported } from "../errors.ts";
+import { isManifestOf, manifestPathIn, readManifest } from "./manifest.ts";
+import type { DatabasePaths } from "./paths.ts";
 import { replaceFile } from "./replace.ts";
 
 const FIRST_LINE =
@@ -17,7 +18,7 @@ The data is in QUORATE_DATA, or else in the folder of this name with the ending 
 Deleting this file does not delete the database.
 `;
 
-/** An empty file counts as none, because tools create one before they connect. */
+/** `plain` is an ordinary SQLite file. An empty file is `none`: tools create one before opening. */
 export function contentOf(file: string): "none" | "marker" | "plain" {
   const head = Buffer.alloc(FIRST_LINE.length);
   let descriptor: number | undefined;
@@ -39,12 +40,32 @@ export function writeMarker(file: string): void {
 }
 
 /** A new container or release keeps the data directory, but may have lost the marker. */
-export function restoreMarker(place: Place): void {
-  if (existsSync(place.file) || existsSync(`${place.file}-wal`)) return;
+export function restoreMarker(paths: DatabasePaths): void {
+  if (existsSync(paths.file) || existsSync(`${paths.file}-wal`)) return;
   try {
-    const record = readRecord(place.directory);
-    if (record !== undefined && isRecordOf(place, record)) writeMarker(place.file);
+    const manifest = readManifest(paths.directory);
+    if (manifest !== undefined && isManifestOf(paths, manifest)) writeMarker(paths.file);
   } catch {
     // The node tries again, and reports the cause.
+  }
+}
+
+const seenFiles = new Set<string>();
+
+export function watchForDeletion(file: string): void {
+  if (existsSync(file)) seenFiles.add(file);
+}
+
+/**
+ * Throws if the program has deleted its file to begin afresh. It has deleted only the marker, and
+ * would add its first rows to the old ones.
+ */
+export function checkNotDeleted({ file, directory }: DatabasePaths): void {
+  watchForDeletion(file);
+  if (seenFiles.has(file) && !existsSync(file) && existsSync(manifestPathIn(directory))) {
+    throw unsupported(
+      `${file} was deleted, but it was only the marker of a database that still has its rows`,
+      `restart to keep them. To begin empty, stop all nodes, and delete ${directory} on each too`,
+    );
   }
 }

@@ -1,6 +1,6 @@
-// Keeps the name of the program's file truthful. Start reading here.
+// Decides what happens to the file that the program opens (rule 6 of index.ts).
 //
-// | Under the name | The cluster has no database     | The cluster has one                   |
+// | At its path    | The cluster has no database     | The cluster has one                   |
 // | -------------- | ------------------------------- | ------------------------------------- |
 // | nothing        | the first connection creates it | the marker is written                 |
 // | a plain file   | it is imported                  | it is moved aside, or rejected if new |
@@ -10,84 +10,85 @@ import { basename, relative } from "node:path";
 import { messageOf, type QuorateError } from "@quorate/contracts";
 import type { Database } from "@quorate/sqlite";
 import { hashOfFile, versionOfFile } from "@quorate/sqlite/internal";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { rejection } from "../failures.ts";
 import { print } from "../print.ts";
-import type { Place } from "../protocol.ts";
+import { isManifestOf, manifestPathIn, readManifest, writeManifest } from "./manifest.ts";
 import { contentOf } from "./marker.ts";
 import { hasJournal, isInUse, replaceWithMarker } from "./move-aside.ts";
-import { isRecordOf, readRecord, recordPathIn, writeRecord } from "./record.ts";
+import type { DatabasePaths } from "./paths.ts";
 
 export class ProgramFile {
-  readonly #place: Place;
+  readonly #paths: DatabasePaths;
   readonly #signal: AbortSignal;
   readonly #versionAtStart: string;
   /** A file in a read-only folder stays, and must not be hashed again for every connection. */
-  #lastMarking: { readonly version: string; readonly done: Promise<void> } | undefined;
+  #lastAttempt: { readonly version: string; readonly done: Promise<void> } | undefined;
 
-  constructor(place: Place, signal: AbortSignal) {
-    this.#place = place;
+  constructor(paths: DatabasePaths, signal: AbortSignal) {
+    this.#paths = paths;
     this.#signal = signal;
-    this.#versionAtStart = versionOfFile(place.file);
+    this.#versionAtStart = versionOfFile(paths.file);
   }
 
-  /** Rejects if the directory holds another database than the one that the name stands for. */
+  /** Rejects if the file is in use, has changed since its import, or is not in the manifest. */
   async check(): Promise<void> {
-    const { file, directory } = this.#place;
+    const { file, directory } = this.#paths;
     if (isInUse(file)) throw inUse(file);
-    const record = readRecord(directory);
-    if (record === undefined) return;
-    if (!isRecordOf(this.#place, record)) throw otherDatabase(this.#place, basename(record.path));
+    const manifest = readManifest(directory);
+    if (manifest === undefined) return;
+    if (!isManifestOf(this.#paths, manifest)) {
+      throw otherDatabase(this.#paths, basename(manifest.path));
+    }
     const hash = await this.#hash();
-    if (hash !== undefined && hash !== record.hash) throw writtenLater(this.#place);
+    if (hash !== undefined && hash !== manifest.hash) throw writtenLater(this.#paths);
   }
 
-  /** Puts the marker under the name. Call it when the database exists. */
-  mark(database: Database): Promise<void> {
-    const version = versionOfFile(this.#place.file);
-    if (this.#lastMarking?.version === version) return this.#lastMarking.done;
-    const done = this.#mark(database).catch((error: unknown) => {
-      this.#lastMarking = undefined;
+  /** Writes the manifest and the marker, if they are missing. Call it when the database exists. */
+  ensureMarker(database: Database): Promise<void> {
+    const version = versionOfFile(this.#paths.file);
+    if (this.#lastAttempt?.version === version) return this.#lastAttempt.done;
+    const done = this.#ensureMarker(database).catch((error: unknown) => {
+      this.#lastAttempt = undefined;
       throw error;
     });
-    this.#lastMarking = { version, done };
+    this.#lastAttempt = { version, done };
     return done;
   }
 
-  async #mark(database: Database): Promise<void> {
-    const { file, directory } = this.#place;
+  async #ensureMarker(database: Database): Promise<void> {
+    const { file, directory } = this.#paths;
     await this.check();
-    if (readRecord(directory) === undefined) await this.#writeFirstRecord(database);
+    if (readManifest(directory) === undefined) await this.#createManifest(database);
     if (contentOf(file) === "marker" && !hasJournal(file)) return;
     try {
       const aside = await replaceWithMarker(file);
-      this.#lastMarking = undefined;
+      this.#lastAttempt = undefined;
       if (aside !== undefined) print(movedNotice(file, aside));
     } catch (error) {
-      database.node.reportIncident(notMarked(file, error));
+      database.node.reportIncident(markerNotWritten(file, error));
     }
   }
 
-  async #writeFirstRecord({ engine, node }: Database): Promise<void> {
-    const { file, directory } = this.#place;
+  async #createManifest({ engine, node }: Database): Promise<void> {
+    const { file, directory } = this.#paths;
     const { importedHash } = engine.summary.catalog;
     const hash = await this.#hash();
     const path = relative(process.cwd(), file);
-    if (hash !== undefined && hash !== importedHash) {
-      // The old server may still run, and has then acknowledged writes that the import lacks.
-      const hasChanged = versionOfFile(file) !== this.#versionAtStart;
-      if (hasChanged || importedHash === undefined) {
-        // With this record, every later start rejects the file too.
-        writeRecord(directory, { path, hash: importedHash });
-        throw writtenLater(this.#place);
-      }
-      node.reportIncident(notImported(file));
-    }
-    writeRecord(directory, { path, hash });
+    const isDifferent = hash !== undefined && hash !== importedHash;
+    // The old server may still run, and has then acknowledged writes that the import lacks.
+    const hasChanged = versionOfFile(file) !== this.#versionAtStart;
+    const isRejected = isDifferent && (hasChanged || importedHash === undefined);
+    // Without the hash of a rejected file, every later start rejects that file too.
+    writeManifest(directory, { path, hash: isRejected ? importedHash : hash });
+    await nodeFileSystem.syncDirectory(directory);
+    if (isRejected) throw writtenLater(this.#paths);
+    if (isDifferent) node.reportIncident(notImported(file));
   }
 
   /** Returns undefined unless the file is plain. Another node may replace it during the reading. */
   async #hash(): Promise<string | undefined> {
-    const { file } = this.#place;
+    const { file } = this.#paths;
     if (contentOf(file) !== "plain") return undefined;
     const hashing = hashOfFile(file, () => this.#signal.aborted);
     await Promise.allSettled([hashing]);
@@ -96,7 +97,7 @@ export class ProgramFile {
 }
 
 /** Returns the error for a marker whose database is nowhere. */
-export function databaseLost({ file, directory }: Place): QuorateError {
+export function databaseLost({ file, directory }: DatabasePaths): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",
     `${file} is the marker of a replicated database, but ${directory} does not have its data`,
@@ -111,16 +112,16 @@ function inUse(file: string): QuorateError {
   return rejection("QUORATE_DATA_LOCKED", message, "stop that program, and start again");
 }
 
-function otherDatabase({ file, directory }: Place, name: string): QuorateError {
+function otherDatabase({ file, directory }: DatabasePaths, name: string): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",
     `${directory} holds the database ${name}, so it cannot hold ${basename(file)} too`,
     "correct QUORATE_DATABASE, or give each file its own QUORATE_DATA. " +
-      `If you have renamed the file, delete ${recordPathIn(directory)}`,
+      `If you have renamed the file, delete ${manifestPathIn(directory)}`,
   );
 }
 
-function writtenLater({ file, directory }: Place): QuorateError {
+function writtenLater({ file, directory }: DatabasePaths): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",
     `${file} was written after the database in ${directory} was created, and would be ignored`,
@@ -137,7 +138,7 @@ function notImported(file: string) {
   };
 }
 
-function notMarked(file: string, cause: unknown) {
+function markerNotWritten(file: string, cause: unknown) {
   const consequence =
     contentOf(file) === "plain"
       ? "other tools and cp find an old copy of the database there"

@@ -1,17 +1,18 @@
-// The application's hold on a node. It starts the supervisor, gets links from it, and stops it at
-// the exit of the process.
+// Represents a node in the program's thread. It starts the supervisor, creates links through it,
+// and stops it at the exit of the process.
 
 import type { Worker } from "node:worker_threads";
+import { notStarted } from "../errors.ts";
 import type { LocalReads } from "../local-reads.ts";
-import { newCounter, type NodeData, type SupervisorData } from "../protocol.ts";
-import { checkRuntime, loadLocalReads, notStarted, startThread } from "../threads.ts";
+import { loadLocalReads, type NodeData, startThread, type SupervisorData } from "../threads.ts";
+import { newCounter } from "./channel.ts";
 import { Link } from "./link.ts";
 
 /** A thread starts within seconds, unless a preloaded module fails in it. */
 const START_LIMIT_MS = 60_000;
 /** The node has a shorter deadline of its own. This one is for a statement that never ends. */
 const STOP_LIMIT_MS = 60_000;
-const MOVES_TO_END = Symbol.for("quorate.movesToEnd");
+const RUNS_LAST = Symbol.for("quorate.movesToEnd");
 
 export class NodeHandle {
   readonly directory: string;
@@ -22,14 +23,13 @@ export class NodeHandle {
   #link: Link | undefined;
   #localReads: LocalReads | undefined;
 
-  constructor(data: Omit<NodeData, "revocations">, start: "atLoad" | "atFirstCall") {
-    checkRuntime();
+  constructor(data: Omit<NodeData, "revocations">, { isEager }: { isEager: boolean }) {
     const node = { ...data, revocations: this.#revocations };
     this.directory = node.directory;
     const counters = { started: newCounter(), stopped: this.#stopped };
-    this.#supervisor = startSupervisor({ node, isEager: start === "atLoad", ...counters });
-    // Two handles would otherwise overtake each other for ever.
-    Object.assign(this.stop, { [MOVES_TO_END]: true });
+    this.#supervisor = startSupervisor({ node, isEager, ...counters });
+    // Without this tag, two handles would move their exit listeners behind each other for ever.
+    Object.assign(this.stop, { [RUNS_LAST]: true });
     this.#listenLastForExit();
     process.on("newListener", this.#onNewListener);
   }
@@ -38,7 +38,7 @@ export class NodeHandle {
     return this.#link?.isInCall === true;
   }
 
-  /** All connections share them. Undefined if their module cannot be loaded at this moment. */
+  /** Shared by all connections. Undefined if local-reads.ts cannot be loaded at this moment. */
   get localReads(): LocalReads | undefined {
     if (this.#localReads !== undefined) return this.#localReads;
     const loaded = loadLocalReads();
@@ -54,8 +54,8 @@ export class NodeHandle {
   /** The link that all connections share. After the end of a node, this is a new one. */
   get link(): Link {
     this.#listenLastForExit();
-    if (this.#link === undefined || this.#link.ending !== undefined) {
-      // The next node could not start beside a connection to the files of the last one.
+    if (this.#link === undefined || this.#link.disconnect !== undefined) {
+      // The next node cannot start while this thread has the database's files open.
       this.#localReads?.close();
       this.#link?.close();
       this.#link = this.newLink();
@@ -68,7 +68,7 @@ export class NodeHandle {
     throw notStarted("the threads of the database have ended", "restart the process");
   }
 
-  /** If the node runs here, it hands its leadership over, and completes the database file. */
+  /** Stops the supervisor. A host's node first hands its leadership over, and closes its files. */
   readonly stop = (): void => {
     // The node would wait for the result of the function that has called `process.exit`.
     if (this.isInCall) return;
@@ -84,12 +84,12 @@ export class NodeHandle {
   }
 
   readonly #onNewListener = (event: string | symbol, listener: object): void => {
-    if (event !== "exit" || MOVES_TO_END in listener) return;
+    if (event !== "exit" || RUNS_LAST in listener) return;
     // The other listener is added after this event.
     queueMicrotask(() => this.#listenLastForExit());
   };
 
-  /** The application's own listeners may still write. */
+  /** Makes `stop` the last listener for `exit`, because the program's listeners may still write. */
   #listenLastForExit(): void {
     if (this.#hasStopped || process.listeners("exit").at(-1) === this.stop) return;
     process.off("exit", this.stop);

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import type { DatabaseSync, DatabaseSyncOptions } from "node:sqlite";
 import { codeOf } from "@quorate/contracts";
 import { LeaseBorrower } from "@quorate/node/internal";
-import type { SqlConsistency } from "../calls/driver.ts";
+import type { SqlConsistency } from "../calls/statement-router.ts";
 import { LINK_PREFIX } from "../killable/protocol.ts";
 import { replaySetup } from "../killable/setup-replay.ts";
 import { databasePath } from "../pages/file-names.ts";
@@ -23,7 +23,7 @@ import type { LentVersion, Loan, LoanOpening } from "./lender.ts";
 
 /** As often as the node looks for outside writes. */
 const LOOK_EVERY_MS = 1;
-/** On a full disk, each attempt to open a connection would cost a hop and stop the node briefly. */
+/** On a full disk, each attempt to open a connection would need a loan, and pause the node. */
 const PAUSE_AFTER_FAILURE_MS = 1000;
 
 type Opened = {

@@ -36,7 +36,7 @@ const SQLITE_READONLY_ROLLBACK = 776;
  */
 export async function importFile(from: string, parts: Parts, options: CallOptions): Promise<void> {
   const path = join(parts.directory, COPY_NAME);
-  const { node } = parts.driver.link;
+  const { node } = parts.router.link;
   const isEnded = (): boolean => node.signal.aborted || options.signal?.aborted === true;
   await checkImportFits(from, parts);
   try {
@@ -84,7 +84,7 @@ async function copyDatabase(from: string, copying: Copying): Promise<string | un
     if (copying.isEnded()) return undefined;
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: `the file ${from} of the option from cannot be imported: ${messageOf(cause)}`,
+      message: `the file ${from} cannot be imported: ${messageOf(cause)}`,
       hint: hintFor(cause, from),
       details: { option: "from" },
       cause,

@@ -10,30 +10,31 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { Lock, Locks } from "@quorate/locks";
 import { rejection } from "../failures.ts";
-import { concernsSchema } from "./statements.ts";
+import { concernsSchema } from "../sql-text.ts";
 
 const LOCK_NAME = "better-sqlite3/migration";
-/** The turn ends after this time without a statement. */
+/** The lock is released after this time without a statement. */
 const QUIET_MS = 2000;
-/** A process that serves requests is never quiet. */
+/** A busy process is never quiet, so it releases after this time without a change of the schema. */
 const WITHOUT_CHANGE_MS = 10_000;
 const POLL_MS = 100;
 
 type Parts = {
   readonly locks: Locks;
   readonly isInTransaction: () => boolean;
-  /** The node does not see the reads in the application's thread. 0 while one is running. */
+  /** The node does not see the reads in the program's thread. 0 while one is running. */
   readonly msSinceLocalRead: () => number;
   /** Returns a value that changes with the committed schema. */
   readonly schemaVersion: () => Promise<unknown>;
-  /** The longest wait for the turn. */
+  /** The longest wait for the lock. */
   readonly timeoutMs: number;
 };
 
-export class MigrationTurn {
+export class MigrationLock {
+  /** Stays true after the release: each link takes the lock only once. */
+  wasAcquired = false;
   readonly #parts: Parts;
   #schemaVersion: unknown;
-  #hasHadTurn = false;
   #lock: Lock | undefined;
   #changedAtMs = 0;
   #lastStatementAtMs = 0;
@@ -43,66 +44,59 @@ export class MigrationTurn {
     this.#parts = parts;
   }
 
-  get hasHadTurn(): boolean {
-    return this.#hasHadTurn;
-  }
-
   /** Waits while another node migrates, if these are the first statements about the schema. */
-  async take(statements: readonly string[]): Promise<void> {
-    if (this.#hasHadTurn || !statements.some(concernsSchema)) return;
+  async acquireFor(statements: readonly string[]): Promise<void> {
+    if (this.wasAcquired || !statements.some(concernsSchema)) return;
     this.#lock = await this.#acquire();
-    this.#hasHadTurn = true;
+    this.wasAcquired = true;
     this.#schemaVersion = await this.#parts.schemaVersion();
     this.#changedAtMs = performance.now();
     this.#lastStatementAtMs = this.#changedAtMs;
-    this.#endWhenQuiet();
+    this.#releaseWhenQuiet();
   }
 
-  /** Calls `run`, which runs the statements. The turn does not end meanwhile. */
+  /** Calls `run`, which runs the statements. The lock is not released meanwhile. */
   async during<Value>(run: () => Promise<Value>): Promise<Value> {
     if (this.#lock === undefined) return run();
     clearTimeout(this.#timer);
     try {
       return await run();
     } finally {
-      // The statements do not tell: CREATE TABLE IF NOT EXISTS may run for every request.
+      // The SQL does not show a change: CREATE TABLE IF NOT EXISTS may run for every request.
       const schemaVersion = await this.#parts.schemaVersion();
       const nowMs = performance.now();
       this.#lastStatementAtMs = nowMs;
       if (schemaVersion !== this.#schemaVersion) this.#changedAtMs = nowMs;
       this.#schemaVersion = schemaVersion;
-      if (nowMs - this.#changedAtMs >= WITHOUT_CHANGE_MS) this.#endUnlessInTransaction();
-      else this.#endWhenQuiet();
+      if (nowMs - this.#changedAtMs >= WITHOUT_CHANGE_MS) this.#releaseUnlessInTransaction();
+      else this.#releaseWhenQuiet();
     }
   }
 
-  async end(): Promise<void> {
+  async release(): Promise<void> {
     const lock = this.#lock;
     this.#lock = undefined;
     await lock?.release();
   }
 
-  #endWhenQuiet(waitMs = QUIET_MS): void {
-    this.#timer = setTimeout(() => this.#endIfQuiet(), waitMs).unref();
+  #releaseWhenQuiet(waitMs = QUIET_MS): void {
+    this.#timer = setTimeout(() => this.#releaseIfQuiet(), waitMs).unref();
   }
 
-  #endIfQuiet(): void {
+  #releaseIfQuiet(): void {
     const remainingMs = QUIET_MS - this.#parts.msSinceLocalRead();
-    if (remainingMs > 0) this.#endWhenQuiet(remainingMs);
-    else this.#endUnlessInTransaction();
+    if (remainingMs > 0) this.#releaseWhenQuiet(remainingMs);
+    else this.#releaseUnlessInTransaction();
   }
 
-  #endUnlessInTransaction(): void {
+  #releaseUnlessInTransaction(): void {
     // The leader has rolled back a transaction that is still open at this time.
     const isAbandoned = performance.now() - this.#lastStatementAtMs > WITHOUT_CHANGE_MS;
-    if (this.#parts.isInTransaction() && !isAbandoned) {
-      this.#endWhenQuiet();
-      return;
-    }
-    void this.end();
+    if (this.#parts.isInTransaction() && !isAbandoned) this.#releaseWhenQuiet();
+    else void this.release();
   }
 
-  /** Unlike `acquire`, this fails if the cluster does not respond. */
+  /** Polls, because `locks.acquire` would not fail if the cluster does not respond. */
   async #acquire(): Promise<Lock | undefined> {
     const { locks, timeoutMs } = this.#parts;
     const deadlineMs = performance.now() + timeoutMs;

@@ -1,5 +1,5 @@
-// The node that all callers share. It starts at once, but an empty database is created only for a
-// connection: programs create their tables if their file does not exist yet.
+// The node that all links share. It starts at once, but creates an empty database only for a
+// connection. With an earlier marker, a program would find its file, and skip creating its tables.
 
 import { existsSync, readdirSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
@@ -11,8 +11,9 @@ import { cannotOpen } from "../errors.ts";
 import { rejection } from "../failures.ts";
 import { contentOf } from "../file/marker.ts";
 import { databaseLost, ProgramFile } from "../file/program-file.ts";
-import type { NodeData, Target } from "../protocol.ts";
-import { FunctionProxies } from "./functions.ts";
+import type { ConnectionSettings } from "../protocol.ts";
+import type { NodeData } from "../threads.ts";
+import { FunctionProxies } from "./function-proxies.ts";
 import { loadOptions } from "./options-file.ts";
 
 export type RunningNode = {
@@ -26,14 +27,14 @@ export type RunningNode = {
 
 type Events = {
   readonly onFailure: (error: unknown) => void;
-  /** The program has copied a template to its file since the start, which must be repeated. */
+  /** The program has put a SQLite file at its path. The node must restart to import that file. */
   readonly onNewFile: () => void;
 };
 
 /** The default of `openDatabase`. An election must fit into it. */
 const MIN_TIMEOUT_MS = 30_000;
 /** The first node of a cluster finds no leader, and must not keep its program from starting. */
-const SETTLE_MS = 5000;
+const LEADER_WAIT_MS = 5000;
 
 export class SharedNode {
   /** Without peers, this resolves only when the database exists. */
@@ -41,118 +42,122 @@ export class SharedNode {
   readonly #data: NodeData;
   readonly #events: Events;
   readonly #closing = new AbortController();
-  /** By path. The callers may run in the folders of different releases. */
+  /** By path. Guests may run in the folders of different releases, and each needs a marker. */
   readonly #files = new Map<string, ProgramFile>();
   /** Resolves when this node has caught up with the database, and has written the marker. */
-  readonly #marked: Promise<void>;
+  readonly #markerWritten: Promise<void>;
   #isReady = false;
-  #isWanted = false;
+  /** True once the program has opened a connection that may create the database. */
+  #mayCreate = false;
   /** Resolves when the node next finds that no database exists, and that none is coming. */
-  #missing = Promise.withResolvers<"missing">();
+  #noDatabase = Promise.withResolvers<"noDatabase">();
 
   constructor(data: NodeData, events: Events) {
     this.#events = events;
     this.#data = data;
     this.running = this.#start();
-    // This handler runs before those of the callers. A guest so never gets a failure that the
-    // host's variables have caused, but tries its own.
+    // This handler runs before those of the links, and closes them. So a guest never gets a failure
+    // that the host's variables have caused, but tries to become the host with its own variables.
     this.running.catch(events.onFailure);
-    this.#marked = this.#markWhenReady();
-    this.#marked.catch(events.onFailure);
+    this.#markerWritten = this.#writeMarkerWhenReady();
+    this.#markerWritten.catch(events.onFailure);
   }
 
-  /** Resolves when the database exists, and the name of `target` shows that. */
-  async open(target: Target): Promise<RunningNode> {
-    this.#isWanted ||= !target.mustExist || existsSync(target.file);
+  /** Resolves when the database exists, this node has caught up, and the marker is written. */
+  async open(settings: ConnectionSettings): Promise<RunningNode> {
+    this.#mayCreate ||= !settings.mustExist || existsSync(settings.file);
     if (!this.#isReady) {
-      const state = await Promise.race([this.#untilReady(target), this.#missing.promise]);
-      if (state === "missing") throw new QuorateError<string>(cannotOpen);
+      const state = await Promise.race([this.#untilReady(settings), this.#noDatabase.promise]);
+      if (state === "noDatabase") throw new QuorateError<string>(cannotOpen);
     }
     const running = await this.running;
-    await this.#fileAt(target.file).mark(running.database);
+    await this.#fileAt(settings.file).ensureMarker(running.database);
     return running;
   }
 
-  /** Resolves when the file exists if the database does, or if the cluster cannot tell. */
-  async settle(): Promise<void> {
+  /** Resolves when the marker is written, when no database exists, or after a bounded wait. */
+  async waitForMarker(): Promise<void> {
     const giveUp = async () => {
       const { database, timeoutMs } = await this.running;
-      await delay(SETTLE_MS);
+      await delay(LEADER_WAIT_MS);
       const isCatchingUp = database.node.raft.currentStatus().leaderId !== undefined;
       if (isCatchingUp) await delay(Math.min(timeoutMs, MIN_TIMEOUT_MS));
     };
-    await Promise.race([this.#marked, this.#missing.promise, giveUp()]);
+    await Promise.race([this.#markerWritten, this.#noDatabase.promise, giveUp()]);
   }
 
   async close(): Promise<void> {
     this.#closing.abort();
-    await Promise.allSettled([this.running.then(({ database }) => database.close()), this.#marked]);
+    const closed = this.running.then(({ database }) => database.close());
+    await Promise.allSettled([closed, this.#markerWritten]);
   }
 
   async #start(): Promise<RunningNode> {
     const { file, directory, revocations } = this.#data;
-    const given = await loadOptions();
+    const userOptions = await loadOptions();
     await this.#fileAt(file).check();
     const content = contentOf(file);
-    const loss = content === "marker" ? databaseLost(this.#data) : undefined;
+    // A marker proves that a database has existed. This is the error if no node has it any more.
+    const errorIfLost = content === "marker" ? databaseLost(this.#data) : undefined;
     // A start would fill the directory with a new cluster, which could no longer join or restore.
-    if (loss !== undefined && !mayFindData(directory, given)) throw loss;
-    const functions = new FunctionProxies(given.setup);
-    const timeoutMs = given.timeoutMs ?? Math.max(MIN_TIMEOUT_MS, this.#data.timeoutMs);
+    if (errorIfLost !== undefined && !mayFindData(directory, userOptions)) throw errorIfLost;
+    const functions = new FunctionProxies(userOptions.setup);
+    const timeoutMs = userOptions.timeoutMs ?? Math.max(MIN_TIMEOUT_MS, this.#data.timeoutMs);
     const database = await openDatabase({
-      ...given,
+      ...userOptions,
       data: directory,
-      // After a loss, the seed in the option `from` would look like the database.
-      from: { plain: file, none: given.from, marker: undefined }[content],
-      creation: { loss, mayBeginEmpty: () => this.#mayBeginEmpty() },
-      state: { ...given.state, locks: locks.state },
+      // If data was lost, an import of the user's `from` would hide that loss.
+      from: { plain: file, none: userOptions.from, marker: undefined }[content],
+      creation: { loss: errorIfLost, mayBeginEmpty: () => this.#mayBeginEmpty() },
+      state: { ...userOptions.state, locks: locks.state },
       setup: functions.setup,
       // `Callbacks` finds the caller of a read in its context.
       keepsContext: true,
       signal: this.#closing.signal,
       timeoutMs,
     });
-    const { signal, driver, engine } = database;
+    const { signal, router, engine } = database;
     signal.addEventListener("abort", () => this.#events.onFailure(signal.reason));
-    const lender = new Lender({ driver, engine, revocations });
+    const lender = new Lender({ router, engine, revocations });
     const parts = { database, functions, lender, locks: locks(database) };
-    return { ...parts, hasPeers: hasPeers(given), timeoutMs };
+    return { ...parts, hasPeers: hasPeers(userOptions), timeoutMs };
   }
 
+  /** `openDatabase` polls this while no database exists, and no node has a file to import. */
   #mayBeginEmpty(): boolean {
     if (contentOf(this.#data.file) === "plain") {
-      if (this.#isWanted) this.#events.onNewFile();
+      if (this.#mayCreate) this.#events.onNewFile();
       return false;
     }
-    if (this.#isWanted) return true;
-    this.#missing.resolve("missing");
-    this.#missing = Promise.withResolvers();
+    if (this.#mayCreate) return true;
+    this.#noDatabase.resolve("noDatabase");
+    this.#noDatabase = Promise.withResolvers();
     return false;
   }
 
-  async #markWhenReady(): Promise<void> {
+  async #writeMarkerWhenReady(): Promise<void> {
     const { database } = await this.running;
     await database.ready();
-    await this.#fileAt(this.#data.file).mark(database);
+    await this.#fileAt(this.#data.file).ensureMarker(database);
     this.#isReady = true;
   }
 
-  async #untilReady(target: Target): Promise<void> {
+  async #untilReady(settings: ConnectionSettings): Promise<void> {
     const { database, timeoutMs } = await this.running;
     try {
-      await database.ready({ timeoutMs: Math.max(timeoutMs, target.timeoutMs) });
+      await database.ready({ timeoutMs: Math.max(timeoutMs, settings.timeoutMs) });
     } catch (error) {
       const { monitor, summary } = database.engine;
       if (summary.catalog.isCreated || monitor.notCreated === undefined) throw error;
       const { code, detail, hint = "" } = monitor.notCreated;
       throw rejection(code, detail, hint);
     }
-    await this.#marked;
+    await this.#markerWritten;
   }
 
   #fileAt(file: string): ProgramFile {
-    const place = { file, directory: this.#data.directory };
-    const known = this.#files.get(file) ?? new ProgramFile(place, this.#closing.signal);
+    const paths = { file, directory: this.#data.directory };
+    const known = this.#files.get(file) ?? new ProgramFile(paths, this.#closing.signal);
     this.#files.set(file, known);
     return known;
   }

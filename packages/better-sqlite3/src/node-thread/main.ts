@@ -1,0 +1,50 @@
+// The node's thread. It has one `SharedNode`, and a `LinkServer` for each link, which in turn has
+// an `OpenConnection` for each connection. It ends with its node; the supervisor reports the cause.
+
+import { setTimeout as delay } from "node:timers/promises";
+import { parentPort, workerData } from "node:worker_threads";
+import { failureOf } from "../failures.ts";
+import type { AttachedLink } from "../link/channel.ts";
+import { print } from "../print.ts";
+import type { Failure } from "../protocol.ts";
+import { LinkServer } from "./link-server.ts";
+import { SharedNode } from "./shared-node.ts";
+
+/** How long a stop waits for calls in flight. After that, their outcome is unknown. */
+const LAST_CALLS_MS = 5000;
+
+console.warn = print;
+console.error = print;
+
+const servers = new Set<LinkServer>();
+const node = new SharedNode(workerData, {
+  onFailure: (error) => stopWith(failureOf(error)),
+  onNewFile: () => stopWith("restart"),
+});
+let isStopping = false;
+
+parentPort?.on("message", (message: AttachedLink | "stop") => {
+  if (message === "stop") void stop();
+  else if (!isStopping) serve(message);
+});
+
+function serve(link: AttachedLink): void {
+  const server = new LinkServer(link, node);
+  servers.add(server);
+  link.end.port.on("close", () => void server.close().then(() => servers.delete(server)));
+}
+
+function stopWith(cause: Failure | "restart"): void {
+  parentPort?.postMessage(cause, []);
+  void stop();
+}
+
+async function stop(): Promise<void> {
+  if (isStopping) return;
+  isStopping = true;
+  // Otherwise an open transaction would keep the write lock until the leader notices the exit.
+  const closing = Promise.all(Array.from(servers, (server) => server.close()));
+  await Promise.race([closing, delay(LAST_CALLS_MS)]);
+  await node.close();
+  process.exit();
+}
