@@ -18,20 +18,21 @@
 
 import { createRequire } from "node:module";
 import { createConstructor, type DatabaseConstructor } from "./api/constructor.ts";
-import type { Database as Connection } from "./api/database.ts";
+import type { Database as ReplicatedDatabase } from "./api/database.ts";
 import type * as options from "./api/options.ts";
 import type * as statements from "./api/statement.ts";
 import type * as transactions from "./api/transaction.ts";
 import { invalidSetting, SqliteError } from "./errors.ts";
 import { startConfiguredNode } from "./nodes.ts";
 
+// For a program that imports this package by its name. The preload does not load this file.
 startConfiguredNode();
 
 /**
  * Opens a connection, with or without `new`. The first one blocks until its node has caught up.
  * Throws a `SqliteError` if the node cannot start.
  *
- * `:memory:`, a `Buffer`, and any file beside that of `QUORATE_DATABASE` are not replicated. They
+ * `:memory:`, a `Buffer`, and any file other than that of `QUORATE_DATABASE` are not replicated. They
  * need the package better-sqlite3.
  *
  * @example
@@ -39,7 +40,7 @@ startConfiguredNode();
  * db.prepare("insert into orders (item) values (?)").run("tea");
  */
 const Database: DatabaseConstructor = createConstructor(loadOriginal);
-type Database = Connection;
+type Database = ReplicatedDatabase;
 
 function loadOriginal(): DatabaseConstructor {
   try {
@@ -58,7 +59,7 @@ function loadOriginal(): DatabaseConstructor {
 /** Programs name the types in this way, because `@types/better-sqlite3` does. */
 // oxlint-disable-next-line typescript/no-namespace
 declare namespace Database {
-  export type Database = Connection;
+  export type Database = ReplicatedDatabase;
   export type Options = options.Options;
   export type PragmaOptions = options.PragmaOptions;
   export type RegistrationOptions = options.RegistrationOptions;
@@ -77,7 +78,7 @@ declare namespace Database {
 // With the name "module.exports", `require` returns the constructor itself.
 // oxlint-disable-next-line import/no-default-export
 export { Database as default, Database as "module.exports", SqliteError };
-export type { Connection as Database };
+export type { ReplicatedDatabase as Database };
 export type * from "./api/options.ts";
 export type { ColumnDefinition, RunResult, Statement } from "./api/statement.ts";
 export type { Transaction } from "./api/transaction.ts";

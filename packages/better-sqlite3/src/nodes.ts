@@ -7,7 +7,7 @@ import { checkNotDeleted, restoreMarker } from "./file/marker.ts";
 import { realPathOf } from "./file/paths.ts";
 import { NodeHandle } from "./link/node-handle.ts";
 import type { ConnectionSettings } from "./protocol.ts";
-import { isDriverThread } from "./threads.ts";
+import { isBackgroundThread } from "./threads.ts";
 import { reportLocalFile } from "./unreplicated.ts";
 import {
   configuredDirectory,
@@ -15,7 +15,7 @@ import {
   isConfigured,
   makePathsAbsolute,
   pathsOf,
-  watchVariables,
+  rememberVariables,
 } from "./variables.ts";
 
 /** By data directory. */
@@ -37,11 +37,11 @@ export function isReplicated(filename: unknown): boolean {
 
 /** Starts the node before any connection, if a variable or the manifest names its file. */
 export function startConfiguredNode(): void {
-  if (isDriverThread || nodes.size > 0) return;
+  if (isBackgroundThread || nodes.size > 0) return;
   const file = configuredFile() ?? fileInManifest();
   if (file === undefined) return;
   makePathsAbsolute();
-  checkVariablesUnchanged = watchVariables();
+  checkVariablesUnchanged = rememberVariables();
   const paths = pathsOf(file);
   checkNotDeleted(paths);
   restoreMarker(paths);
@@ -53,7 +53,7 @@ export function startConfiguredNode(): void {
 
 /** Returns the node for a new connection. With the preload, that node has already started. */
 export function acquireNode({ file, mustExist, timeoutMs }: ConnectionSettings): NodeHandle {
-  if (isDriverThread) throw openedInDriverThread(file);
+  if (isBackgroundThread) throw openedInBackground(file);
   if (openedFile === undefined) checkVariablesUnchanged?.();
   const paths = pathsOf(file);
   checkNotDeleted(paths);
@@ -91,7 +91,7 @@ function secondFile(file: string, first: string): Error {
   );
 }
 
-function openedInDriverThread(file: string): Error {
+function openedInBackground(file: string): Error {
   return invalidSetting(
     `a module of --require, --import or QUORATE_OPTIONS_FILE opens ${file} in the node's thread`,
     "open it in that module only if isMainThread of node:worker_threads is true",

@@ -1,21 +1,22 @@
 // The preload: `node --import @quorate/better-sqlite3/register`. index.ts defines the terms.
 //
-// 1. This file runs before the program, and hooks the loading of the original. It starts no node,
-//    because `npm start` and every child process inherit `NODE_OPTIONS`, and run this file too.
+// 1. This file runs before the program, hooks the loading of the original, and restores a lost
+//    marker. It starts no node, because `npm start` and every child process run this file too.
 // 2. The program imports better-sqlite3, and gets api/constructor.ts. `startConfiguredNode` starts
 //    supervisor/main.ts, which as the host starts node-thread/main.ts. There, shared-node.ts joins
 //    the cluster, imports an existing file, and writes the marker, while the program continues.
-//    Only if the file is missing does the program wait here, in case the cluster has a database.
+//    Only if the file is missing does the program wait for the cluster, which may have a database.
 // 3. `new Database(file)` creates an api/connection.ts, which sends the request `open`. That blocks
 //    until `SharedNode.open` has a database that has caught up. Other files go to the original.
-// 4. The first query gets a loan, and runs in local-reads.ts. Writes, and all statements of guests
-//    and of transactions, run in node-thread/open-connection.ts.
+// 4. `prepare` and queries get a loan, and run in local-reads.ts. Writes, and all statements of
+//    guests and of transactions, run in node-thread/open-connection.ts. With peers, so does the
+//    first statement about the schema, which takes node-thread/migration-lock.ts.
 
 import { existsSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
 import { createConstructor } from "./api/constructor.ts";
 import { invalidSetting } from "./errors.ts";
-import { restoreMarker, watchForDeletion } from "./file/marker.ts";
+import { restoreMarker, rememberIfExists } from "./file/marker.ts";
 import { startConfiguredNode } from "./nodes.ts";
 import { checkRuntime } from "./threads.ts";
 import { watchForBypass } from "./unreplicated.ts";
@@ -37,7 +38,7 @@ wrapOriginalOnLoad((original) => {
 
 function prepareProcess(file: string): void {
   restoreMarker(pathsOf(file));
-  watchForDeletion(file);
+  rememberIfExists(file);
   watchForBypass(file);
   // If the file is missing, this process may be npm, which starts the program in another folder.
   if (existsSync(file)) makePathsAbsolute();

@@ -23,23 +23,23 @@ export type SupervisorData = {
   readonly stopped: Int32Array;
 };
 
-const DRIVER_THREAD = "quorate.driverThread";
+const BACKGROUND_THREAD = "quorate.driverThread";
 
 /**
  * True in the supervisor's and the node's threads, and in any thread that they start. All run the
  * modules of `--require`. If such a module loads the driver, threads would start without end.
  */
-export const isDriverThread: boolean = getEnvironmentData(DRIVER_THREAD) === true;
+export const isBackgroundThread: boolean = getEnvironmentData(BACKGROUND_THREAD) === true;
 
 /** Runs main.ts of a folder. */
 export function startThread(folder: "supervisor" | "node-thread", workerData: unknown): Worker {
   checkRuntime();
   const options = { eval: true, name: `quorate ${folder}`, env: SHARE_ENV, workerData } as const;
-  setEnvironmentData(DRIVER_THREAD, true);
+  setEnvironmentData(BACKGROUND_THREAD, true);
   try {
     return new Worker(scriptFor(folder), options);
   } finally {
-    setEnvironmentData(DRIVER_THREAD, isDriverThread);
+    setEnvironmentData(BACKGROUND_THREAD, isBackgroundThread);
   }
 }
 

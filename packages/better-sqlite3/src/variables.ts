@@ -52,7 +52,7 @@ export function makePathsAbsolute(): void {
  * Returns a function that throws if a variable has changed since now. With a late `dotenv`, the
  * node would have started without its peers, and each machine would keep a database of its own.
  */
-export function watchVariables(): () => void {
+export function rememberVariables(): () => void {
   const before = { ...process.env };
   const hasChanged = (name: string) =>
     name.startsWith("QUORATE_") && process.env[name] !== before[name];

@@ -167,14 +167,6 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
     // Otherwise the missing archive would be noticed only when a restore needs it.
     variable: { name: "QUORATE_ARCHIVE", rejectsEmpty: true },
   },
-  archiveIntervalMs: {
-    ...nodeOptions.archiveIntervalMs,
-    variable: { name: "QUORATE_ARCHIVE_INTERVAL_MS" },
-  },
-  archiveRetentionMs: {
-    ...nodeOptions.archiveRetentionMs,
-    variable: { name: "QUORATE_ARCHIVE_RETENTION_MS" },
-  },
   // With a worker, an adapter may be the name of its module. `startNode` checks both forms.
   storage: { check: anyObject, hint: "pass a storage, or a directory as the option data" },
   snapshots: row.group({ ...nodeOptions.snapshots.group, store: { check: anyObject } }),

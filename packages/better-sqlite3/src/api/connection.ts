@@ -2,7 +2,7 @@
 
 import type { Value } from "@quorate/sqlite/internal";
 import { busy, errorOf } from "../errors.ts";
-import { watchForDeletion } from "../file/marker.ts";
+import { rememberIfExists } from "../file/marker.ts";
 import type { NodeHandle } from "../link/node-handle.ts";
 import { RemoteSession } from "../link/remote-session.ts";
 import type { LocalCaller } from "../local-reads.ts";
@@ -39,7 +39,7 @@ export class Connection {
       releaseNode(this.#node);
       throw errorOf(failure);
     }
-    watchForDeletion(settings.file);
+    rememberIfExists(settings.file);
   }
 
   get isInTransaction(): boolean {

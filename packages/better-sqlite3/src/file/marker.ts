@@ -52,7 +52,7 @@ export function restoreMarker(paths: DatabasePaths): void {
 
 const seenFiles = new Set<string>();
 
-export function watchForDeletion(file: string): void {
+export function rememberIfExists(file: string): void {
   if (existsSync(file)) seenFiles.add(file);
 }
 
@@ -61,7 +61,7 @@ export function watchForDeletion(file: string): void {
  * would add its first rows to the old ones.
  */
 export function checkNotDeleted({ file, directory }: DatabasePaths): void {
-  watchForDeletion(file);
+  rememberIfExists(file);
   if (seenFiles.has(file) && !existsSync(file) && existsSync(manifestPathIn(directory))) {
     throw unsupported(
       `${file} was deleted, but it was only the marker of a database that still has its rows`,

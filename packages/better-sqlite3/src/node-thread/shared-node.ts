@@ -1,5 +1,5 @@
 // The node that all links share. It starts at once, but creates an empty database only for a
-// connection. With an earlier marker, a program would find its file, and skip creating its tables.
+// connection. Otherwise a new program would find the marker, and skip creating its tables.
 
 import { existsSync, readdirSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
@@ -108,7 +108,7 @@ export class SharedNode {
       data: directory,
       // If data was lost, an import of the user's `from` would hide that loss.
       from: { plain: file, none: userOptions.from, marker: undefined }[content],
-      creation: { loss: errorIfLost, mayBeginEmpty: () => this.#mayBeginEmpty() },
+      creation: { loss: errorIfLost, mayBeginEmpty: () => this.#onNoDatabase() },
       state: { ...userOptions.state, locks: locks.state },
       setup: functions.setup,
       // `Callbacks` finds the caller of a read in its context.
@@ -123,8 +123,8 @@ export class SharedNode {
     return { ...parts, hasPeers: hasPeers(userOptions), timeoutMs };
   }
 
-  /** `openDatabase` polls this while no database exists, and no node has a file to import. */
-  #mayBeginEmpty(): boolean {
+  /** Polled while no node has a database or a file. Returns true to create an empty database. */
+  #onNoDatabase(): boolean {
     if (contentOf(this.#data.file) === "plain") {
       if (this.#mayCreate) this.#events.onNewFile();
       return false;

@@ -3,10 +3,20 @@
 
 import { type AnyNodeOptions, sharedOptions } from "@quorate/raft/internal";
 
-const ofAdapters = ["listen", "transport", "storage", "snapshots", "archive"] as const;
-const withFunctions = ["onEvent", "logger", "monitor", "clock", "wallClock", "random"] as const;
 /** This package prepares these options itself, because a worker cannot receive a copy of them. */
-const prepared = [...ofAdapters, ...withFunctions];
+const prepared = [
+  "listen",
+  "transport",
+  "storage",
+  "snapshots",
+  "archive",
+  "onEvent",
+  "logger",
+  "monitor",
+  "clock",
+  "wallClock",
+  "random",
+] as const;
 
 type PlainName = Exclude<keyof typeof sharedOptions, (typeof prepared)[number]>;
 export type PlainOptions = Pick<AnyNodeOptions, PlainName>;

@@ -8,8 +8,8 @@
 //    leader: upload/progress.ts.
 // 4. A leader uploads nothing if the archive has other entries under its cluster id, as after a
 //    start on old disks: format/diverged-histories.ts.
-// 5. A restore creates a cluster with a new id, which replaces the old cluster. If both go on
-//    writing, the archive has a *fork*, and a person must choose: format/lineage.ts.
+// 5. A restore creates a cluster with a new id, which replaces the old cluster. If the old one
+//    writes again, or is replaced twice, the archive has a *fork*: format/lineage.ts.
 // 6. A node without data bootstraps no cluster while the archive has one: start-check.ts.
 // 7. An object is deleted only if a later snapshot is intact: upload/retention.ts.
 // 8. A restore reaches the requested point, or fails and lists the others: restore/read-archive.ts.

@@ -16,7 +16,7 @@ const MIN_COMMAND_BYTES = 1024;
 /** Throws `QUORATE_OPTIONS_INVALID` if the messages are too small, or the codec fails. */
 export function capacityOf(
   transport: Transport,
-  maxCommandBytes = defaultLimits.maxCommandBytes,
+  maxCommandBytes: number = defaultLimits.maxCommandBytes,
 ): Capacity {
   // A low limit for commands must not shrink snapshot chunks, batches and configurations.
   const wantedBytes = Math.max(maxCommandBytes, defaultLimits.maxCommandBytes);

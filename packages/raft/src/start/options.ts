@@ -268,11 +268,13 @@ export const sharedOptions: OptionTable<
     ...row.wholeNumber({ from: 100 }),
     argument: "ms",
     description: "time between two uploads to the archive; 1000 unless it is set",
+    variable: { name: "QUORATE_ARCHIVE_INTERVAL_MS" },
   },
   archiveRetentionMs: {
     ...row.wholeNumber({ from: 1000 }),
     argument: "ms",
     description: "for how long the archive can restore a moment; 7 days unless it is set",
+    variable: { name: "QUORATE_ARCHIVE_RETENTION_MS" },
   },
   restoreIfEmpty: {
     ...row.flag,

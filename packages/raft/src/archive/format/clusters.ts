@@ -11,7 +11,7 @@ export type Cluster = {
   /** Where the cluster was restored from. Undefined if it began empty. */
   readonly descent: Descent | undefined;
   /** Equals `descent`. If the parent was deleted, it names the nearest ancestor that is left. */
-  readonly link: Descent | undefined;
+  readonly ancestry: Descent | undefined;
   /** Ascending by index. */
   readonly snapshots: readonly Listed[];
   /** The segment ranges from the latest snapshot on: see segment-ranges.ts. */
@@ -22,7 +22,7 @@ export type Cluster = {
   readonly endIndex: number;
 };
 
-type Unlinked = Omit<Cluster, "link">;
+type ListedCluster = Omit<Cluster, "ancestry">;
 
 /** Yields the id of each cluster that has an object. */
 export async function* clusterIdsIn(archive: Archive): AsyncIterable<string> {
@@ -45,38 +45,38 @@ export async function clustersIn(archive: Archive): Promise<readonly Cluster[]> 
   for await (const folder of foldersIn(archive)) folders.push(folder);
   // List descents last. They are uploaded first, so none is missing for the folders above.
   const descents = await descentsIn(archive);
-  const clusters: Unlinked[] = [];
+  const clusters: ListedCluster[] = [];
   // A server that lists by time instead of by key can hide a successor from `foldersIn`.
   for (const clusterId of new Set([...folders, ...descents.keys()])) {
     const cluster = await readCluster(archive, clusterId, descents.get(clusterId));
     if (cluster !== undefined) clusters.push(cluster);
   }
   clusters.sort((one, other) => one.last.lastMs - other.last.lastMs);
-  return clusters.map((cluster) => withLink(cluster, clusters, descents));
+  return clusters.map((cluster) => withAncestry(cluster, clusters, descents));
 }
 
 /** An operator ends a fork by removing a cluster. That must not split the rest of its lineage. */
-function withLink(
-  cluster: Unlinked,
-  all: readonly Unlinked[],
+function withAncestry(
+  cluster: ListedCluster,
+  all: readonly ListedCluster[],
   descents: ReadonlyMap<string, Descent>,
 ): Cluster {
   const unused = new Map(descents);
-  let link = cluster.descent;
-  while (link !== undefined) {
-    const { parentId } = link;
+  let ancestry = cluster.descent;
+  while (ancestry !== undefined) {
+    const { parentId } = ancestry;
     if (all.some(({ clusterId }) => clusterId === parentId)) break;
-    link = unused.get(parentId);
+    ancestry = unused.get(parentId);
     unused.delete(parentId);
   }
-  return { ...cluster, link };
+  return { ...cluster, ancestry };
 }
 
 async function readCluster(
   archive: Archive,
   clusterId: string,
   descent: Descent | undefined,
-): Promise<Unlinked | undefined> {
+): Promise<ListedCluster | undefined> {
   const snapshots = await listFolder(archive, { clusterId, folder: "snapshots", index: 0 });
   const tail: Listed[] = [];
   for await (const segment of segmentsFrom(archive, clusterId, snapshots.at(-1)?.index ?? 0)) {

@@ -1,5 +1,5 @@
-// A *descent* records which cluster a restored cluster replaces, and up to which index. Its key has
-// all fields, so one listing shows the whole lineage.
+// A *descent* records which cluster a restored cluster replaces, and where that one ended. Its
+// key has all fields, so one listing shows the whole lineage.
 //
 //   descents/<cluster id>-<parent id>-<parent's end>-<source id>-<index>-<restored at ms>
 

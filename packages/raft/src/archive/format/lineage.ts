@@ -7,6 +7,7 @@
 // 2. There are several heads. Example: both B and C were restored from A.
 //
 // Leaders report a fork and keep uploading. A restore fails until a person chooses a cluster.
+// The archive stops no node. Only clusters that reach each other do that: members/suspension/.
 
 import type { Cluster } from "./clusters.ts";
 
@@ -23,25 +24,25 @@ export function findCluster(
 /** Returns a cluster and its ancestors, oldest first. */
 export function lineageOf(head: Cluster, clusters: readonly Cluster[]): readonly Cluster[] {
   const others = clusters.filter((cluster) => cluster !== head);
-  const parent = findCluster(others, head.link?.parentId);
+  const parent = findCluster(others, head.ancestry?.parentId);
   return parent === undefined ? [head] : [...lineageOf(parent, others), head];
 }
 
 /** Returns the clusters that have no successor. */
 export function headsOf(clusters: readonly Cluster[]): readonly Cluster[] {
-  const parentIds = new Set(clusters.map(({ link }) => link?.parentId));
+  const parentIds = new Set(clusters.map(({ ancestry }) => ancestry?.parentId));
   return clusters.filter(({ clusterId }) => !parentIds.has(clusterId));
 }
 
 export function forksOf(clusters: readonly Cluster[]): readonly Fork[] {
   const forks: Fork[] = [];
-  for (const { clusterId, link } of clusters) {
-    const parent = findCluster(clusters, link?.parentId);
-    if (link === undefined || parent === undefined) continue;
-    if (parent.endIndex <= link.parentEndIndex) continue;
+  for (const { clusterId, ancestry } of clusters) {
+    const parent = findCluster(clusters, ancestry?.parentId);
+    if (ancestry === undefined || parent === undefined) continue;
+    if (parent.endIndex <= ancestry.parentEndIndex) continue;
     const problem =
       `cluster ${parent.clusterId} reaches index ${parent.endIndex}, ` +
-      `but cluster ${clusterId} has replaced it at index ${link.parentEndIndex}`;
+      `but cluster ${clusterId} has replaced it at index ${ancestry.parentEndIndex}`;
     forks.push({ clusterId, problem });
   }
   const [firstId, ...otherIds] = headsOf(clusters).map(({ clusterId }) => clusterId);

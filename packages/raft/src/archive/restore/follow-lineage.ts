@@ -27,18 +27,18 @@ export async function placeOfIndex(
 
 /** A time belongs to the cluster that ran then, even if a later restore has undone its writes. */
 export async function placeOfTime(lineage: Scope, cluster: Cluster, atMs: number): Promise<Place> {
-  const { descent, link } = cluster;
+  const { descent, ancestry } = cluster;
   const parent = ancestorsOf(lineage, cluster).at(-1);
-  if (parent !== undefined && link !== undefined) {
+  if (parent !== undefined && ancestry !== undefined) {
     if (atMs < (await firstTimeOf(lineage, cluster))) {
       // Between the loss of the parent and its restore, no write was possible.
-      const isInOutage = parent.last.lastMs < atMs && atMs <= link.restoredAtMs;
-      const isAtEnd = isInOutage && parent.endIndex === link.parentEndIndex;
+      const isInOutage = parent.last.lastMs < atMs && atMs <= ancestry.restoredAtMs;
+      const isAtEnd = isInOutage && parent.endIndex === ancestry.parentEndIndex;
       return isAtEnd
         ? placeOfIndex(lineage, parent, parent.endIndex)
         : placeOfTime(lineage, parent, atMs);
     }
-    if (atMs < link.restoredAtMs - TOLERATED_SLACK_MS) {
+    if (atMs < ancestry.restoredAtMs - TOLERATED_SLACK_MS) {
       const problem = `a clock was wrong, so ${formatTime(atMs)} may be before or after a restore`;
       throw notRestorable("ambiguousTime", problem, await choicesIn(lineage));
     }

@@ -33,7 +33,7 @@ const atSchema = schema.is(
  * and the entries are downloaded and verified while that function reads them.
  *
  * After earlier restores, it begins at the latest cluster, and follows its ancestors back to `at`.
- * If that lineage has a fork, `clusterId` must name the cluster at which to begin.
+ * If the archive has a fork, `clusterId` must name the cluster at which to begin.
  *
  * Both functions reject with `QUORATE_NOT_RESTORABLE`, whose `details.choices` lists the periods
  * that can be restored instead, or with `QUORATE_ARCHIVE_FAILED`.

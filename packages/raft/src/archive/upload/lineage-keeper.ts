@@ -63,7 +63,7 @@ export class LineageKeeper {
     return false;
   }
 
-  /** Rejects while there is a fork or a successor. `endIndex` is 0 before the first upload. */
+  /** Rejects while there is a fork or a successor. That is only reported, and uploads go on. */
   async runIfDue(endIndex: number): Promise<void> {
     const { loop, snapshotIntervalMs, segmentPlan } = this.#parts;
     const isNeeded = endIndex > 0 && endIndex !== this.#aloneAtIndex;
@@ -95,7 +95,7 @@ export class LineageKeeper {
     const { source, retentionMs } = this.#parts;
     const kept = own.snapshots.findLast(({ index }) => index > (own.descent?.index ?? 0));
     if (kept === undefined || source.elapsedMs < retentionMs) return;
-    // The oldest go first, because a lineage with a missing middle would look like a fork.
+    // The oldest go first, because a cluster's descent goes with it, and links it to older ones.
     for (const ancestor of lineageOf(own, clusters).slice(0, -1)) {
       await this.#retention.deleteAncestor(ancestor, kept);
     }

@@ -58,8 +58,8 @@ export class Reports {
   }
 
   onLag(lagMs: number, { reached, leaderWithoutArchive }: Progress): void {
-    const chosenLagMs = Math.max(0, reached.intervalMs - DEFAULT_INTERVAL_MS);
-    if (lagMs <= TOLERATED_LAG_MS + chosenLagMs) {
+    const extraIntervalMs = Math.max(0, reached.intervalMs - DEFAULT_INTERVAL_MS);
+    if (lagMs <= TOLERATED_LAG_MS + extraIntervalMs) {
       this.end("lag");
       return;
     }

@@ -139,7 +139,7 @@ export class Uploader {
     const { commitIndex } = source;
     let endIndex = this.#endIndex;
     if (endIndex === undefined || this.#upkeep.needsSurvey) endIndex = await this.#findEnd();
-    if (endIndex >= commitIndex || (await this.#isIdleAfter(endIndex))) return;
+    if (endIndex >= commitIndex || (await this.#canDeferAfter(endIndex))) return;
     if (!this.#leading.signal.aborted && !segmentPlan.isDue({ endIndex, nowMs })) return;
     segmentPlan.onUploadBegins();
     while (endIndex < commitIndex) {
@@ -179,7 +179,7 @@ export class Uploader {
   }
 
   /** Returns true if all entries after `endIndex` can wait for a later write. */
-  async #isIdleAfter(endIndex: number): Promise<boolean> {
+  async #canDeferAfter(endIndex: number): Promise<boolean> {
     const { source } = this;
     if (endIndex + 1 < source.firstIndex || endIndex < this.#snapshotIndex) return false;
     if (this.#dueIndex > endIndex) return false;
