@@ -146,6 +146,15 @@ test("a timeout, an abort and a close give unknown", async () => {
   ]);
 });
 
+test("the leader waits for a commit only as long as the caller does", async () => {
+  mustHold = ({ type }) => type === "appendResponse";
+  const { term } = leader.currentStatus();
+  const request = encodeBundle({ term, commands: [{ timeoutMs: 10, data: word("a") }] });
+  const response = follower.peerCalls.call(leaderId, request, { timeoutMs: 100 });
+  const text = new TextDecoder().decode(await cluster.clock.settle(response));
+  expect(text).toContain("was not committed in time");
+});
+
 test("a follower without a leader rejects the proposal without effect", async () => {
   cluster.isolate(followerId);
   await cluster.clock.run(2000);
@@ -169,7 +178,8 @@ test("the leader rejects the proposals beyond its limit without effect", async (
     Array.from({ length: 5001 }, () => node.propose(word("a"), forward)),
   );
   const ends = await cluster.clock.settle(Promise.allSettled(calls));
-  const busy = { reason: { code: "QUORATE_BUSY", outcome: "none" } };
+  const message = "too many forwarded proposals at the leader are waiting";
+  const busy = { reason: { code: "QUORATE_BUSY", outcome: "none", message } };
   expect(ends.filter(({ status }) => status === "rejected")).toMatchObject([busy, busy]);
   const next = await cluster.clock.settle(follower.propose(word("b"), forward));
   expect(next.result).toBe(10_001);
