@@ -1,4 +1,4 @@
-// `pnpm mutants`: mutates the core and the layer of effects, and fails unless every mutant is
+// `pnpm mutants`: mutates the sources that targets.ts lists, and fails unless every mutant is
 // caught by a test or listed as equivalent.
 
 import { globSync, readFileSync } from "node:fs";
@@ -49,9 +49,10 @@ for (const [name, target] of Object.entries(targets)) {
 type Source = { readonly name: string; readonly path: string; readonly target: Target };
 
 function sourcesOf(targetName: string, target: Target): readonly Source[] {
-  return globSync("**/*.ts", { cwd: target.folder, exclude: target.omittedFiles ?? [] })
+  const { folder, files = "**/*.ts", omittedFiles = [] } = target;
+  return globSync(files, { cwd: folder, exclude: omittedFiles })
     .toSorted()
-    .map((file) => ({ name: join(targetName, file), path: join(target.folder, file), target }));
+    .map((file) => ({ name: join(targetName, file), path: join(folder, file), target }));
 }
 
 function report({ name, path }: Source, mutants: readonly MutantResult[]): Account {

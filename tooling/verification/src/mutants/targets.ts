@@ -4,6 +4,8 @@
 export type Target = {
   /** The folder with the sources. */
   readonly folder: string;
+  /** A pattern that selects files of that folder. By default, all are mutated. */
+  readonly files?: string;
   /** The files of that folder that only tests with threads or servers cover. */
   readonly omittedFiles?: string[];
   readonly tests: readonly string[];
@@ -44,5 +46,15 @@ export const targets: Readonly<Record<string, Target>> = {
       "a copy in parts is the table of one moment",
       "an open watch does not keep a node in memory",
     ],
+  },
+  forwarding: {
+    folder: "packages/raft/src/calls",
+    files: "{forwarded-proposals,bundle-server,sent-commands}.ts",
+    tests: [
+      "packages/raft/test/{calls,combined}/forward*.test.ts",
+      "packages/raft/test/driver/{forwarded-proposals,results,removed-node}.test.ts",
+    ],
+    omittedTests: [],
+    omittedTitles: [],
   },
 };
