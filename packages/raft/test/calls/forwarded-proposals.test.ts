@@ -59,6 +59,7 @@ describe("a follower rejects", () => {
     const data = new Uint8Array(sizeBytes);
     add(data).reject(new Error("aborted"));
     send(data);
+    expect(forwarded.size).toBe(1);
     for (let added = 1; added < count; added += 1) add(data);
     expect(forwarded.size).toBe(count);
     await expect(add(data).promise).rejects.toThrow("too many forwarded proposals");
