@@ -56,7 +56,7 @@ groups:
           description: quorate status shows its last error.
 
       - alert: QuorateNotBootstrapped
-        expr: quorate_condition{code="QUORATE_NOT_BOOTSTRAPPED"} == 1
+        expr: max without (reason) (quorate_condition{code="QUORATE_NOT_BOOTSTRAPPED"}) == 1
         for: 1m
         labels: { severity: critical }
         annotations:

@@ -38,7 +38,7 @@ function hintOf(error: QuorateError): string {
   }
   const { option } = details;
   // The driver sets `from` itself, to the program's file.
-  if (option === undefined || option === "from") return hint;
+  if (option === undefined || option === "from" || "variable" in details) return hint;
   if (option === "listen") return `${hint} (for listen, set QUORATE_LISTEN)`;
   return `${hint} (options without a variable are in the module that QUORATE_OPTIONS_FILE names)`;
 }

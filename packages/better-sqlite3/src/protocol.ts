@@ -14,6 +14,7 @@ export const PROTOCOL_VERSION = 4;
 
 /** The arguments of the constructor, and the settings of the process that has called it. */
 export type ConnectionSettings = {
+  /** Keep it at `settings.protocolVersion` of `open`, where every other release looks for it. */
   readonly protocolVersion: number;
   readonly file: string;
   readonly isReadonly: boolean;

@@ -8,7 +8,7 @@
 // - An *announcement* reports a node's cluster id, generation and address to a peer. A *reply* is
 //   an announcement that responds to one. A *contact* is a process with its latest announcement.
 // - A *stamp* is a number on every other message, which identifies its sender's generation.
-// - A *fork* is two clusters, or two copies of one store, that could serve the same callers.
+// - A *split brain* is two clusters, or two copies of a store, that could serve the same callers.
 // - A *review* (`#review` below) does the work that is not about a single message. It follows each
 //   relevant event, and each deadline.
 //
@@ -24,7 +24,7 @@
 // 5. A node stops if a peer has seen a generation that its store lacks (identity/store-history.ts),
 //    or if a leader would delete its committed entries (identity/lost-writes.ts).
 // 6. A new run of a peer may be a copy, so it counts only once it replies (identity/run-claims.ts).
-// 7. A node that may be on the wrong side of a fork rejects writes (suspension/suspension.ts).
+// 7. A node that may be part of a split brain rejects writes (suspension/suspension.ts).
 // 8. With the option `voters`, the leader adds, promotes and removes members (changes/policy.ts).
 // 9. A leaving node transfers its leadership. With `voters`, it also waits until the cluster no
 //    longer needs its vote (changes/departure.ts).
@@ -76,7 +76,7 @@ export type Admitted = RaftMessage | PeerCallRequest | PeerCallResponse;
 
 /** The time between two reviews while something can change without an event. */
 const POLL_MS = 250;
-const FORK_CODES = ["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"];
+const SPLIT_BRAIN_CODES = ["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"];
 
 /** The driver calls `takeAdmitted`, `tick` and `perform` in each turn. */
 export class Members {
@@ -443,8 +443,8 @@ export class Members {
   }
 
   #discoveryMode(): DiscoveryMode {
-    const mayBeForked = this.conditions.some(({ code }) => FORK_CODES.includes(code));
-    if (this.#leaderlessSinceMs !== undefined || mayBeForked) return "searching";
+    const mayBeSplit = this.conditions.some(({ code }) => SPLIT_BRAIN_CODES.includes(code));
+    if (this.#leaderlessSinceMs !== undefined || mayBeSplit) return "searching";
     return this.#loop.raft.isLeader && this.#identity.mayBootstrapThroughDns
       ? "preventingBootstrap"
       : "idle";

@@ -299,7 +299,7 @@ const raftNodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknow
   isIdleEntry: { check: callback, isInternal: true },
   restoreCommands: { check: callback, isInternal: true },
   measuresProposals: { ...row.flag, isInternal: true },
-  forwardsChanges: { ...row.flag, isInternal: true },
+  forwardsChanges: row.flag,
 };
 
 const noStore = is("absent, because a durable state machine has its own", () => false);

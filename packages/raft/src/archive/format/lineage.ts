@@ -7,7 +7,6 @@
 // 2. There are several heads. Example: both B and C were restored from A.
 //
 // Leaders report a fork and keep uploading. A restore fails until a person chooses a cluster.
-// The archive stops no node. Only clusters that reach each other do that: members/suspension/.
 
 import type { Cluster } from "./clusters.ts";
 

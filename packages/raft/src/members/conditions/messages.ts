@@ -85,7 +85,7 @@ export function copies(
 }
 
 /** The condition of a node that is suspended because of other clusters. */
-export function forked(id: NodeId, rivals: readonly Contact[]): Condition {
+export function splitBrain(id: NodeId, rivals: readonly Contact[]): Condition {
   const others = rivals.map(clusterOf).toSorted().join("; ");
   return {
     code: "QUORATE_CLUSTER_MISMATCH",

@@ -65,7 +65,7 @@ const intervalsMs: Readonly<Record<DiscoveryMode, number>> = {
    * responses omit this cluster, the leader must reach them before those responses count as stable.
    */
   preventingBootstrap: 2000,
-  /** The node has a leader. New nodes announce themselves, so a round only looks for a fork. */
+  /** The node has a leader. New nodes announce themselves, so it only looks for a split brain. */
   idle: 30_000,
 };
 

@@ -1,9 +1,9 @@
-// Suspends a node during a *fork*: while a copy of its store (copies.ts) or another cluster
+// Suspends a node in a split brain: while a copy of its store (copies.ts) or another cluster
 // (rivals.ts) could accept writes that this node never receives. A node whose files are lost
 // (loop/lost-files.ts) is suspended too, unless it leads as the only voter.
 //
 // A suspended node neither leads nor follows. So it rejects all writes, its locks expire, and its
-// readiness probe fails. Its data does not change, and it continues when the fork has ended.
+// readiness probe fails. Its data does not change, and it continues when the cause has ended.
 
 import type { QuorateError } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
@@ -11,7 +11,7 @@ import { votersOf } from "@quorate/core/internal";
 import type { Condition } from "../../api.ts";
 import { copyOfMember } from "../../errors.ts";
 import type { Contact, Contacts } from "../announcements/contacts.ts";
-import { copies, forked } from "../conditions/messages.ts";
+import { copies, splitBrain } from "../conditions/messages.ts";
 import type { MetadataStore } from "../identity/metadata.ts";
 import { Copies, type CopiesDependencies } from "./copies.ts";
 import { rivalsOf } from "./rivals.ts";
@@ -21,7 +21,7 @@ type Dependencies = CopiesDependencies & {
   readonly metadataStore: MetadataStore;
 };
 
-/** The longest time that a node with data is suspended at its start to look for a fork. */
+/** The longest time that a node with data is suspended at its start to look for a split brain. */
 const START_WAIT_MS = 2000;
 /** A longer interval is a pause of this process, in which no reply can arrive. */
 const MAX_REVIEW_INTERVAL_MS = 300;
@@ -62,7 +62,7 @@ export class Suspension {
   get conditions(): readonly Condition[] {
     const { id } = this.#dependencies.loop.raft.options;
     const { addresses } = this.#copies;
-    const conditions = this.#rivals.length > 0 ? [forked(id, this.#rivals)] : [];
+    const conditions = this.#rivals.length > 0 ? [splitBrain(id, this.#rivals)] : [];
     if (addresses.length > 0) {
       conditions.push(copies({ id, isSuspended: this.#isMuted }, addresses));
     }
