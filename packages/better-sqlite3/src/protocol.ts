@@ -10,12 +10,21 @@ import type {
 } from "@quorate/sqlite/internal";
 
 /** Increment it with every change of a message: a guest and its host may be different releases. */
-export const PROTOCOL_VERSION = 4;
+export const PROTOCOL_VERSION = 5;
 
-/** The arguments of the constructor, and the settings of the process that has called it. */
-export type ConnectionSettings = {
+/** The values of those variables that decide where writes are copied to, as far as they are set. */
+export type ReplicationVariables = Readonly<Record<string, string>>;
+
+export type ProcessSettings = {
   /** Keep it at `settings.protocolVersion` of `open`, where every other release looks for it. */
   readonly protocolVersion: number;
+  readonly replicationVariables: ReplicationVariables;
+  /** `QUORATE_STANDBY`. If it is not set, that of the host applies. */
+  readonly usesStandby: boolean | undefined;
+};
+
+/** The arguments of the constructor, and the settings of the process that has called it. */
+export type ConnectionSettings = ProcessSettings & {
   readonly file: string;
   readonly isReadonly: boolean;
   readonly mustExist: boolean;
@@ -23,9 +32,6 @@ export type ConnectionSettings = {
   readonly beginsImmediate: boolean;
   /** Undefined for the level of the node. */
   readonly consistency: SqlConsistency | undefined;
-  readonly replicationVariables: readonly string[];
-  /** The value of `QUORATE_LISTEN`, which tells the nodes of one machine apart. */
-  readonly listen: string | undefined;
 };
 
 /** The state with which a connection continues after its node has ended. */
@@ -97,6 +103,8 @@ export type Request =
       readonly saved: SavedConnection | undefined;
     }
   | { readonly type: "backup"; readonly path: string }
+  /** The response is "active", or "alone" for a node without peers. */
+  | { readonly type: "waitUntilActive"; readonly settings: ProcessSettings }
   /** See `SharedNode.waitForMarker`. */
   | { readonly type: "waitForMarker" };
 

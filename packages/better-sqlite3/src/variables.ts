@@ -3,6 +3,7 @@
 import { resolve } from "node:path";
 import { invalidSetting } from "./errors.ts";
 import { type DatabasePaths, defaultDirectoryOf, realPathOf } from "./file/paths.ts";
+import { type ProcessSettings, PROTOCOL_VERSION, type ReplicationVariables } from "./protocol.ts";
 
 /** A relative path in a variable keeps its meaning if the program calls `chdir`. */
 const startDirectory = process.cwd();
@@ -29,15 +30,42 @@ export function isConfigured(): boolean {
   return NODE_VARIABLES.some((name) => process.env[name] !== undefined);
 }
 
-/** Returns the names of the `REPLICATION_VARIABLES` that are set in this process. */
-export function replicationVariables(): string[] {
-  return REPLICATION_VARIABLES.filter((name) => process.env[name]);
+export function processSettings(): ProcessSettings {
+  return {
+    protocolVersion: PROTOCOL_VERSION,
+    replicationVariables: replicationVariables(),
+    usesStandby: usesStandby(),
+  };
+}
+
+/** Two spellings of one value get the same text. */
+export function replicationVariables(): ReplicationVariables {
+  const variables: Record<string, string> = {};
+  for (const name of REPLICATION_VARIABLES) {
+    const text = process.env[name]?.trim();
+    if (!text) continue;
+    if (name !== "QUORATE_ARCHIVE")
+      variables[name] = text
+        .split(/\s*,\s*/)
+        .toSorted()
+        .join();
+    else variables[name] = text.includes("://") ? text : realPathOf(resolve(startDirectory, text));
+  }
+  return variables;
+}
+
+/** Returns the name of a variable of `others` that this process lacks, or has with another value. */
+export function findDifferingVariable(others: ReplicationVariables): string | undefined {
+  const own = replicationVariables();
+  return Object.keys(others).find((name) => own[name] !== others[name]);
+}
+
+export function usesStandby(): boolean | undefined {
+  return flagIn("QUORATE_STANDBY");
 }
 
 export function beginsImmediate(): boolean {
-  const text = process.env["QUORATE_BEGIN_IMMEDIATE"] || "false";
-  if (text === "true" || text === "false") return text === "true";
-  throw invalidSetting(`the variable QUORATE_BEGIN_IMMEDIATE is ${text}`, "use true or false");
+  return flagIn("QUORATE_BEGIN_IMMEDIATE") ?? false;
 }
 
 /** A child process in another folder would otherwise begin a second database. */
@@ -65,6 +93,13 @@ export function rememberVariables(): () => void {
         "have now begun without their peers, keep the data directory of only one",
     );
   };
+}
+
+function flagIn(name: string): boolean | undefined {
+  const text = process.env[name];
+  if (!text) return undefined;
+  if (text === "true" || text === "false") return text === "true";
+  throw invalidSetting(`the variable ${name} is ${text}`, "use true or false");
 }
 
 function pathIn(name: string): string | undefined {

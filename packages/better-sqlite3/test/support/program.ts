@@ -27,6 +27,11 @@ export class Program {
     onTestFinished(() => this.kill());
   }
 
+  /** Resolves with the exit code, or with the name of the signal. */
+  get ended(): Promise<number | string | null> {
+    return this.#closed.then(() => this.#child.exitCode ?? this.#child.signalCode);
+  }
+
   get pid(): number {
     return Number(this.#child.pid);
   }

@@ -34,6 +34,7 @@ export class LeaderLink {
   unappliedIndex: number | undefined;
   readonly #timeoutMs: number;
   readonly #statementHangMs: number;
+  #fencingToken: number | undefined;
 
   constructor(node: DatabaseNode, { timeoutMs, statementHangMs }: Defaults) {
     const roomBytes = node.raft.limits.maxCommandBytes - OVERHEAD_BYTES;
@@ -61,6 +62,12 @@ export class LeaderLink {
     return request.type === "commit" ? this.node.observeWrite(sending) : sending;
   }
 
+  /** Adds `token` to all later requests. Resolves when no request with a lower one can write. */
+  async fence(token: number, options: CallOptions): Promise<void> {
+    this.#fencingToken = token;
+    await this.send({ type: "fence", ticket: undefined, payload: new Uint8Array(0) }, options);
+  }
+
   async #send(request: SqlRequest, options: SendOptions): Promise<unknown> {
     const bounds = this.boundsOf(options);
     const { ticket } = request;
@@ -70,7 +77,8 @@ export class LeaderLink {
     const holdsLock = ticket !== undefined && ticket.token !== 0;
     const limitMs = this.#limitMsOf(options);
     const traceparents = traceparentsOf(options.traceparent);
-    const call = { body: encodeRequest(request), travelsAlone, holdsLock, limitMs, traceparents };
+    const body = encodeRequest(request, this.#fencingToken);
+    const call = { body, travelsAlone, holdsLock, limitMs, traceparents };
     let result: CallResult;
     try {
       result = await this.node.callDatabase(call, { ...options, ...bounds });

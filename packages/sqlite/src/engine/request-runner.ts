@@ -7,6 +7,7 @@ import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Hooks } from "../sql/connection.ts";
 import { alreadyRolledBack, lostByOwnFault, sqlErrorOf, transactionLost } from "../sql/errors.ts";
 import type { Result } from "../sql/statement.ts";
+import { checkFence, raiseFence } from "./fence.ts";
 import { create, importPages } from "./importer.ts";
 import { ok, failed } from "./completions.ts";
 import { decodePayload, type SqlRequest, type Step, type Ticket } from "./requests.ts";
@@ -53,6 +54,7 @@ export class RequestRunner {
     const { type, ticket } = request;
     const isProvisional = type === "upload" || type === "execute" || type === "download";
     try {
+      checkFence(this.#pages, request);
       const completion =
         isProvisional && ticket !== undefined
           ? this.#runStep(request, ticket, this.lock.use(ticket, elapsedMs))
@@ -152,6 +154,9 @@ export class RequestRunner {
         return ok(importPages(this.#pages, decodePayload("import", payload)));
       case "create":
         return ok(create(this.#pages, payload));
+      case "fence":
+        raiseFence(this.#pages, request);
+        return ok(undefined);
       case "rollback":
       case "upload":
       case "execute":

@@ -1,7 +1,7 @@
 // The requests that nodes send to the engine on the leader, and their bytes.
 //
-//   request   type · [id · token · step, if the caller has or wants the write lock, or else
-//             the mark of a session's write] · payload
+//   request   type · fencing token · [id · token · step, if the caller has or wants the write lock,
+//             or else the mark of a session's write] · payload
 //
 // A request and its response must each fit a message. The holder of the lock sends a larger payload
 // in chunks with `upload`, and fetches the rest of a larger response with `download`.
@@ -21,6 +21,7 @@ import type { Statement } from "../sql/statement.ts";
  * | `rollback` |                 |             | released            |
  * | `import`   | `ImportedPages` |             | kept                |
  * | `create`   | see importer.ts |             | released            |
+ * | `fence`    |                 |             | released            |
  *
  * The first three types are provisional: they get a response at once, and are not logged.
  */
@@ -33,6 +34,7 @@ const types = [
   "rollback",
   "import",
   "create",
+  "fence",
 ] as const;
 
 export type RequestType = (typeof types)[number];
@@ -64,6 +66,8 @@ export type SqlRequest = {
   readonly ticket: Ticket | undefined;
   /** Only a `write` without a ticket can have it. */
   readonly mark?: SequenceMark | undefined;
+  /** See fence.ts. */
+  readonly fencingToken?: number | undefined;
   readonly payload: Uint8Array;
 };
 
@@ -107,8 +111,9 @@ export function ownerOfTicket(id: string): TicketOwner {
   return { nodeId: id.slice(0, space), runId: id.slice(space + 1, id.lastIndexOf("-")) };
 }
 
-export function encodeRequest({ type, ticket, mark, payload }: SqlRequest): Uint8Array {
-  writer.values(types.indexOf(type), ticket?.id);
+export function encodeRequest(request: SqlRequest, fencingToken?: number): Uint8Array {
+  const { type, ticket, mark, payload } = request;
+  writer.values(types.indexOf(type), fencingToken, ticket?.id);
   if (ticket !== undefined) writer.values(ticket.token, ticket.step, ticket.chunkBytes);
   else if (mark === undefined) writer.value(undefined);
   else writer.values(mark.id, mark.number, mark.follows);
@@ -120,9 +125,17 @@ export function encodeRequest({ type, ticket, mark, payload }: SqlRequest): Uint
 export function decodeRequest(bytes: Uint8Array): SqlRequest {
   const reader: Decoder = new Decoder(bytes);
   const type = types[reader.byte()] ?? reader.fail("an unknown request for the database");
+  const token = reader.value();
+  const fencingToken = typeof token === "number" ? token : undefined;
   const id = reader.value();
   if (typeof id !== "string") {
-    return { type, ticket: undefined, mark: readMark(reader), payload: reader.rest() };
+    return {
+      type,
+      fencingToken,
+      ticket: undefined,
+      mark: readMark(reader),
+      payload: reader.rest(),
+    };
   }
   const ticket = {
     id,
@@ -130,7 +143,7 @@ export function decodeRequest(bytes: Uint8Array): SqlRequest {
     step: reader.wholeNumber(0),
     chunkBytes: reader.wholeNumber(1),
   };
-  return { type, ticket, payload: reader.rest() };
+  return { type, fencingToken, ticket, payload: reader.rest() };
 }
 
 function readMark(reader: Decoder): SequenceMark | undefined {

@@ -13,6 +13,8 @@ export type Catalog = {
   readonly importedHash?: string;
   /** The checksum of each step of `migrate` that has run. */
   readonly steps: readonly number[];
+  /** The lowest fencing token that may write: see engine/fence.ts. */
+  readonly fence?: number;
 };
 
 /** Describes one state of the database. */

@@ -11,6 +11,8 @@ import { PAGE_BYTES } from "../pages/page.ts";
 export class DatabaseMonitor {
   /** The reason for which the cluster has no database yet. */
   notCreated: Condition | undefined;
+  /** See `DatabaseStatus`. */
+  activeNodeId: string | undefined;
   readonly #engine: SqlEngine;
   readonly #clock: Clock;
   #checkpoints = 0;
@@ -51,6 +53,7 @@ export class DatabaseMonitor {
         openMs: Math.max(0, layer.elapsedMs - lockHolder.sinceMs),
       },
       waitingWrites: layer.waitingWrites,
+      activeNodeId: this.activeNodeId,
     };
   }
 

@@ -18,4 +18,6 @@ export type DatabaseStatus = {
   readonly transaction?: { readonly nodeId: string; readonly openMs: number } | undefined;
   /** The writes that wait on this node for the write lock. Always 0 on a follower. */
   readonly waitingWrites: number;
+  /** With `QUORATE_STANDBY`: the node that runs the program, if this node knows of one. */
+  readonly activeNodeId?: string | undefined;
 };

@@ -1,0 +1,48 @@
+// Real processes with QUORATE_STANDBY. standby.test.ts has the cases in which a lock expires.
+
+import { writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { preload, Project, threeNodes } from "./support/project.ts";
+
+const ALL = "select a from t";
+const STANDBY = { QUORATE_STANDBY: "true" };
+
+test("one program runs, its commands share its lock, and a standby follows it", async () => {
+  const project = new Project("export default { timeoutMs: 120_000, onEvent() {} }");
+  writeFileSync(project.path("handler.cjs"), "process.on('SIGTERM', () => {})");
+  const withHandler = { NODE_OPTIONS: `--require ./handler.cjs ${preload.NODE_OPTIONS}` };
+  const nodes = (await threeNodes()).map((variables) => {
+    const program = project.start({ ...variables, ...STANDBY, ...withHandler });
+    return { variables, program, findsFile: program.findsFile() };
+  });
+  const nextActive = (among: typeof nodes) =>
+    Promise.any(among.map((node) => node.findsFile.then(() => node)));
+
+  const first = await nextActive(nodes);
+  expect(await first.findsFile).toBe(false);
+  await first.program.exec("create table t as select 'server' as a");
+  const command = await project.start(first.variables).exec("insert into t values ('command')");
+  const standbys = nodes.filter((node) => node !== first);
+  const exempt = project.start({ ...standbys[0]?.variables, QUORATE_STANDBY: "false" });
+  await exempt.exec("insert into t values ('exempt')");
+  await exempt.exit();
+  for (const { program } of standbys) await expect.poll(() => program.log).toContain("a standby");
+
+  await first.program.exit();
+
+  expect([await first.program.ended, await command.ended]).toEqual([0, 75]);
+  const second = await nextActive(standbys);
+  expect(await second.findsFile).toBe(true);
+  expect(await second.program.values(ALL)).toEqual(["server", "command", "exempt"]);
+  expect(await second.program.run(() => process.listenerCount("SIGTERM"))).toBeGreaterThan(0);
+  for (const { program } of standbys.filter((node) => node !== second)) {
+    process.kill(program.pid, "SIGTERM");
+    expect(await program.ended).toBe("SIGTERM");
+  }
+});
+
+test("without peers, the variable has no effect", async () => {
+  const program = new Project().start(STANDBY);
+  expect(await program.values("select 1")).toEqual([1]);
+  expect(program.log).toBe("");
+});
