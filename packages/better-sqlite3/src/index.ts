@@ -15,6 +15,7 @@
 //    the host ends, a guest becomes the host: a *takeover*.
 // 6. The program's file is imported once. A short text, the *marker*, then replaces it, so that no
 //    tool uses outdated data. The *manifest* in the data directory names that file. (file/)
+// 7. With `QUORATE_STANDBY`, the program runs on only one node. (node-thread/standby.ts)
 
 import { createRequire } from "node:module";
 import { createConstructor, type DatabaseConstructor } from "./api/constructor.ts";

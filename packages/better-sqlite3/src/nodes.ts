@@ -1,6 +1,7 @@
 // Decides which files are replicated, and when their nodes start and stop (rule 1 of index.ts).
 
 import { existsSync } from "node:fs";
+import { waitUntilActive } from "./activation.ts";
 import { cannotOpen, errorOf, invalidSetting } from "./errors.ts";
 import { readManifest } from "./file/manifest.ts";
 import { checkNotDeleted, restoreMarker } from "./file/marker.ts";
@@ -16,6 +17,7 @@ import {
   makePathsAbsolute,
   pathsOf,
   rememberVariables,
+  usesStandby,
 } from "./variables.ts";
 
 /** By data directory. */
@@ -40,6 +42,7 @@ export function startConfiguredNode(): void {
   if (isBackgroundThread || nodes.size > 0) return;
   const file = configuredFile() ?? fileInManifest();
   if (file === undefined) return;
+  const isStandby = usesStandby() === true;
   makePathsAbsolute();
   checkVariablesUnchanged = rememberVariables();
   const paths = pathsOf(file);
@@ -47,6 +50,7 @@ export function startConfiguredNode(): void {
   restoreMarker(paths);
   const node = new NodeHandle({ ...paths, timeoutMs: 0 }, { isEager: true });
   nodes.set(paths.directory, node);
+  if (isStandby) waitUntilActive(() => node.link);
   // A new machine has no marker yet, so the program would conclude that it has no database.
   if (!existsSync(file)) node.link.call({ type: "waitForMarker" });
 }

@@ -6,6 +6,7 @@
 //    supervisor/main.ts, which as the host starts node-thread/main.ts. There, shared-node.ts joins
 //    the cluster, imports an existing file, and writes the marker, while the program continues.
 //    Only if the file is missing does the program wait for the cluster, which may have a database.
+//    With `QUORATE_STANDBY`, it always waits here, until its node is active: activation.ts.
 // 3. `new Database(file)` creates an api/connection.ts, which sends the request `open`. That blocks
 //    until `SharedNode.open` has a database that has caught up. Other files go to the original.
 // 4. `prepare` and queries get a loan, and run in local-reads.ts. Writes, and all statements of
@@ -14,6 +15,7 @@
 
 import { existsSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
+import { exitWithWorkers } from "./activation.ts";
 import { createConstructor } from "./api/constructor.ts";
 import { invalidSetting } from "./errors.ts";
 import { restoreMarker, rememberIfExists } from "./file/marker.ts";
@@ -40,6 +42,7 @@ function prepareProcess(file: string): void {
   restoreMarker(pathsOf(file));
   rememberIfExists(file);
   watchForBypass(file);
+  exitWithWorkers();
   // If the file is missing, this process may be npm, which starts the program in another folder.
   if (existsSync(file)) makePathsAbsolute();
   // A child process outside of the project would not find this package by its name.

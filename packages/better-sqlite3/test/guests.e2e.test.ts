@@ -64,6 +64,17 @@ test("a process with an archive does not write through a node without one", asyn
   await expect(other.open()).rejects.toThrow("without QUORATE_ARCHIVE");
 });
 
+test("a process with a new archive does not write through a node with the old one", async () => {
+  const project = new Project();
+  const old = temporaryDirectory();
+  await project.start({ QUORATE_ARCHIVE: old }).open();
+
+  const other = project.start({ QUORATE_ARCHIVE: temporaryDirectory() });
+
+  await expect(other.open()).rejects.toThrow(/another QUORATE_ARCHIVE.*stop that process/);
+  await project.start({ QUORATE_ARCHIVE: `${old}/` }).open();
+});
+
 test("a command without the server's archive does not take over", async () => {
   const project = new Project();
   const host = await project.start({ QUORATE_ARCHIVE: temporaryDirectory() }).open();

@@ -5,8 +5,8 @@ import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { booleanOption, checkType, unsupported } from "../errors.ts";
 import { realPathOf } from "../file/paths.ts";
-import { type FunctionKind, PROTOCOL_VERSION } from "../protocol.ts";
-import { beginsImmediate, replicationVariables } from "../variables.ts";
+import type { FunctionKind } from "../protocol.ts";
+import { beginsImmediate, processSettings } from "../variables.ts";
 import { Connection } from "./connection.ts";
 import type { Callable, Definition } from "./functions.ts";
 import type {
@@ -38,15 +38,13 @@ export class Database {
     this.readonly = booleanOption(given, "readonly");
     checkPath(path, "open database");
     const settings = {
-      protocolVersion: PROTOCOL_VERSION,
+      ...processSettings(),
       file: realPathOf(path),
       isReadonly: this.readonly,
       mustExist: booleanOption(given, "fileMustExist") || this.readonly,
       timeoutMs: given.timeout ?? 0,
       beginsImmediate: beginsImmediate(),
       consistency: given.consistency,
-      replicationVariables: replicationVariables(),
-      listen: process.env["QUORATE_LISTEN"] || undefined,
     };
     this.#connection = new Connection(settings, given.verbose?.bind(this));
   }

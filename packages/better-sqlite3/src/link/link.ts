@@ -8,7 +8,15 @@ import {
   type Worker,
 } from "node:worker_threads";
 import { busy } from "../errors.ts";
-import type { Callback, Disconnect, Goodbye, Request, Response, Returned } from "../protocol.ts";
+import type {
+  Callback,
+  Disconnect,
+  Failure,
+  Goodbye,
+  Request,
+  Response,
+  Returned,
+} from "../protocol.ts";
 import { type LinkEnd, newChannel, type NewLink, receive, send } from "./channel.ts";
 
 export type OnCallback = (callback: Callback) => Returned;
@@ -18,6 +26,8 @@ export class Link {
   isInCall = false;
   /** If true, a request that has ended without a response has not run. */
   hasStoppedCleanly = false;
+  /** If it is set, no other link may replace this one, and calls fail with it after the end. */
+  finalFailure: Failure | undefined;
   readonly #end: LinkEnd;
   readonly #disconnects: MessagePort;
   #disconnect: Disconnect | undefined;
@@ -33,7 +43,15 @@ export class Link {
   /** Undefined while the link is usable. */
   get disconnect(): Disconnect | undefined {
     this.#disconnect ??= receiveMessageOnPort(this.#disconnects)?.message;
-    return this.#disconnect;
+    if (this.#disconnect === undefined || this.finalFailure === undefined) return this.#disconnect;
+    return { type: "disconnect", failure: this.finalFailure, isTakeover: false };
+  }
+
+  /** True as soon as the node begins to stop, which may be seconds before the `disconnect`. */
+  hasEnded(): boolean {
+    // Between two calls, only a `Goodbye` can arrive.
+    if (!this.isInCall && receiveMessageOnPort(this.#end.port)) this.hasStoppedCleanly = true;
+    return this.hasStoppedCleanly || this.disconnect !== undefined;
   }
 
   /** Blocks until the node has responded or ended. */

@@ -5,6 +5,7 @@
 // that it may have run.
 
 import type { SavedSession } from "@quorate/sqlite/internal";
+import { waitUntilActive } from "../activation.ts";
 import type {
   Call,
   ConnectionSettings,
@@ -43,7 +44,12 @@ export class RemoteSession {
   }
 
   open(): Result {
-    return acrossTakeovers(() => this.#openOn(this.#node.link));
+    const open = () => acrossTakeovers(() => this.#openOn(this.#node.link));
+    const result = open();
+    if (result.failure?.code !== "QUORATE_LOCK_LOST") return result;
+    // This thread has not waited yet, as in a command that lacks its server's `QUORATE_STANDBY`.
+    waitUntilActive(() => this.#node.link);
+    return open();
   }
 
   call(call: Pick<Call, "method" | "args">, onCallback: OnCallback): Result {

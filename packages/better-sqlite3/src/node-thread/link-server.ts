@@ -6,17 +6,22 @@ import {
   type Call,
   type ConnectionSettings,
   type Goodbye,
+  type ProcessSettings,
   PROTOCOL_VERSION,
   type Request,
   type Response,
   type SavedConnection,
 } from "../protocol.ts";
+import { findDifferingVariable, usesStandby } from "../variables.ts";
 import { Callbacks } from "./callbacks.ts";
 import { MigrationLock } from "./migration-lock.ts";
 import { OpenConnection } from "./open-connection.ts";
 import type { RunningNode, SharedNode } from "./shared-node.ts";
+import type { Standby } from "./standby.ts";
 
 export class LinkServer {
+  /** True if the program of this link is active, or waits to become so. */
+  needsStandbyLock = false;
   readonly #end: LinkEnd;
   readonly #isGuest: boolean;
   readonly #node: SharedNode;
@@ -25,6 +30,8 @@ export class LinkServer {
   #migrationLock: MigrationLock | undefined;
   #lastCall: Promise<void> | undefined;
   #isClosed = false;
+  /** Defined once this link has waited until its node was active. */
+  #standby: Standby | undefined;
 
   constructor({ end, isGuest }: AttachedLink, node: SharedNode) {
     this.#isGuest = isGuest;
@@ -69,6 +76,8 @@ export class LinkServer {
     switch (request.type) {
       case "waitForMarker":
         return this.#node.waitForMarker();
+      case "waitUntilActive":
+        return this.#waitUntilActive(request.settings);
       case "open":
         return this.#open(request.id, request.settings, request.saved);
       case "call":
@@ -78,15 +87,26 @@ export class LinkServer {
     }
   }
 
+  async #waitUntilActive(settings: ProcessSettings): Promise<"active" | "alone"> {
+    checkIsIntendedNode(settings);
+    if (!(await this.#node.hasPeers()) || this.#isClosed) return "alone";
+    this.needsStandbyLock = true;
+    this.#standby = await this.#node.waitUntilActive();
+    return "active";
+  }
+
   async #open(
     id: number,
     settings: ConnectionSettings,
     saved: SavedConnection | undefined,
   ): Promise<void> {
     checkIsIntendedNode(settings);
+    const mustWait = (settings.usesStandby ?? usesStandby()) && this.#standby === undefined;
+    if (mustWait && (await this.#node.hasPeers())) throw notActive();
     // A resumed connection does not wait for a majority, because its ROLLBACK must not fail.
     const node = await (saved === undefined ? this.#node.open(settings) : this.#node.running);
-    if (node.hasPeers) this.#migrationLock ??= this.#newMigrationLock(node);
+    if (this.#standby !== undefined) await this.#standby.fenced;
+    else if (node.hasPeers) this.#migrationLock ??= this.#newMigrationLock(node);
     const parts = {
       ...node,
       isGuest: this.#isGuest,
@@ -101,6 +121,7 @@ export class LinkServer {
     const connection = this.#connections.get(id);
     if (connection === undefined) throw new Error(`connection ${id} is not open`);
     if (method === "close") this.#connections.delete(id);
+    else if (this.#standby?.hasLockEnded) throw notActive();
     connection.mayHaveRun = mayHaveRun;
     return this.#callbacks.during(() => Reflect.apply(connection[method], connection, args));
   }
@@ -120,20 +141,25 @@ export class LinkServer {
   }
 }
 
-function checkIsIntendedNode(settings: ConnectionSettings): void {
-  const { protocolVersion, listen, replicationVariables } = settings;
+function notActive(): Error {
+  const message = "this program is not the active one of its cluster";
+  return rejection("QUORATE_LOCK_LOST", message, "start it again, so that it waits as a standby");
+}
+
+function checkIsIntendedNode({ protocolVersion, replicationVariables }: ProcessSettings): void {
   const host = `process ${process.pid} runs the node of this data directory`;
   if (protocolVersion !== PROTOCOL_VERSION) {
     const message = `${host} with another release of @quorate/better-sqlite3`;
     throw rejection("QUORATE_DATA_LOCKED", message, "restart that process with this release");
   }
-  // Three processes that were meant as three nodes would otherwise be one.
-  if (listen !== undefined && listen !== process.env["QUORATE_LISTEN"]) {
-    const hint = "give each node its own QUORATE_DATA, and a command the variables of its server";
-    throw rejection("QUORATE_DATA_LOCKED", `${host} with another QUORATE_LISTEN`, hint);
-  }
-  const missing = replicationVariables.find((name) => !process.env[name]);
-  if (missing !== undefined) {
-    throw rejection("QUORATE_DATA_LOCKED", `${host} without ${missing}`, "stop that process first");
-  }
+  // Otherwise writes would go to an old bucket, or three nodes of one machine would be one.
+  const name = findDifferingVariable(replicationVariables);
+  if (name === undefined) return;
+  // The value is not shown, because the URL of an archive may have a password.
+  throw rejection(
+    "QUORATE_DATA_LOCKED",
+    `${host} ${process.env[name] ? "with another" : "without"} ${name}`,
+    "to change the value, stop that process first, and all others that use this directory. " +
+      "Otherwise give each node its own QUORATE_DATA, and a command the variables of its server",
+  );
 }

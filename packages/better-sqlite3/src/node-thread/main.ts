@@ -19,7 +19,7 @@ console.error = print;
 const servers = new Set<LinkServer>();
 const node = new SharedNode(workerData, {
   onFailure: (error) => stopWith(failureOf(error)),
-  onNewFile: () => stopWith("restart"),
+  restart: () => stopWith("restart"),
 });
 let isStopping = false;
 
@@ -31,7 +31,15 @@ parentPort?.on("message", (message: AttachedLink | "stop") => {
 function serve(link: AttachedLink): void {
   const server = new LinkServer(link, node);
   servers.add(server);
-  link.end.port.on("close", () => void server.close().then(() => servers.delete(server)));
+  link.end.port.on("close", () => void onLinkClosed(server));
+}
+
+async function onLinkClosed(server: LinkServer): Promise<void> {
+  await server.close();
+  servers.delete(server);
+  // If the host is only a command, its node would stay active without a program.
+  const isLockNeeded = [...servers].some((each) => each.needsStandbyLock);
+  if (server.needsStandbyLock && !isLockNeeded) stopWith("restart");
 }
 
 function stopWith(cause: Failure | "restart"): void {

@@ -11,10 +11,12 @@ import { cannotOpen } from "../errors.ts";
 import { rejection } from "../failures.ts";
 import { contentOf } from "../file/marker.ts";
 import { databaseLost, ProgramFile } from "../file/program-file.ts";
+import { print } from "../print.ts";
 import type { ConnectionSettings } from "../protocol.ts";
 import type { NodeData } from "../threads.ts";
 import { FunctionProxies } from "./function-proxies.ts";
 import { loadOptions } from "./options-file.ts";
+import { Standby } from "./standby.ts";
 
 export type RunningNode = {
   readonly database: Database;
@@ -27,8 +29,8 @@ export type RunningNode = {
 
 type Events = {
   readonly onFailure: (error: unknown) => void;
-  /** The program has put a SQLite file at its path. The node must restart to import that file. */
-  readonly onNewFile: () => void;
+  /** The node must import a file that the program has put at its path, or is no longer active. */
+  readonly restart: () => void;
 };
 
 /** The default of `openDatabase`. An election must fit into it. */
@@ -46,6 +48,8 @@ export class SharedNode {
   readonly #files = new Map<string, ProgramFile>();
   /** Resolves when this node has caught up with the database, and has written the marker. */
   readonly #markerWritten: Promise<void>;
+  readonly #userOptions = loadOptions();
+  #standby: Standby | undefined;
   #isReady = false;
   /** True once the program has opened a connection that may create the database. */
   #mayCreate = false;
@@ -86,6 +90,22 @@ export class SharedNode {
     await Promise.race([this.#markerWritten, this.#noDatabase.promise, giveUp()]);
   }
 
+  async hasPeers(): Promise<boolean> {
+    return hasPeers(await this.#userOptions);
+  }
+
+  /** Resolves when the program may run. It then finds the marker, unless no database exists. */
+  async waitUntilActive(): Promise<Standby> {
+    const running = await this.running;
+    this.#standby ??= new Standby({ ...running, print, onLockEnded: this.#events.restart });
+    const { locked, fenced } = this.#standby;
+    const ready = Promise.all([fenced, this.#markerWritten]);
+    ready.catch(this.#events.onFailure);
+    await locked;
+    await Promise.race([ready, this.#noDatabase.promise]);
+    return this.#standby;
+  }
+
   async close(): Promise<void> {
     this.#closing.abort();
     const closed = this.running.then(({ database }) => database.close());
@@ -94,7 +114,7 @@ export class SharedNode {
 
   async #start(): Promise<RunningNode> {
     const { file, directory, revocations } = this.#data;
-    const userOptions = await loadOptions();
+    const userOptions = await this.#userOptions;
     await this.#fileAt(file).check();
     const content = contentOf(file);
     // A marker proves that a database has existed. This is the error if no node has it any more.
@@ -126,7 +146,7 @@ export class SharedNode {
   /** Polled while no node has a database or a file. Returns true to create an empty database. */
   #onNoDatabase(): boolean {
     if (contentOf(this.#data.file) === "plain") {
-      if (this.#mayCreate) this.#events.onNewFile();
+      if (this.#mayCreate) this.#events.restart();
       return false;
     }
     if (this.#mayCreate) return true;

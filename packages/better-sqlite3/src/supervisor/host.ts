@@ -110,7 +110,8 @@ function untilEnded(thread: Worker): Promise<Disconnect> {
 async function serveGuest(socket: Socket, attach: (end: LinkEnd) => void): Promise<void> {
   const [end, nodeEnd] = newChannel();
   attach(nodeEnd);
-  const heartbeat: Heartbeat = { type: "heartbeat", variables: replicationVariables() };
+  const variables = Object.keys(replicationVariables());
+  const heartbeat: Heartbeat = { type: "heartbeat", variables };
   writeMessage(socket, heartbeat);
   const timer = setInterval(() => writeMessage(socket, heartbeat), HEARTBEAT_MS);
   let callbackLimit: NodeJS.Timeout | undefined;

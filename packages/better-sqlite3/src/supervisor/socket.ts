@@ -10,7 +10,7 @@ import { deserialize, serialize } from "node:v8";
 import { withSocketPath } from "@quorate/storage-file/internal";
 import { realPathOf } from "../file/paths.ts";
 
-/** The host sends this on every socket. `variables` are its `replicationVariables`. */
+/** The host sends this on every socket. `variables` are the names of its `replicationVariables`. */
 export type Heartbeat = { readonly type: "heartbeat"; readonly variables: readonly string[] };
 
 export const HEARTBEAT_MS = 1000;

@@ -1,0 +1,27 @@
+// A process shares a node only if it would replicate its writes to the same places.
+
+import { afterEach, expect, test, vi } from "vitest";
+import { findDifferingVariable, replicationVariables, usesStandby } from "../src/variables.ts";
+
+afterEach(() => vi.unstubAllEnvs());
+
+test.each([
+  ["QUORATE_ARCHIVE", "s3://new/shop", "s3://old/shop", true],
+  ["QUORATE_ARCHIVE", "s3://new/shop", undefined, true],
+  ["QUORATE_ARCHIVE", undefined, "s3://old/shop", false],
+  ["QUORATE_ARCHIVE", "backup", "./backup/", false],
+  ["QUORATE_PEERS", "a:1,b:1", "a:1,c:1", true],
+  ["QUORATE_PEERS", "a:1,b:1", "b:1, a:1", false],
+  ["QUORATE_LISTEN", "7101", "7102", true],
+])("%s=%s beside a host with %s differs: %s", (name, ofGuest, ofHost, differs) => {
+  vi.stubEnv(name, ofGuest);
+  const variables = replicationVariables();
+  vi.stubEnv(name, ofHost);
+
+  expect(findDifferingVariable(variables)).toBe(differs ? name : undefined);
+});
+
+test("a misspelt QUORATE_STANDBY does not let the program run on every node", () => {
+  vi.stubEnv("QUORATE_STANDBY", "1");
+  expect(usesStandby).toThrow("use true or false");
+});
