@@ -46,7 +46,7 @@ export function exitWithWorkers(): void {
 
 function exitWith(link: Link): void {
   link.finalFailure = noLongerActive;
-  setInterval(() => link.hasEnded() && process.exit(), POLL_MS).unref();
+  setInterval(() => link.hasEnded() && process.exit(EXIT_CODE), POLL_MS).unref();
   // This also covers a program that ends by itself, because a statement has thrown.
   process.prependListener("exit", () => {
     if (!link.hasEnded()) return;
