@@ -12,7 +12,7 @@ import type {
 /** Increment it with every change of a message: a guest and its host may be different releases. */
 export const PROTOCOL_VERSION = 5;
 
-/** The values of those variables that decide where writes are copied to, as far as they are set. */
+/** The values of the variables that decide where writes are copied to, if they are set. */
 export type ReplicationVariables = Readonly<Record<string, string>>;
 
 export type ProcessSettings = {

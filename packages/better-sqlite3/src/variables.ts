@@ -38,23 +38,21 @@ export function processSettings(): ProcessSettings {
   };
 }
 
-/** Two spellings of one value get the same text. */
 export function replicationVariables(): ReplicationVariables {
-  const variables: Record<string, string> = {};
-  for (const name of REPLICATION_VARIABLES) {
-    const text = process.env[name]?.trim();
-    if (!text) continue;
-    if (name !== "QUORATE_ARCHIVE")
-      variables[name] = text
-        .split(/\s*,\s*/)
-        .toSorted()
-        .join();
-    else variables[name] = text.includes("://") ? text : realPathOf(resolve(startDirectory, text));
-  }
-  return variables;
+  const names = REPLICATION_VARIABLES.filter((name) => process.env[name]);
+  return Object.fromEntries(names.map((name) => [name, normalizedValueOf(name)]));
 }
 
-/** Returns the name of a variable of `others` that this process lacks, or has with another value. */
+/** Two spellings of one directory, or of one list of addresses, get the same text. */
+function normalizedValueOf(name: string): string {
+  const text = process.env[name]?.trim() ?? "";
+  if (text.includes("://")) return text;
+  if (name === "QUORATE_ARCHIVE") return realPathOf(resolve(startDirectory, text));
+  const addresses = text.split(/\s*,\s*/);
+  return addresses.toSorted().join();
+}
+
+/** Returns the name of a variable of `others` that has another value here, or none. */
 export function findDifferingVariable(others: ReplicationVariables): string | undefined {
   const own = replicationVariables();
   return Object.keys(others).find((name) => own[name] !== others[name]);

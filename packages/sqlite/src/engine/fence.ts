@@ -2,7 +2,7 @@
 // distributed locking", 2016). Such a program may be paused, or its request may be on its way.
 //
 // 1. The requests of a node that holds the lock carry the lock's *fencing token*.
-// 2. Before its first read, a new holder commits its token to the catalog, with the request `fence`.
+// 2. Before its first read, a new holder commits its token to the catalog, by the request `fence`.
 //    That request waits for the write lock, and so for an open transaction of the old holder.
 // 3. The leader rejects a request with a lower token. A request without a token is always accepted.
 //
