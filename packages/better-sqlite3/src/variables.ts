@@ -3,6 +3,7 @@
 import { resolve } from "node:path";
 import { invalidSetting } from "./errors.ts";
 import { type DatabasePaths, defaultDirectoryOf, realPathOf } from "./file/paths.ts";
+import { type ProcessSettings, PROTOCOL_VERSION, type ReplicationVariables } from "./protocol.ts";
 
 /** A relative path in a variable keeps its meaning if the program calls `chdir`. */
 const startDirectory = process.cwd();
@@ -29,15 +30,40 @@ export function isConfigured(): boolean {
   return NODE_VARIABLES.some((name) => process.env[name] !== undefined);
 }
 
-/** Returns the names of the `REPLICATION_VARIABLES` that are set in this process. */
-export function replicationVariables(): string[] {
-  return REPLICATION_VARIABLES.filter((name) => process.env[name]);
+export function processSettings(): ProcessSettings {
+  return {
+    protocolVersion: PROTOCOL_VERSION,
+    replicationVariables: replicationVariables(),
+    usesStandby: usesStandby(),
+  };
+}
+
+export function replicationVariables(): ReplicationVariables {
+  const names = REPLICATION_VARIABLES.filter((name) => process.env[name]);
+  return Object.fromEntries(names.map((name) => [name, normalizedValueOf(name)]));
+}
+
+/** Two spellings of one directory, or of one list of addresses, get the same text. */
+function normalizedValueOf(name: string): string {
+  const text = process.env[name]?.trim() ?? "";
+  if (text.includes("://")) return text;
+  if (name === "QUORATE_ARCHIVE") return realPathOf(resolve(startDirectory, text));
+  const addresses = text.split(/\s*,\s*/);
+  return addresses.toSorted().join();
+}
+
+/** Returns the name of a variable of `others` that has another value here, or none. */
+export function findDifferingVariable(others: ReplicationVariables): string | undefined {
+  const own = replicationVariables();
+  return Object.keys(others).find((name) => own[name] !== others[name]);
+}
+
+export function usesStandby(): boolean | undefined {
+  return flagIn("QUORATE_STANDBY");
 }
 
 export function beginsImmediate(): boolean {
-  const text = process.env["QUORATE_BEGIN_IMMEDIATE"] || "false";
-  if (text === "true" || text === "false") return text === "true";
-  throw invalidSetting(`the variable QUORATE_BEGIN_IMMEDIATE is ${text}`, "use true or false");
+  return flagIn("QUORATE_BEGIN_IMMEDIATE") ?? false;
 }
 
 /** A child process in another folder would otherwise begin a second database. */
@@ -65,6 +91,13 @@ export function rememberVariables(): () => void {
         "have now begun without their peers, keep the data directory of only one",
     );
   };
+}
+
+function flagIn(name: string): boolean | undefined {
+  const text = process.env[name];
+  if (!text) return undefined;
+  if (text === "true" || text === "false") return text === "true";
+  throw invalidSetting(`the variable ${name} is ${text}`, "use true or false");
 }
 
 function pathIn(name: string): string | undefined {
