@@ -78,6 +78,11 @@ export function releaseNode(node: NodeHandle): void {
   node.stop();
 }
 
+/** Blocks until the nodes have stopped. Call it only at the end of the process. */
+export function stopNodes(): void {
+  for (const node of nodes.values()) node.stop();
+}
+
 function fileInManifest(): string | undefined {
   const directory = configuredDirectory();
   const manifest = directory === undefined ? undefined : readManifest(directory);

@@ -11,6 +11,7 @@
 // 4. `prepare` and queries get a loan, and run in local-reads.ts. Writes, and all statements of
 //    guests and of transactions, run in node-thread/open-connection.ts. With peers, so does the
 //    first statement about the schema, which takes node-thread/migration-lock.ts.
+// 5. The node stops at the exit, or in signals.ts before a signal ends the program.
 
 import { existsSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
@@ -18,6 +19,7 @@ import { createConstructor } from "./api/constructor.ts";
 import { invalidSetting } from "./errors.ts";
 import { restoreMarker, rememberIfExists } from "./file/marker.ts";
 import { startConfiguredNode } from "./nodes.ts";
+import { enableSignals, listenForSignals } from "./signals.ts";
 import { checkRuntime } from "./threads.ts";
 import { watchForBypass } from "./unreplicated.ts";
 import { configuredFile, makePathsAbsolute, pathsOf } from "./variables.ts";
@@ -33,6 +35,8 @@ if (isMainThread && !isUnrelatedChild) prepareProcess(configuredFileOrThrow());
 wrapOriginalOnLoad((original) => {
   configuredFileOrThrow();
   startConfiguredNode();
+  // Even without a connection, the node may have the writes of guests or peers to upload.
+  setImmediate(listenForSignals).unref();
   return createConstructor(() => original);
 });
 
@@ -40,6 +44,7 @@ function prepareProcess(file: string): void {
   restoreMarker(pathsOf(file));
   rememberIfExists(file);
   watchForBypass(file);
+  enableSignals();
   // If the file is missing, this process may be npm, which starts the program in another folder.
   if (existsSync(file)) makePathsAbsolute();
   // A child process outside of the project would not find this package by its name.

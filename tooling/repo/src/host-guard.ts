@@ -1,7 +1,7 @@
 // Fails a process in which a library has changed its host. Load it with `node --import`.
 //
 // A library that replaces a global or handles a signal changes the behaviour of code that never
-// imported it.
+// imported it. The one exception is the preload of better-sqlite3, whose program cannot be changed.
 
 /** Reading them prints a warning unless Node was started with a file for them. */
 const unread = new Set<PropertyKey>(["localStorage", "sessionStorage"]);

@@ -6,6 +6,7 @@
 
 import { SqliteError } from "../errors.ts";
 import { isReplicated } from "../nodes.ts";
+import { connectInterruptibly } from "../signals.ts";
 import { Database as Replicated } from "./database.ts";
 import type { Options } from "./options.ts";
 
@@ -24,7 +25,9 @@ export function createConstructor(loadOriginal: () => DatabaseConstructor): Data
 
   function Database(...opening: Opening): Replicated {
     const subclass = new.target ?? Database;
-    if (isReplicated(opening[0])) return Reflect.construct(Replicated, opening, subclass);
+    if (isReplicated(opening[0])) {
+      return connectInterruptibly(() => Reflect.construct(Replicated, opening, subclass));
+    }
     original ??= loadOriginal();
     // The original may have methods that the driver lacks.
     Object.setPrototypeOf(Database.prototype, original.prototype);

@@ -68,6 +68,13 @@ export class Program {
     await Promise.allSettled([this.run(() => process.exit()), this.#closed]);
   }
 
+  /** Sends a signal. Resolves with the exit code, or with the signal that has ended the process. */
+  async stop(signal: NodeJS.Signals): Promise<unknown> {
+    this.#child.kill(signal);
+    await this.#closed;
+    return this.#child.exitCode ?? this.#child.signalCode;
+  }
+
   async kill(): Promise<void> {
     this.#child.kill("SIGKILL");
     await this.#closed;

@@ -1,0 +1,108 @@
+// With the preload, a signal ends a program as usual, but the archive first gets the last writes.
+
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { expect, test } from "vitest";
+import { writePlain } from "./support/plain-files.ts";
+import { preload, Project, threeNodes } from "./support/project.ts";
+
+/** Starts a program whose last write is not due for an upload during the test. */
+async function startWriter() {
+  const archive = temporaryDirectory();
+  const variables = { QUORATE_ARCHIVE: archive, QUORATE_ARCHIVE_INTERVAL_MS: "600000" };
+  const program = await new Project().start(variables).exec("create table t (a)");
+  await program.exec("insert into t values ('the last write')");
+  const isUploaded = () =>
+    readdirSync(archive, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .some((file) => readFileSync(join(file.parentPath, file.name)).includes("the last write"));
+  return { program, isUploaded };
+}
+
+test.for(["SIGTERM", "SIGINT", "SIGHUP"] as const)(
+  "without a handler, the program dies of %s after the upload, and runs no exit listener",
+  async (signal) => {
+    const { program, isUploaded } = await startWriter();
+    await program.run(() => void process.on("exit", () => console.error("exit")));
+
+    expect(await program.stop(signal)).toBe(signal);
+
+    expect(isUploaded()).toBe(true);
+    expect(program.log).toBe("");
+  },
+);
+
+test("a handler that was removed counts as none", async () => {
+  const { program, isUploaded } = await startWriter();
+  await program.run(() => void process.on("SIGTERM", () => {}));
+  await program.run(() => void process.removeAllListeners("SIGTERM"));
+
+  expect(await program.stop("SIGTERM")).toBe("SIGTERM");
+
+  expect(isUploaded()).toBe(true);
+});
+
+test("a handler can still write, and chooses the exit code", async () => {
+  const { program, isUploaded } = await startWriter();
+  await program.run(({ db }) => {
+    const finish = () => process.exit(db.prepare("insert into t values (1), (2)").run().changes);
+    process.prependOnceListener("SIGTERM", () => setImmediate(finish));
+  });
+
+  expect(await program.stop("SIGTERM")).toBe(2);
+
+  expect(isUploaded()).toBe(true);
+});
+
+test("a handler that raises the signal if it is alone, as signal-exit does, dies there", async () => {
+  const { program, isUploaded } = await startWriter();
+  await program.run(() => {
+    process.on("SIGTERM", function raise() {
+      if (process.listenerCount("SIGTERM") > 1) process.exit(1);
+      process.off("SIGTERM", raise);
+      process.kill(process.pid, "SIGTERM");
+      process.exit(2);
+    });
+  });
+
+  expect(await program.stop("SIGTERM")).toBe("SIGTERM");
+
+  expect(isUploaded()).toBe(true);
+});
+
+test("a script that receives a signal in its last statement dies of it", async () => {
+  const script = `
+    require("better-sqlite3")("shop.db");
+    setImmediate(() => require("node:child_process").execSync("kill " + process.pid));`;
+
+  const ended = await new Project().launch(script, preload).ended;
+
+  expect(ended).toEqual({ exitCode: undefined, output: "" });
+});
+
+test("a signal ends a first connection that waits for its cluster", async () => {
+  const [alone] = await threeNodes();
+  const project = new Project();
+  writePlain(project.file, "row");
+  // The constructor reads its options before it blocks.
+  const script = `
+    const Database = require("better-sqlite3");
+    const signal = () => void require("node:child_process").execSync("kill " + process.pid);
+    setImmediate(() => Database("shop.db", { get timeout() { return signal() ?? 0; } }));`;
+
+  const ended = await project.launch(script, { ...preload, ...alone }).ended;
+
+  expect(ended).toEqual({ exitCode: undefined, output: "" });
+});
+
+test.for([
+  ["only inherits the preload", "", preload],
+  ["imports the driver directly", `require("@quorate/better-sqlite3")("shop.db");`, {}],
+] as const)("a process that %s has no listener", async ([, source, variables]) => {
+  const script = `${source} setImmediate(() => console.log(process.listeners("SIGTERM")));`;
+
+  const ended = await new Project().launch(script, variables).ended;
+
+  expect(ended).toEqual({ exitCode: 0, output: "[]\n" });
+});
