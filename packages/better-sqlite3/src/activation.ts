@@ -60,8 +60,9 @@ function exitWith(link: Link): void {
 /** A blocked thread runs no handler, so a standby with one could not be stopped. */
 function removeSignalHandlers(): () => void {
   const emitter: NodeJS.EventEmitter = process;
-  const saved = ["SIGTERM", "SIGINT"].map((name) => [name, emitter.rawListeners(name)] as const);
-  for (const [name] of saved) emitter.removeAllListeners(name);
+  const names = ["SIGTERM", "SIGINT", "SIGHUP"];
+  const saved = names.map((name) => [name, emitter.rawListeners(name)] as const);
+  for (const name of names) emitter.removeAllListeners(name);
   return () => {
     for (const [name, handlers] of saved) {
       for (const handler of handlers) emitter.on(name, handler);

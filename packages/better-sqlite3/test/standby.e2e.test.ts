@@ -34,10 +34,10 @@ test("one program runs, its commands share its lock, and a standby follows it", 
   const second = await nextActive(standbys);
   expect(await second.findsFile).toBe(true);
   expect(await second.program.values(ALL)).toEqual(["server", "command", "exempt"]);
-  expect(await second.program.run(() => process.listenerCount("SIGTERM"))).toBeGreaterThan(0);
+  const handlers = await second.program.run(() => String(process.listeners("SIGTERM")));
+  expect(handlers).toBe("() => {}");
   for (const { program } of standbys.filter((node) => node !== second)) {
-    process.kill(program.pid, "SIGTERM");
-    expect(await program.ended).toBe("SIGTERM");
+    expect(await program.stop("SIGTERM")).toBe("SIGTERM");
   }
 });
 

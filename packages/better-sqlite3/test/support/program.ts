@@ -73,6 +73,12 @@ export class Program {
     await Promise.allSettled([this.run(() => process.exit()), this.#closed]);
   }
 
+  /** Sends a signal, and resolves like `ended`. */
+  async stop(signal: NodeJS.Signals): Promise<unknown> {
+    this.#child.kill(signal);
+    return this.ended;
+  }
+
   async kill(): Promise<void> {
     this.#child.kill("SIGKILL");
     await this.#closed;
