@@ -393,6 +393,17 @@ describe("QUORATE_BEGIN_IMMEDIATE", () => {
   });
 });
 
+test("a trigger that calls a function of the program is rejected when it is created", () => {
+  const db = fresh().function("shout", (text) => `${text}!`);
+  const trigger = "create trigger loud after insert on t begin select shout(1); end";
+  const rejection = /a trigger cannot call shout\(\).*option setup/;
+
+  expect(() => db.exec(`select 1; ${trigger}`)).toThrow(rejection);
+  expect(() => db.prepare(trigger).run()).toThrow(rejection);
+  expect(db.transaction(() => db.exec(trigger))).toThrow(rejection);
+  expect(db.prepare("select 1 from sqlite_schema where name = 'loud'").all()).toEqual([]);
+});
+
 describe("the meaning of a filename", () => {
   test("a plain file is imported once, and a later file of that name is an error", () => {
     const file = join(folder, "plain.db");

@@ -12,8 +12,11 @@ import { RecordedSetup, type Setup, type SetupStep } from "@quorate/sqlite/inter
 import { rejection } from "../failures.ts";
 import type { FunctionTraits } from "../protocol.ts";
 import { Callbacks } from "./callbacks.ts";
+import { functionsOfTrigger } from "./trigger-calls.ts";
 
 type Inventory = {
+  /** Every function that a write can call. */
+  readonly onLeader: ReadonlySet<string>;
   readonly builtIn: ReadonlySet<string>;
   /** The functions and the extensions of the user's `setup`, which every node has. */
   readonly functions: ReadonlySet<string>;
@@ -65,6 +68,18 @@ export class FunctionProxies {
     this.#forgetClosedReaders();
     for (const reader of this.#readers) this.#register(reader, name, traits);
     return isNew;
+  }
+
+  /**
+   * Rejects a new trigger that would make every write to its table fail. Any unknown function
+   * counts, because a program may add its functions after its migrations.
+   */
+  checkTrigger(sql: string): void {
+    for (const name of functionsOfTrigger(sql)) {
+      if (this.#takeInventory().onLeader.has(name)) continue;
+      const message = `a trigger cannot call ${name}(), because the leader lacks that function`;
+      throw rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
+    }
   }
 
   hasExtension(path: string): boolean {
@@ -148,5 +163,5 @@ function inventoryOf(setup: Setup | undefined): Inventory {
   const added = list().filter((row) => !known.has(JSON.stringify(row)));
   const namesOf = (rows: typeof before) => new Set(rows.map((row) => String(row["name"])));
   const builtIn = namesOf(before.filter((row) => row["builtin"] === 1));
-  return { builtIn, functions: namesOf(added), extensions };
+  return { onLeader: namesOf(list()), builtIn, functions: namesOf(added), extensions };
 }

@@ -189,6 +189,7 @@ export class OpenConnection implements Methods {
   ): Promise<Returned | undefined> {
     const { migrationLock, callbacks } = this.#parts;
     if (this.mayHaveRun) await this.#checkMayRetry(statements);
+    for (const sql of statements) this.#parts.functions.checkTrigger(sql);
     let takesWriteLock = !onlyReads && this.#session.mayWrite;
     if (takesWriteLock) this.#checkWriteLockIsFree();
     await this.#lockForMigration(statements);
