@@ -14,6 +14,11 @@ const extendedCodes = new Map<unknown, string>([
   [779, "SQLITE_CORRUPT_INDEX"],
 ]);
 
+export const IGNORED_FILE_HINT: string =
+  "stop any program that writes it. Then move the file away to keep the replicated database. " +
+  "To import the file instead, begin with only that file, in new data directories, " +
+  "and with a new QUORATE_ARCHIVE if you set one";
+
 export function failureOf(error: unknown): Failure {
   const message = messageOf(error);
   if (error instanceof RangeError) return { code: undefined, message, hint: "", outcome: "none" };
@@ -30,9 +35,7 @@ export function failureOf(error: unknown): Failure {
 /** The hint of an error is for a caller of `openDatabase`. A program has variables instead. */
 function hintOf(error: QuorateError): string {
   const { code, hint, details } = error;
-  if (reasonOf(error) === "notImported") {
-    return "move the file away, or begin a new cluster with it in other data directories";
-  }
+  if (reasonOf(error) === "notImported") return IGNORED_FILE_HINT;
   if (code === "QUORATE_ADDRESS_IN_USE") {
     return `Give a command the QUORATE_DATA of its server. For a further node: ${hint}`;
   }

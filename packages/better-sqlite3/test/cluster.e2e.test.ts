@@ -1,6 +1,6 @@
 // Three unchanged programs with the preload are the three nodes of a cluster.
 
-import { readdirSync, rmSync } from "node:fs";
+import { readdirSync, renameSync, rmSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { Scope } from "./support/obey.ts";
 import { readPlain, writePlain } from "./support/plain-files.ts";
@@ -43,22 +43,25 @@ test("nodes that share one file import it, and keep one copy of it", async () =>
   expect(all.map(({ log }) => log).join()).not.toMatch(/not imported|no marker/);
 });
 
-test("each node whose own file was not the imported one reports that, and keeps it", async () => {
+test("each node whose file was not the imported one is rejected until it is moved", async () => {
+  const rejections: string[] = [];
   const starting = (await threeNodes()).map(async (variables, at) => {
     const project = new Project(OPTIONS);
     writePlain(project.file, `of node ${at}`);
     const program = project.start(variables);
-    const served = await program.values(ALL);
-    const kept = readPlain(`${project.file}.before-quorate`);
-    return { program, isImported: String(served) === String(kept) };
+    return program.values(ALL).catch(async (error: unknown) => {
+      rejections.push(String(error));
+      await program.kill();
+      renameSync(project.file, project.path("away.db"));
+      return project.start(variables).values(ALL);
+    });
   });
 
-  const nodes = await Promise.all(starting);
+  const [served, ...others] = await Promise.all(starting);
 
-  expect(nodes.filter(({ isImported }) => isImported)).toHaveLength(1);
-  await expect
-    .poll(() => nodes.map(({ program }) => program.log.includes("was not imported")))
-    .toEqual(nodes.map(({ isImported }) => !isImported));
+  const rejection = expect.stringMatching(/was not imported.*move the file away/);
+  expect(rejections).toEqual([rejection, rejection]);
+  expect(others).toEqual([served, served]);
 });
 
 test("a node with a marker and no data gets the database from its peers", async () => {

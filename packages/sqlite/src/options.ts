@@ -14,7 +14,7 @@ import type { CreationRules } from "./start/origin.ts";
 type OwnOptions<S extends State> = {
   /**
    * A SQLite file with which a new cluster begins. One node needs the file, which is only read.
-   * The option has no effect once the cluster has a database.
+   * Once the cluster has a database, a file that is not the imported one fails the start.
    */
   readonly from?: string | undefined;
   /**

@@ -10,7 +10,7 @@ import { replaceFile } from "./replace.ts";
 export type Manifest = {
   /** Relative to the working directory, which may differ between releases. */
   readonly path: string;
-  /** The hash of the plain file that this node had at first, if it had one. */
+  /** The hash of the file that the cluster has imported, if it began with one. */
   readonly hash?: string | undefined;
 };
 

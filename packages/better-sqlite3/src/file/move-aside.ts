@@ -4,7 +4,8 @@
 // separates them, and never leaves the name free for an empty database. The nodes of one machine
 // may do this to the same file at once.
 
-import { constants, existsSync, readFileSync, rmSync, statSync } from "node:fs";
+import { randomUUID } from "node:crypto";
+import { constants, existsSync, linkSync, readFileSync, rmSync, statSync } from "node:fs";
 import { copyFile, link, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { codeOf } from "@quorate/contracts";
@@ -43,6 +44,19 @@ export function isInUse(file: string): boolean {
   if (inode === undefined || !existsSync("/proc/locks")) return false;
   // Every connection locks byte 128: "WAL-mode File Format".
   return new RegExp(`:${inode} \\d+ 128$`, "m").test(readFileSync("/proc/locks", "utf8"));
+}
+
+/** True if the file is a mount point, or in a read-only folder. A trial link reveals both. */
+export function isImmovable(file: string): boolean {
+  const trial = `${file}.${randomUUID()}.tmp`;
+  try {
+    linkSync(file, trial);
+    rmSync(trial);
+    return false;
+  } catch (error) {
+    const code = codeOf(error);
+    return code === "EXDEV" || code === "EROFS" || code === "EACCES";
+  }
 }
 
 /** A name is also free if an earlier attempt has given it to the same file. */

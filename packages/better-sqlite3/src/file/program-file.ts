@@ -3,7 +3,7 @@
 // | At its path    | The cluster has no database     | The cluster has one                   |
 // | -------------- | ------------------------------- | ------------------------------------- |
 // | nothing        | the first connection creates it | the marker is written                 |
-// | a plain file   | it is imported                  | it is moved aside, or rejected if new |
+// | a plain file   | it is imported                  | rejected, unless it was imported      |
 // | the marker     | data was lost: none is created  | nothing to do                         |
 
 import { basename, relative } from "node:path";
@@ -11,37 +11,40 @@ import { messageOf, type QuorateError } from "@quorate/contracts";
 import type { Database } from "@quorate/sqlite";
 import { hashOfFile, versionOfFile } from "@quorate/sqlite/internal";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
-import { rejection } from "../failures.ts";
+import { IGNORED_FILE_HINT, rejection } from "../failures.ts";
 import { print } from "../print.ts";
+import { configuredDirectory } from "../variables.ts";
 import { isManifestOf, manifestPathIn, readManifest, writeManifest } from "./manifest.ts";
 import { contentOf } from "./marker.ts";
-import { hasJournal, isInUse, replaceWithMarker } from "./move-aside.ts";
-import type { DatabasePaths } from "./paths.ts";
+import { hasJournal, isImmovable, isInUse, replaceWithMarker } from "./move-aside.ts";
+import { type DatabasePaths, defaultDirectoryOf } from "./paths.ts";
 
 export class ProgramFile {
   readonly #paths: DatabasePaths;
   readonly #signal: AbortSignal;
-  readonly #versionAtStart: string;
   /** A file in a read-only folder stays, and must not be hashed again for every connection. */
   #lastAttempt: { readonly version: string; readonly done: Promise<void> } | undefined;
 
   constructor(paths: DatabasePaths, signal: AbortSignal) {
     this.#paths = paths;
     this.#signal = signal;
-    this.#versionAtStart = versionOfFile(paths.file);
   }
 
-  /** Rejects if the file is in use, has changed since its import, or is not in the manifest. */
+  /** Rejects if the file is in use, cannot become the marker, or is not that of the manifest. */
   async check(): Promise<void> {
     const { file, directory } = this.#paths;
     if (isInUse(file)) throw inUse(file);
+    // A rejection after the import would leave a cluster in the archive, or a member at the peers.
+    if (this.#needsMarker() && isImmovable(file)) {
+      throw notReplaceable(this.#paths, "it is mounted, or its folder is read-only");
+    }
     const manifest = readManifest(directory);
     if (manifest === undefined) return;
     if (!isManifestOf(this.#paths, manifest)) {
       throw otherDatabase(this.#paths, basename(manifest.path));
     }
     const hash = await this.#hash();
-    if (hash !== undefined && hash !== manifest.hash) throw writtenLater(this.#paths);
+    if (hash !== undefined && hash !== manifest.hash) throw notImported(this.#paths);
   }
 
   /** Writes the manifest and the marker, if they are missing. Call it when the database exists. */
@@ -58,32 +61,34 @@ export class ProgramFile {
 
   async #ensureMarker(database: Database): Promise<void> {
     const { file, directory } = this.#paths;
-    await this.check();
     if (readManifest(directory) === undefined) await this.#createManifest(database);
+    await this.check();
     if (contentOf(file) === "marker" && !hasJournal(file)) return;
     try {
       const aside = await replaceWithMarker(file);
       this.#lastAttempt = undefined;
       if (aside !== undefined) print(movedNotice(file, aside));
     } catch (error) {
+      if (this.#needsMarker()) throw notReplaceable(this.#paths, messageOf(error));
       database.node.reportIncident(markerNotWritten(file, error));
     }
   }
 
-  async #createManifest({ engine, node }: Database): Promise<void> {
+  async #createManifest({ engine }: Database): Promise<void> {
     const { file, directory } = this.#paths;
-    const { importedHash } = engine.summary.catalog;
-    const hash = await this.#hash();
     const path = relative(process.cwd(), file);
-    const isDifferent = hash !== undefined && hash !== importedHash;
-    // The old server may still run, and has then acknowledged writes that the import lacks.
-    const hasChanged = versionOfFile(file) !== this.#versionAtStart;
-    const isRejected = isDifferent && (hasChanged || importedHash === undefined);
-    // Without the hash of a rejected file, every later start rejects that file too.
-    writeManifest(directory, { path, hash: isRejected ? importedHash : hash });
+    writeManifest(directory, { path, hash: engine.summary.catalog.importedHash });
     await nodeFileSystem.syncDirectory(directory);
-    if (isRejected) throw writtenLater(this.#paths);
-    if (isDifferent) node.reportIncident(notImported(file));
+  }
+
+  /**
+   * The default directory beside a mounted file is lost with its container. Without the marker, the
+   * next container would import the old file again. With `QUORATE_DATA`, the user chose the place.
+   */
+  #needsMarker(): boolean {
+    const { file, directory } = this.#paths;
+    const isDefault = configuredDirectory() === undefined && directory === defaultDirectoryOf(file);
+    return isDefault && contentOf(file) !== "marker";
   }
 
   /** Returns undefined unless the file is plain. Another node may replace it during the reading. */
@@ -121,21 +126,21 @@ function otherDatabase({ file, directory }: DatabasePaths, name: string): Quorat
   );
 }
 
-function writtenLater({ file, directory }: DatabasePaths): QuorateError {
+function notImported({ file, directory }: DatabasePaths): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",
-    `${file} was written after the database in ${directory} was created, and would be ignored`,
-    "stop the program that writes it. " +
-      "Then move the file away to keep the database, or use new data directories to import the file",
+    `the content of ${file} was not imported into ${directory}, and would be ignored`,
+    IGNORED_FILE_HINT,
   );
 }
 
-function notImported(file: string) {
-  return {
-    code: "QUORATE_STORAGE_MISMATCH",
-    detail: `${file} of this node was not imported: the cluster has begun with a different file`,
-    hint: "the file is kept. If it was the right one, begin again with only that file and new data",
-  };
+function notReplaceable({ file, directory }: DatabasePaths, cause: string): QuorateError {
+  return rejection(
+    "QUORATE_STORAGE_FAILED",
+    `no marker can replace ${file} (${cause}), so the loss of ${directory} would go unnoticed`,
+    "keep the file in a writable folder: in a container, mount the folder, not the file. " +
+      "Or set QUORATE_DATA to a directory on a volume, and move any existing data directory there",
+  );
 }
 
 function markerNotWritten(file: string, cause: unknown) {

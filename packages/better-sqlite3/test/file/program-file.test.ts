@@ -1,6 +1,6 @@
 // No file under the program's name is ignored in silence, and a lost marker returns.
 
-import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Database } from "@quorate/sqlite";
 import { hashOfFile } from "@quorate/sqlite/internal";
@@ -39,6 +39,29 @@ test("a file is rejected and left in place if the cluster has begun empty", asyn
   await expect(ensureMarker(paths)).rejects.toThrow("would be ignored");
 
   expect(readPlain(paths.file)).toEqual(["old"]);
+});
+
+test("another file than the imported one is rejected, in every release's folder", async () => {
+  const paths = newPaths();
+  const release = { ...newPaths(), directory: paths.directory };
+  writeFileSync(paths.file, "newer");
+  writeFileSync(release.file, "newer");
+
+  await expect(ensureMarker(paths, "other hash")).rejects.toThrow("would be ignored");
+  await expect(ensureMarker(paths, "other hash")).rejects.toThrow("would be ignored");
+
+  rmSync(paths.file);
+  expect(await ensureMarker(paths, "other hash")).toEqual([]);
+  await expect(ensureMarker(release, "other hash")).rejects.toThrow("would be ignored");
+});
+
+test("without QUORATE_DATA, any failure to write the marker rejects every start", async () => {
+  const { file } = newPaths("a".repeat(245));
+  const paths = { file, directory: `${file}.quorate` };
+  mkdirSync(paths.directory);
+
+  await expect(ensureMarker(paths)).rejects.toThrow("no marker can replace");
+  await expect(ensureMarker(paths)).rejects.toThrow("no marker can replace");
 });
 
 test("a file that its old server writes during the import is rejected at every start", async () => {

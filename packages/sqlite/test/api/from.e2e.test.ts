@@ -25,6 +25,7 @@ const oneRow = "create table t (a); insert into t (rowid, a) values (7, '茶')";
 /** The import of these rows needs three requests. */
 const manyRows = `create table t (a); ${insertBlobs("t", { count: 300, sizeBytes: 3000 })}`;
 const count = "select count(*) as n from t";
+const notImported = { details: { reason: "notImported" } };
 
 function spoilIndex(path: string): void {
   const indexed = "create table t (a unique); insert into t values ('tea')";
@@ -266,13 +267,18 @@ describe("a node that imports", () => {
     expect(cluster.problems).not.toContainEqual(expect.objectContaining({ detail }));
   });
 
-  it("never mixes its file with the file of another node", async () => {
+  it("never mixes its file with the files of other nodes, which are rejected", async () => {
     const cluster = new VirtualCluster();
+    const rejections: unknown[] = [];
+    const start = (id: string) =>
+      cluster.start(id, { from: sqliteFile(manyRows) }).catch((error: unknown) => {
+        rejections.push(error);
+        return cluster.start(id);
+      });
 
-    await cluster.settle(
-      Promise.all(members.map((id) => cluster.start(id, { from: sqliteFile(manyRows) }))),
-    );
+    await cluster.settle(Promise.all(members.map(start)));
 
+    expect(rejections).toMatchObject([notImported, notImported]);
     await expectEverywhere(cluster, count, [{ n: 300 }]);
     await expectEqualFiles(cluster);
   });
@@ -344,6 +350,21 @@ describe("a node that imports", () => {
 });
 
 describe("`from` stays in the configuration", () => {
+  it("and fails every start once its file has changed, even on an empty disk", async () => {
+    const from = sqliteFile(oneRow);
+    const cluster = await VirtualCluster.start([], { from });
+    const start = () => cluster.settle(cluster.start("a")).then(() => "started");
+    await cluster.crash("a");
+
+    copyFileSync(sqliteFile(`${oneRow}, (8, 'later')`), from);
+
+    await expect(start()).rejects.toMatchObject(notImported);
+    cluster.loseDisk("a");
+    await expect(start()).rejects.toMatchObject(notImported);
+    await expect(start()).rejects.toMatchObject(notImported);
+    await expectEverywhere(await VirtualCluster.start([], { from }), count, [{ n: 2 }]);
+  });
+
   it("and has no effect at a restart, nor on a node with an empty disk", async () => {
     const from = sqliteFile(oneRow);
     const cluster = await VirtualCluster.start([], { from });
