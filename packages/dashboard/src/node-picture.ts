@@ -26,12 +26,14 @@ const texts = translated(
   {
     nodes: (count: number) => formatCount(count, "node"),
     database: (size: string) => `database of ${size}`,
+    activeNode: (id: string) => `active node ${id}`,
     notAMember: "not a member",
     noResponse: "no response",
   },
   {
     nodes: (count) => `${count} 个节点`,
     database: (size) => `数据库 ${size}`,
+    activeNode: (id) => `活动节点 ${id}`,
     notAMember: "尚非成员",
     noResponse: "无响应",
   },
@@ -161,6 +163,7 @@ function titleOf(status: NodeStatus): string {
   const isMember = outsiderOf(status) === undefined;
   const parts = [cluster, isMember ? texts().nodes(members.length) : texts().notAMember];
   if (database !== undefined) parts.push(texts().database(formatBytes(database.sizeBytes)));
+  if (database?.activeNodeId !== undefined) parts.push(texts().activeNode(database.activeNodeId));
   if (clusterId !== null) parts.push(`id ${clusterId}`);
   return parts.join(" · ");
 }

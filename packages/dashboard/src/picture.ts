@@ -193,7 +193,7 @@ export type NodeStatus = Omit<Sample, "members"> & {
   readonly conditions: readonly Condition[];
   readonly lastElection?: Election | undefined;
   readonly archive?: ArchiveProgress | undefined;
-  readonly database?: { readonly sizeBytes: number };
+  readonly database?: { readonly sizeBytes: number; readonly activeNodeId?: string | undefined };
   readonly members: readonly (MemberReport & {
     readonly name?: string;
     readonly version?: string | undefined;

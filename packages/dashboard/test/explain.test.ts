@@ -123,6 +123,14 @@ test("a node without a leader shows no time of contact", () => {
   expect(notesOf(following)).toEqual(["contact 75 ms ago"]);
 });
 
+test("the title has the name of the active node", () => {
+  const id = "0123456789abcdef";
+  const member = { id, name: "web-2", voter: true, http: null, state: "ok" } as const;
+  const database = { sizeBytes: 0, activeNodeId: id };
+  const status = { ...calm, members: [...calm.members, member], database };
+  expect(pictureOf(status, new History()).title).toContain("active node web-2");
+});
+
 test("the title has the size of a database", () => {
   const status = { ...calm, database: { sizeBytes: 2048 * 2 ** 20 } };
   expect(pictureOf(status, new History()).title).toContain("database of 2,048 MiB");

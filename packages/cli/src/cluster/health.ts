@@ -249,8 +249,9 @@ export function summaryOf(health: ClusterHealth): string {
 /** Returns the line that summarizes the database, or no line for a cluster without one. */
 export function databaseLinesOf({ view }: ClusterHealth): readonly string[] {
   if (view?.database === undefined) return [];
-  const { sizeBytes, walBytes, hash, transaction, waitingWrites } = view.database;
+  const { sizeBytes, walBytes, hash, transaction, waitingWrites, activeNodeId } = view.database;
   const parts = [`database ${bytesText(sizeBytes)}`, `WAL ${bytesText(walBytes)}`, `hash ${hash}`];
+  if (activeNodeId !== undefined) parts.push(`active node ${activeNodeId}`);
   if (transaction !== undefined) {
     parts.push(`transaction of ${transaction.nodeId} open for ${durationText(transaction.openMs)}`);
   }

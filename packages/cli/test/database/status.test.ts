@@ -17,3 +17,14 @@ it("names the node whose transaction keeps writes waiting", async () => {
   expect(stdout).toMatch(new RegExp(`^database 8\\.0 KiB  WAL .* hash \\w{16}  ${waiting}$`, "m"));
   await finish();
 });
+
+it("names the active node of a program with standbys", async () => {
+  const cluster = await VirtualCluster.start(["create table orders (item)"]);
+  const { leader, follower } = cluster;
+  await using service = await serve(leader.node, {});
+  leader.engine.monitor.activeNodeId = follower.node.id;
+
+  const { stdout } = await cluster.settle(quorate(["status"], service));
+
+  expect(stdout).toMatch(new RegExp(`^database .*  active node ${follower.node.id}$`, "m"));
+});

@@ -114,6 +114,7 @@ const database = v.object({
   lastCheckpointMs: v.optional(whole),
   repairedPages: v.optional(whole),
   transaction: v.optional(v.object({ nodeId: text, openMs: whole })),
+  activeNodeId: v.optional(text),
 });
 
 const archive = v.object({
