@@ -9,7 +9,7 @@ import { run } from "@quorate/testkit/processes";
 export const PRELOAD = "--conditions=quorate-source --import @quorate/better-sqlite3/register";
 
 export async function install(
-  source: "sqlite-tools" | "sqlite-tools/strapi",
+  source: "sqlite-tools" | "sqlite-tools/strapi" | "sqlite-tools/hocuspocus",
   project: string,
 ): Promise<void> {
   cpSync(join(import.meta.dirname, "../..", source), project, { recursive: true });

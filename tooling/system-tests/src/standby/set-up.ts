@@ -1,0 +1,130 @@
+// Runs the files of deploy/standby on this machine. Only their addresses, paths and user change.
+
+import { randomBytes } from "node:crypto";
+import { cpSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "@quorate/repo/workspace";
+import { provideProgram } from "@quorate/testkit/debian-package";
+import { findFreePorts } from "@quorate/testkit/ports";
+import { type Command, run, start } from "@quorate/testkit/processes";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { onTestFailed, onTestFinished } from "vitest";
+import { Shell } from "../deploy-files/shell.ts";
+import { PeerNetwork } from "./peer-network.ts";
+
+const HAPROXY = { program: "haproxy", path: "usr/sbin/haproxy", packages: ["haproxy"] };
+const RUNSV = { program: "runsv", path: "usr/bin/runsv", packages: ["runit"] };
+
+export type SetUp = {
+  readonly machines: readonly Machine[];
+  readonly network: PeerNetwork;
+  /** The `host:port` of the load balancer. */
+  readonly address: string;
+};
+
+/** `project` is the folder of `server.js`. */
+export async function startSetUp(project: string): Promise<SetUp> {
+  const network = new PeerNetwork();
+  const machines: Machine[] = [];
+  while (machines.length < 3) machines.push(new Machine(project, await findFreePorts(4)));
+  const peers = machines.map(({ proxyPort }) => `127.0.0.1:${proxyPort}`).join();
+  const secret = randomBytes(32).toString("base64");
+  for (const machine of machines) {
+    await network.addProxy(machine);
+    await machine.start({ peers, secret });
+  }
+  return { machines, network, address: await startBalancer(machines) };
+}
+
+/** Runs a program until the test ends, and prints its output if the test fails. */
+export function startForTest(command: Command, env: NodeJS.ProcessEnv = {}): void {
+  const started = start(command, { env });
+  onTestFinished(() => started[Symbol.asyncDispose]());
+  onTestFailed(async () => console.error((await started.ended).output));
+}
+
+export class Machine {
+  readonly port: number;
+  readonly adminPort: number;
+  readonly peerPort: number;
+  readonly proxyPort: number;
+  readonly #project: string;
+  readonly #files = copyOf("deploy/standby/app");
+
+  constructor(project: string, ports: readonly number[]) {
+    this.#project = project;
+    [this.port = 0, this.adminPort = 0, this.peerPort = 0, this.proxyPort = 0] = ports;
+  }
+
+  /** The id of the program's current process. */
+  get pid(): number {
+    return Number.parseInt(this.#files.read("supervise/pid"), 10);
+  }
+
+  /** The last edit of each write that has succeeded on this machine. */
+  get storedEdits(): readonly string[] {
+    return this.#linesOf("stored-edits");
+  }
+
+  /** runit reports the end by a signal as -1. */
+  get exitCodes(): readonly number[] {
+    return this.#linesOf("exit-codes").map(Number);
+  }
+
+  async start({ peers, secret }: { peers: string; secret: string }): Promise<void> {
+    const files = this.#files;
+    files.write("peers.secret", secret);
+    files.replace("run", "/srv/app", this.#project);
+    files.replace("run", "chpst -u app ", "");
+    files.replace("variables", "=8101", `=${this.adminPort}`);
+    files.replace("variables", "=3000", `=${this.port}`);
+    files.replace("variables", /10\.0\.0\.1.*/, peers);
+    files.replace("variables", /\/(var\/lib|etc\/sv)\/app/g, files.folder);
+    files.replace("variables", "--import", "--conditions=quorate-source --import");
+    files.replace("variables", "2020-01-01T00:00Z", new Date(Date.now() + 3_600_000).toISOString());
+
+    files.write("stored-edits", "");
+    files.write("exit-codes", "");
+    files.write("finish", '#!/bin/sh\necho "$1" >> exit-codes\n');
+    await run(["chmod", "+x", "finish"], { cwd: files.folder });
+
+    const runsv = await provideProgram(RUNSV);
+    startForTest([runsv.path, files.folder], {
+      // A bucket in the user's environment may be that of production.
+      QUORATE_ARCHIVE: undefined,
+      QUORATE_DATA: undefined,
+      QUORATE_LISTEN: `127.0.0.1:${this.peerPort}`,
+      QUORATE_ADDRESS: `127.0.0.1:${this.proxyPort}`,
+      STORED_EDITS_FILE: join(files.folder, "stored-edits"),
+    });
+  }
+
+  /** Runs a command beside the server, and resolves with its output. */
+  run(command: string): Promise<string> {
+    const script = `. "${this.#files.folder}/variables"; ${command}`;
+    return run(["sh", "-c", script], { cwd: this.#project });
+  }
+
+  #linesOf(file: string): readonly string[] {
+    return this.#files.read(file).split("\n").slice(0, -1);
+  }
+}
+
+async function startBalancer(machines: readonly Machine[]): Promise<string> {
+  const files = copyOf("deploy/standby");
+  const [publicPort] = await findFreePorts(1);
+  const address = `127.0.0.1:${publicPort}`;
+  files.replace("haproxy.cfg", "bind :80", `bind ${address}`);
+  for (const [position, { port }] of machines.entries()) {
+    files.replace("haproxy.cfg", `10.0.0.${position + 1}:3000`, `127.0.0.1:${port}`);
+  }
+  const { path, libraries } = await provideProgram(HAPROXY);
+  startForTest([path, "-f", join(files.folder, "haproxy.cfg")], { LD_LIBRARY_PATH: libraries });
+  return address;
+}
+
+function copyOf(folder: string): Shell {
+  const copy = temporaryDirectory();
+  cpSync(join(root, folder), copy, { recursive: true });
+  return new Shell(copy);
+}
