@@ -72,7 +72,9 @@ async function untilHealthy({ machines }: SetUp): Promise<void> {
 function untilOneStores(machines: readonly Machine[]): Promise<Machine> {
   const earlier = new Set(machines.flatMap(({ storedEdits }) => storedEdits));
   return eventually("a program stores edits", () =>
-    machines.find(({ storedEdits }) => new Set(storedEdits).difference(earlier).size >= 5),
+    machines.find(
+      ({ storedEdits }) => storedEdits.filter((edit) => !earlier.has(edit)).length >= 5,
+    ),
   );
 }
 
@@ -93,7 +95,8 @@ async function expectNoLostEdit(setUp: SetUp): Promise<void> {
     const versions: string[][] = JSON.parse(output);
     let previous = new Set<string>();
     for (const version of versions.map((edits) => new Set(edits))) {
-      expect([...previous.difference(version)], "overwritten edits").toEqual([]);
+      const overwritten = [...previous].filter((edit) => !version.has(edit));
+      expect(overwritten).toEqual([]);
       previous = version;
     }
     expect(versions.at(-1)).toEqual(expect.arrayContaining(stored));
