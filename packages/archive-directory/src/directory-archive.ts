@@ -12,7 +12,8 @@ import {
   portable,
   schema,
 } from "@quorate/contracts/adapter-kit";
-import { failedTo, ignoreAbsenceIn } from "./failure.ts";
+import { ignoreAbsence } from "./absence.ts";
+import { failedTo } from "./failure.ts";
 import { inTurn } from "./in-turn.ts";
 import { listFiles } from "./list-files.ts";
 import { putFile } from "./put-file.ts";
@@ -27,7 +28,7 @@ const pathSchema = schema.is(
 );
 
 /**
- * Returns an archive in the directory `path`, which the first upload creates. All nodes must see
+ * Returns an archive in the directory `path`, which must already exist. All nodes must see
  * the same directory, because each leader continues the uploads of the previous leader.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `path` is empty, a URL, or not a string.
@@ -51,7 +52,7 @@ export function directoryArchive(path: string): Archive {
         signal?.throwIfAborted();
         const call = { archive: root, action: "get", key } as const;
         if (codeOf(error) !== "EISDIR") {
-          await inTurn(() => ignoreAbsenceIn(root)(error).catch(failedTo(call)), signal);
+          await inTurn(() => ignoreAbsence(root, key)(error).catch(failedTo(call)), signal);
         }
         throw archiveFailed({ ...call, reason: "missing" });
       }
@@ -68,7 +69,8 @@ export function directoryArchive(path: string): Archive {
     async delete(key, { signal } = {}) {
       checkArgument(archiveKey, "key", key);
       const fail = failedTo({ archive: root, action: "delete", key });
-      await inTurn(() => unlink(join(root, key)).catch(ignoreAbsenceIn(root)).catch(fail), signal);
+      const remove = () => unlink(join(root, key)).catch(ignoreAbsence(root, key)).catch(fail);
+      await inTurn(remove, signal);
     },
   };
   const origin = { meta: import.meta, file: "directory-archive", export: "directoryArchive" };

@@ -2,23 +2,22 @@
 
 import { codeOf } from "@quorate/contracts";
 import { type ArchiveFailure, archiveFailed } from "@quorate/contracts/adapter-kit";
-import { checkMounted } from "./mount-check.ts";
 
 const grantAccess = "give the user of this process access to the directory and all its files";
 const freeSpace = "free space on the disk of the archive, or shorten the retention";
-const moveFile = "a file is in the place of a directory: move it, or correct the archive's path";
 
 /** The remedies of the failures that only an operator can end. */
 const remedies: Readonly<Record<string, string>> = {
-  ENOENT: "mount the share of the archive, or create its directory if the archive is new",
+  ENOENT: "mount the archive's volume, or correct its path. If it is new, create its directory",
+  BROKEN_LINK: "mount the target of the link, or correct the link",
+  LINKED_FOLDER: "replace the link with its folder, or move the link out of the archive",
   EACCES: grantAccess,
   EPERM: grantAccess,
   ERR_ACCESS_DENIED: "add the directory to --allow-fs-read and --allow-fs-write",
   EROFS: "mount the directory for writing; under systemd, add it to ReadWritePaths of the unit",
   ENOSPC: freeSpace,
   EDQUOT: freeSpace,
-  ENOTDIR: moveFile,
-  EEXIST: moveFile,
+  ENOTDIR: "a file is in the place of a directory: move it, or correct the archive's path",
 };
 
 /** Returns a handler for a rejection, which throws `QUORATE_ARCHIVE_FAILED`. */
@@ -30,17 +29,5 @@ export function failedTo(
     const reason = remedy === undefined ? "unreachable" : "denied";
     const hint = remedy ?? "check the disk or the network share that contains the directory";
     throw archiveFailed({ ...call, reason, cause, hint });
-  };
-}
-
-/**
- * Returns a handler for a rejection, which throws the error unless a file or folder does not exist.
- * It also throws if the share of `root` is not mounted, which would look like an empty archive.
- */
-export function ignoreAbsenceIn(root: string): (error: unknown) => Promise<undefined> {
-  return async (error) => {
-    if (codeOf(error) !== "ENOENT") throw error;
-    await checkMounted(root);
-    return undefined;
   };
 }

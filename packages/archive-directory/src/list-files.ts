@@ -7,7 +7,7 @@ import { opendir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { ArchiveObject } from "@quorate/contracts";
 import { archiveKey } from "@quorate/contracts/adapter-kit";
-import { ignoreAbsenceIn } from "./failure.ts";
+import { checkDirectory, ignoreAbsence } from "./absence.ts";
 import { inTurn } from "./in-turn.ts";
 import { sortedKeys } from "./sorted-keys.ts";
 
@@ -24,8 +24,13 @@ export async function* listFiles(listing: Listing, folder: string): AsyncIterabl
       yield* listFiles(listing, key);
       continue;
     }
+    const path = join(root, key);
     // Another process may have deleted the file meanwhile.
-    const file = await inTurn(() => stat(join(root, key)).catch(ignoreAbsenceIn(root)), signal);
+    const file = await inTurn(() => stat(path).catch(ignoreAbsence(root, key)), signal);
+    // Skipping such a link could hide a cluster, and following it could lead in a circle.
+    if (file?.isDirectory() === true) {
+      throw Object.assign(new Error(`${path} is a link to a folder`), { code: "LINKED_FOLDER" });
+    }
     if (file?.isFile() === true) yield { key, sizeBytes: file.size };
   }
 }
@@ -44,12 +49,15 @@ async function* keysIn(listing: Listing, folder: string): AsyncIterable<string> 
 }
 
 async function* entriesOf({ root, signal }: Listing, folder: string) {
-  const open = () => opendir(join(root, folder), { bufferSize: 1024 }).catch(ignoreAbsenceIn(root));
+  const path = join(root, folder);
+  const open = () => opendir(path, { bufferSize: 1024 }).catch(ignoreAbsence(root, folder));
   const directory = await inTurn(open, signal);
   if (directory === undefined) return;
   try {
     const next = () => inTurn(() => directory.read(), signal);
     for (let entry = await next(); entry !== null; entry = await next()) yield entry;
+    // A directory that vanishes while it is open ends early, without an error.
+    await inTurn(() => checkDirectory(root), signal);
   } finally {
     await inTurn(() => directory.close());
   }

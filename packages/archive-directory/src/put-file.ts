@@ -8,7 +8,6 @@ import { promisify } from "node:util";
 import { codeOf } from "@quorate/contracts";
 import { failedTo } from "./failure.ts";
 import { inTurn } from "./in-turn.ts";
-import { checkMounted } from "./mount-check.ts";
 
 type Upload = {
   readonly root: string;
@@ -25,7 +24,7 @@ const SYNC_EVERY_BYTES = 16 * 2 ** 20;
 
 /** Other users of the machine must not read the data of a cluster. */
 const PRIVATE_FILE = 0o600;
-const PRIVATE_FOLDERS = { recursive: true, mode: 0o700 } as const;
+const PRIVATE_FOLDER = 0o700;
 
 /** Takes a descriptor, because the file handles of Yarn's Plug'n'Play cannot sync. */
 const sync = promisify(fsync);
@@ -35,7 +34,7 @@ export async function putFile({ root, key, chunks, signal }: Upload): Promise<vo
   const fail = failedTo({ archive: root, action: "put", key });
   const temporary = join(root, UNFINISHED_FOLDER, randomUUID());
   const step = <Result>(work: () => Promise<Result>) => inTurn(() => work().catch(fail), signal);
-  await step(() => makeRoot(root));
+  await step(() => makeFolders({ root, folder: dirname(temporary) }));
   const file = await step(() => open(temporary, "ax", PRIVATE_FILE));
   try {
     await step(() => removeAbandoned(temporary).catch(() => undefined));
@@ -58,11 +57,18 @@ export async function putFile({ root, key, chunks, signal }: Upload): Promise<vo
   }
 }
 
-async function makeRoot(root: string): Promise<void> {
-  await checkMounted(root);
-  const unfinished = join(root, UNFINISHED_FOLDER);
-  const firstMade = await mkdir(unfinished, PRIVATE_FOLDERS).catch(throwRealCause);
-  if (firstMade !== undefined) await syncFolders({ from: root, upTo: dirname(firstMade) });
+/**
+ * Creates a folder and its parents below `root`. A recursive `mkdir` would create `root` too. While
+ * its share is not mounted, the archive would then look healthy, and be lost with this machine.
+ */
+async function makeFolders({ root, folder }: { root: string; folder: string }): Promise<void> {
+  if (folder.length <= root.length) return;
+  await makeFolders({ root, folder: dirname(folder) });
+  try {
+    await mkdir(folder, PRIVATE_FOLDER);
+  } catch (error) {
+    if (codeOf(error) !== "EEXIST") throw error;
+  }
 }
 
 /**
@@ -80,23 +86,10 @@ async function removeAbandoned(newFile: string): Promise<void> {
 
 async function publish(move: { root: string; temporary: string; path: string }): Promise<void> {
   const folder = dirname(move.path);
-  await checkMounted(move.root);
-  await mkdir(folder, PRIVATE_FOLDERS).catch(throwRealCause);
+  await makeFolders({ root: move.root, folder });
   await rename(move.temporary, move.path);
   // This includes folders that existed, because their creator may have crashed before its sync.
   await syncFolders({ from: folder, upTo: move.root });
-}
-
-/** Node reports EROFS, EDQUOT and EIO of a recursive `mkdir` as ENOENT. A plain one names them. */
-async function throwRealCause(error: NodeJS.ErrnoException): Promise<never> {
-  if (error.code !== "ENOENT" || error.path === undefined) throw error;
-  try {
-    await mkdir(error.path, PRIVATE_FOLDERS.mode);
-  } catch (cause) {
-    // For a broken symbolic link, ENOENT is right.
-    if (codeOf(cause) !== "EEXIST") throw cause;
-  }
-  throw error;
 }
 
 /** Makes the new names in a folder and in its parents durable, `upTo` included. */

@@ -8,6 +8,7 @@ import {
   mkdtempSync,
   openSync,
   readdirSync,
+  rmSync,
   statSync,
   symlinkSync,
   utimesSync,
@@ -31,6 +32,10 @@ const list = (root: string) =>
   Readable.from(directoryArchive(root).list(""))
     .map(({ key }) => key)
     .toArray();
+const denied = (remedy: string) => ({
+  details: { reason: "denied" },
+  hint: expect.stringContaining(remedy),
+});
 
 archiveConformance(
   { describe, test },
@@ -45,37 +50,65 @@ archiveConformance(
   },
 );
 
-test.each<[string, (root: string) => Promise<unknown>]>([
+describe.each<[string, (root: string) => Promise<unknown>]>([
   ["put", (root) => put(root, "a/b")],
   ["list", list],
-  ["get", (root) => Readable.from(directoryArchive(root).get("a")).toArray()],
-  ["delete", (root) => directoryArchive(root).delete("a")],
-])("%s reports a share that is not mounted, and creates no directory", async (_, call) => {
-  const root = join(newLocation(), "archives", "shop");
-  const failure = { details: { reason: "denied" }, hint: expect.stringContaining("mount") };
-  await expect(call(root)).rejects.toMatchObject(failure);
+  ["get", (root) => Readable.from(directoryArchive(root).get("a/b")).toArray()],
+  ["delete", (root) => directoryArchive(root).delete("a/b")],
+])("%s", (_, call) => {
+  test("rejects a missing directory, and does not create it", async () => {
+    const root = `${newLocation()}-missing`;
+    await expect(call(root)).rejects.toMatchObject(denied("create its directory"));
+    expect(existsSync(root)).toBe(false);
+  });
+
+  test("rejects a link into a share that is not mounted", async () => {
+    const root = join(newLocation(), "archive");
+    symlinkSync(join(newLocation(), "shop"), root);
+    await expect(call(root)).rejects.toMatchObject(denied("mount"));
+  });
+
+  test("rejects a folder that is a broken link", async () => {
+    const root = newLocation();
+    symlinkSync("nothing", join(root, "a"));
+    await expect(call(root)).rejects.toMatchObject(denied("mount"));
+  });
+});
+
+test("a directory that vanishes during a listing is an error", async () => {
+  const root = newLocation();
+  await put(root, "a/a");
+  await put(root, "b/b");
+  const objects = directoryArchive(root).list("")[Symbol.asyncIterator]();
+  await objects.next();
+  rmSync(root, { recursive: true });
+  await expect(objects.next()).rejects.toMatchObject(denied("mount"));
+});
+
+test("a directory that vanishes during a put is not created again", async () => {
+  const root = newLocation();
+  async function* chunks() {
+    yield Buffer.from("x");
+    rmSync(root, { recursive: true });
+  }
+  const putting = directoryArchive(root).put("a/b", chunks(), { sizeBytes: 1 });
+  await expect(putting).rejects.toMatchObject(denied("mount"));
   expect(existsSync(root)).toBe(false);
 });
 
-test("a link into a share that is not mounted is no empty archive", async () => {
+test("the directory may be a link, but a listing rejects a linked folder inside it", async () => {
   const root = join(newLocation(), "archive");
-  symlinkSync(join(newLocation(), "shop"), root);
-  await expect(list(root)).rejects.toMatchObject({ hint: expect.stringContaining("mount") });
-});
-
-test("a new archive beside other files is empty, and its first upload creates it", async () => {
-  const project = newLocation();
-  writeFileSync(join(project, "package.json"), "");
-  const root = join(project, "archives", "shop");
-  expect(await list(root)).toEqual([]);
+  symlinkSync(newLocation(), root);
   await put(root, "a/b");
   expect(await list(root)).toEqual(["a/b"]);
+  symlinkSync(newLocation(), join(root, "moved"));
+  await expect(list(root)).rejects.toMatchObject(denied("replace the link"));
 });
 
 test("only the owner can read the files and folders", async () => {
-  const root = `${newLocation()}-missing`;
-  await put(root, "a/b");
-  const modes = ["", "a", "a/b"].map((path) => statSync(join(root, path)).mode & 0o777);
+  const root = newLocation();
+  await put(root, "a/b/c");
+  const modes = ["a", "a/b", "a/b/c"].map((path) => statSync(join(root, path)).mode & 0o777);
   expect(modes).toEqual([0o700, 0o700, 0o600]);
 });
 
@@ -98,12 +131,10 @@ test("a put that fails leaves no file", async () => {
   expect(readdirSync(join(root, ".quorate-unfinished"))).toEqual([]);
 });
 
-test("a listing skips foreign names, broken links and links to folders", async () => {
+test("a listing skips foreign names", async () => {
   const root = newLocation();
   await put(root, "a");
   writeFileSync(join(root, "read me"), "x");
-  symlinkSync("nothing", join(root, "broken"));
-  symlinkSync(".", join(root, "loop"));
   expect(await list(root)).toEqual(["a"]);
 });
 

@@ -2,6 +2,7 @@
 // node runs in a worker does not load the SDK in its own thread too.
 
 import type { S3 } from "@aws-sdk/client-s3";
+import { addListingCheck } from "./listing-check.ts";
 import type { S3ArchiveOptions } from "./options.ts";
 
 /** The SDK would remember a failed read of its credentials file until the process ends. */
@@ -15,7 +16,7 @@ export async function createClient(options: S3ArchiveOptions): Promise<S3> {
   // The SDK fails without a region, although most compatible servers have none.
   const defaultRegion = (): string => env["AWS_DEFAULT_REGION"] || "us-east-1";
   const region = options.region ?? (await new sdk.S3().config.region().catch(defaultRegion));
-  return new sdk.S3({
+  const client = new sdk.S3({
     ...credentialFileOptions,
     region,
     ...(endpoint !== undefined && { endpoint }),
@@ -29,4 +30,6 @@ export async function createClient(options: S3ArchiveOptions): Promise<S3> {
     requestChecksumCalculation: "WHEN_REQUIRED",
     responseChecksumValidation: "WHEN_REQUIRED",
   });
+  addListingCheck(client);
+  return client;
 }

@@ -23,6 +23,8 @@ const remedies: Readonly<Record<string, string>> = {
   SignatureDoesNotMatch: correctKeys,
   ExpiredToken: renewToken,
   InvalidToken: renewToken,
+  InvalidListing:
+    "check that the endpoint is an S3 server with ListObjectsV2, and that no proxy interferes",
   NoSuchBucket: "create the bucket, or correct its name or the endpoint",
   RequestTimeTooSkewed: "correct the clock of this machine: S3 allows a difference of 15 minutes",
 };

@@ -83,18 +83,51 @@ test("a download that breaks off is an error", async () => {
   await expect(reading).rejects.toHaveProperty("details.reason", "unreachable");
 });
 
-test("a truncated listing without a next page is an error", async () => {
-  const { archive } = await serve((to) => to.end("<R><IsTruncated>true</IsTruncated></R>"));
-  await expect(Readable.from(archive.list("")).toArray()).rejects.toThrow("pages of ListObjectsV2");
+const LAST = "<IsTruncated>false</IsTruncated>";
+const MORE = "<IsTruncated>true</IsTruncated>";
+const listing = (content: string) => `<ListBucketResult>${content}</ListBucketResult>`;
+const next = (token: number) => `${MORE}<NextContinuationToken>${token}</NextContinuationToken>`;
+
+test.each([
+  [200, "", "0 bytes"],
+  [200, "<html><body>Log in</body></html>", "do not end with"],
+  [200, "{}", "do not end with"],
+  [200, `<ListVersionsResult>${LAST}</ListVersionsResult>`, "do not end with"],
+  [200, `<ListBucketResult>${LAST}`, "do not end with"],
+  [200, listing(""), "lacks IsTruncated"],
+  [200, listing(MORE), "pages of ListObjectsV2"],
+  [200, listing(next(1)), "a page repeats"],
+  [200, listing(`${LAST}<KeyCount>1</KeyCount>`), "counts objects"],
+  [200, listing(`${LAST}<CommonPrefixes><Prefix>a/b/</Prefix></CommonPrefixes>`), "folders"],
+  [200, listing(`${LAST}<Contents><Size>1</Size></Contents>`), "no key"],
+  [200, listing(`${LAST}<Contents><Key>a%2Fb</Key></Contents>`), "no key"],
+  [204, "", "204"],
+  [206, listing(LAST), "206"],
+  [301, "", "301"],
+  [302, "<html><body>Moved<hr></body></html>", "302"],
+  [304, "", "304"],
+  [404, "Not found", "404"],
+  [404, "<Error><Code>NoSuchKey</Code></Error>", "404"],
+])("the response %i %j is not taken for an empty archive", async (status, body, cause) => {
+  const { archive } = await serve((response) => response.writeHead(status).end(body));
+  await expect(Readable.from(archive.list("a/")).toArray()).rejects.toMatchObject({
+    code: "QUORATE_ARCHIVE_FAILED",
+    message: expect.stringContaining(cause),
+    hint: expect.stringMatching(/is an S3 server|region/),
+  });
+});
+
+test("a complete listing without objects is empty", async () => {
+  const { archive } = await serve((response) => response.end(`${listing(LAST)}\n`));
+  expect(await Readable.from(archive.list("")).toArray()).toEqual([]);
 });
 
 test("pages that are out of order are sorted, unless a later key was already listed", async () => {
   const listOf = async (...pages: string[][]) => {
     const { archive } = await serve((response) => {
       const objects = pages.shift()?.map((key) => `<Contents><Key>${key}</Key></Contents>`);
-      const next =
-        "<IsTruncated>true</IsTruncated><NextContinuationToken>t</NextContinuationToken>";
-      response.end(`<R>${objects?.join("")}${pages.length > 0 ? next : ""}</R>`);
+      const end = pages.length > 0 ? next(pages.length) : LAST;
+      response.end(listing(`${objects?.join("")}${end}`));
     });
     return Readable.from(archive.list(""))
       .map(({ key }) => key)

@@ -27,6 +27,8 @@ export type ArchiveObject = { readonly key: string; readonly sizeBytes: number }
  * Calls reject with `QUORATE_ARCHIVE_FAILED`. Its reason is `denied` if only an operator can end
  * the failure, and `unreachable` otherwise. The archive stays usable after every failure. Between
  * calls, it keeps no process alive.
+ *
+ * The directory or bucket must exist. If it does not, every call rejects, and none creates it.
  */
 export type Archive = {
   /** The place for messages, such as `s3://shop/production`. It contains no credentials. */
@@ -48,6 +50,9 @@ export type Archive = {
    * Yields the objects at any depth below `folder`, ascending by key. `folder` is empty, or ends
    * with `/`. The result reflects every `put` and `delete` that resolved before this call. It may
    * include or omit an object that is stored or deleted meanwhile.
+   *
+   * The iteration rejects unless the store has returned a complete listing. After an empty result,
+   * a node that has lost its disk begins a new cluster without its data.
    */
   list(folder: string, options?: ArchiveListOptions): AsyncIterable<ArchiveObject>;
   /** Deletes an object. Succeeds if there is no such object. */

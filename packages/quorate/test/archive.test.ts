@@ -33,6 +33,22 @@ test.each<[string, (path: string) => object]>([
   expect(await listArchive(directoryArchive(path))).toHaveLength(1);
 });
 
+test.each([false, true])("a new node prints its empty archive (worker: %s)", async (worker) => {
+  using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  const archive = temporaryDirectory();
+  await using node = await start({ state, data: temporaryDirectory(), archive, worker });
+  await node.ready();
+  const lines = warn.mock.calls.flat().filter((line) => String(line).includes(archive));
+  expect(lines).toEqual([expect.stringContaining("if you expected data")]);
+});
+
+test("an empty node waits while the directory of its archive is missing", async () => {
+  const archive = `${temporaryDirectory()}-missing`;
+  await using node = await start({ state, data: temporaryDirectory(), archive, onEvent() {} });
+  await expect.poll(() => node.raft.explain()).toContain("no such file or directory");
+  expect(node.raft.currentStatus().term).toBe(0);
+});
+
 test("QUORATE_ARCHIVE is the default, except for a private node", async () => {
   const path = temporaryDirectory();
   vi.stubEnv("QUORATE_ARCHIVE", path);

@@ -91,6 +91,8 @@ export type NodeEvent =
       readonly lastIndex: number;
       readonly incarnation: string;
     }
+  /** This node has bootstrapped a cluster, because it had no data and its archive was empty. */
+  | { readonly type: "archiveEmpty"; readonly archive: string; readonly hint: string }
   | { readonly type: "loopStalled"; readonly stalledMs: number }
   /**
    * The log was compacted past a snapshot that is still being sent to a peer, because the entries

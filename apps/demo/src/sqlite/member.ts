@@ -1,7 +1,7 @@
 // The program of a node in `demo --app sqlite`. It runs the shop with the configuration file that
 // `Cluster` has written, and adds the routes for the proof and for mistake.ts.
 
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { parseArgs } from "node:util";
 import { serve } from "@hono/node-server";
@@ -20,6 +20,8 @@ const peers = Object.entries(members).map(([name, { peer }]) => [name, peer]);
 const { hostname, port } = new URL(`http://${members[id]?.http}`);
 
 const archive = archiveBeside(data);
+// Only a demo may do this. In production, it would hide a share that is not mounted.
+mkdirSync(archive, { recursive: true });
 const { db, app } = await openShop({ id, data, archive, members: Object.fromEntries(peers) });
 // A node that has failed does not recover. Its exit reports the failure to the demo.
 db.node.signal.addEventListener("abort", () => {

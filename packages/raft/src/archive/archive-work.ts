@@ -168,7 +168,7 @@ export class ArchiveWork {
   }
 
   #onRoleChanged(): void {
-    const { loop, progress } = this.#parts;
+    const { loop, progress, reports } = this.#parts;
     this.#finishUploads();
     this.#writer = undefined;
     if (!loop.raft.isLeader) return;
@@ -176,6 +176,7 @@ export class ArchiveWork {
     const { term, lastIndex } = loop.raft.status();
     this.#writer = { term, inheritedIndex: lastIndex - 1, id: randomId(this.#random) };
     progress.leaderWithoutArchive = undefined;
+    if (this.#writer.inheritedIndex === 0) reports.onBootstrapped();
   }
 
   async #followProgress(): Promise<void> {

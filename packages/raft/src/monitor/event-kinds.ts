@@ -56,6 +56,12 @@ const kinds: {
     sampling: "always",
     describe: (event) => `started in term ${event.term}; the log ends at index ${event.lastIndex}`,
   },
+  // Only a person can tell a first start from a lost disk with a misspelt prefix.
+  archiveEmpty: {
+    level: "warn",
+    sampling: "always",
+    describe: (event) => `began a new cluster, because the archive ${event.archive} is empty`,
+  },
   roleChanged: {
     level: "debug",
     sampling: "once",

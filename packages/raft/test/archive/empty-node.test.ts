@@ -60,6 +60,25 @@ test.each([
   expect(node.currentStatus()).toMatchObject({ role: "leader", archive: { conditions: [] } });
 });
 
+test.each([1, 3])("a new cluster of %i names its archive only at its first start", async (size) => {
+  const cluster = new ArchivedCluster(size);
+  const ids = ["n1", "n2", "n3"].slice(0, size);
+  const lines: string[] = [];
+  const warn = (_: object, text: string) => void lines.push(text);
+  const logger = { debug() {}, info() {}, warn, error: warn };
+  for (const id of ids) await cluster.start(id, { logger });
+  await cluster.clock.run(3000);
+  expect(cluster.nodes.get("n1")?.currentStatus().conditions).toEqual([]);
+
+  for (const id of ids) await cluster.stop(id);
+  for (const id of ids) await cluster.start(id, { logger });
+  await cluster.clock.run(3000);
+
+  expect(lines.filter((line) => line.includes("archive"))).toEqual([
+    `began a new cluster, because the archive ${cluster.archive.name} is empty`,
+  ]);
+});
+
 test("a used archive is reported instead of a bootstrapUntil that has passed", async () => {
   const cluster = await fillArchive(new ArchivedCluster(3));
   const node = await cluster.start("n1", { bootstrapUntil: "2020-01-01T00:00Z" });
@@ -100,6 +119,7 @@ test.each([false, true])("an empty node joins its peers (archive away: %s)", asy
   await cluster.clock.settle(node.ready({ timeoutMs: 5000 }));
 
   expect(events).not.toContainEqual(expect.objectContaining({ code: used.code }));
+  expect(events).not.toContainEqual(expect.objectContaining({ type: "archiveEmpty" }));
 });
 
 test("an initial voter that lists the first upload joins, even if the leader dies", async () => {

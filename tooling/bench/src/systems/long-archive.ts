@@ -1,6 +1,7 @@
 // The archive of a small database with one write a second. It repeats one *cycle* that a real node
 // has recorded: a snapshot, and the segments up to the next snapshot.
 import assert from "node:assert";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { directoryArchive } from "@quorate/archive-directory";
@@ -38,6 +39,7 @@ export async function recordCycle() {
   await empty.close();
 
   const archive = join(folder.path, "archive");
+  mkdirSync(archive);
   await using db = await openDatabase({ ...options, archive });
   for (let row = 0; row < CYCLE_SEGMENTS; row += 1) {
     await db.sql`insert into orders values (${row})`;

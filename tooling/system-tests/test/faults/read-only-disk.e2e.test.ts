@@ -25,8 +25,8 @@ describe.skipIf(obstacle)(`a read-only disk is named as the cause${skipped(obsta
     return () => disk.close();
   });
 
-  test.each([".", "new/shop"])("by an archive in %s", async (folder) => {
-    const archive = directoryArchive(join(point, folder));
+  test("by an archive", async () => {
+    const archive = directoryArchive(point);
     await expect(archive.put("key", Readable.from([]), { sizeBytes: 0 })).rejects.toMatchObject({
       message: expect.stringContaining("EROFS"),
       hint: expect.stringContaining("ReadWritePaths"),

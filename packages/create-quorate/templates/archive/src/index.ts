@@ -15,6 +15,8 @@ import {
   portable,
 } from "@quorate/contracts/adapter-kit";
 
+const REMEDY = "check that the directory exists, is mounted and writable, and has free space";
+
 /** Returns an archive in a directory that exists. */
 export function flatArchive(directory: string): Archive {
   const pathOf = (key: string): string => {
@@ -23,7 +25,8 @@ export function flatArchive(directory: string): Archive {
   };
   const failedTo = (action: ArchiveFailure["action"], key: string) => (cause: unknown) => {
     const reason = reasonOf(action, cause);
-    throw archiveFailed({ archive: directory, action, key, reason, cause });
+    const hint = reason === "denied" ? REMEDY : undefined;
+    throw archiveFailed({ archive: directory, action, key, reason, cause, hint });
   };
   const archive: Archive = {
     name: directory,
@@ -62,6 +65,7 @@ export function flatArchive(directory: string): Archive {
       checkArgument(archiveFolder, "folder", folder);
       signal?.throwIfAborted();
       const fail = failedTo("list", folder);
+      // Never turn a failure into an empty listing: a node would begin anew without its data.
       const names = await readdir(directory).catch(fail);
       const keys = names.map((name) => name.replaceAll("+", "/"));
       for (const key of keys.toSorted()) {
@@ -69,6 +73,8 @@ export function flatArchive(directory: string): Archive {
         const stats = await stat(pathOf(key)).catch(ignoreAbsence).catch(fail);
         if (stats !== undefined) yield { key, sizeBytes: stats.size };
       }
+      // If the directory has vanished meanwhile, the absent objects were not deleted.
+      await stat(directory).catch(fail);
     },
     async delete(key, { signal } = {}) {
       signal?.throwIfAborted();
@@ -93,7 +99,9 @@ function ignoreAbsence(error: unknown): undefined {
 function reasonOf(action: ArchiveFailure["action"], error: unknown): ArchiveFailure["reason"] {
   const code = codeOf(error) ?? "";
   if (action === "get" && code === "ENOENT") return "missing";
-  return ["ENOENT", "EACCES", "EROFS", "ENOSPC"].includes(code) ? "denied" : "unreachable";
+  return ["ENOENT", "ENOTDIR", "EACCES", "EROFS", "ENOSPC"].includes(code)
+    ? "denied"
+    : "unreachable";
 }
 
 /** Makes a rename durable. Windows rejects this sync. */

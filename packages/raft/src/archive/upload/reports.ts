@@ -71,6 +71,11 @@ export class Reports {
     this.#begin("lag", { code, detail, hint });
   }
 
+  onBootstrapped(): void {
+    const hint = "if you expected data, stop, correct the path or prefix, and run quorate restore";
+    this.#loop.publish({ type: "archiveEmpty", archive: this.#name, hint });
+  }
+
   onGap({ endIndex, nextIndex }: Record<"endIndex" | "nextIndex", number>): void {
     this.gaps += 1;
     const detail =
