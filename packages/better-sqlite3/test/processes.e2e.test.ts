@@ -68,7 +68,8 @@ test("the constructor throws if no majority runs, and the script still ends", as
 
 test("the constructor throws if the data is lost and the archive has it", async () => {
   const variables = { QUORATE_ARCHIVE: temporaryDirectory() };
-  await newProject().launch(`new Database("shop.db").close()`, variables).ended;
+  const first = newProject("export default {}").launch(`Database("shop.db").close()`, variables);
+  expect((await first.ended).output).toContain(`the archive ${variables.QUORATE_ARCHIVE} is empty`);
   const { launch } = newProject("export default { onEvent() {}, timeoutMs: 100 }");
   const { exitCode, output } = await launch(`new Database("shop.db")`, variables).ended;
   expect(output).toMatch(/already has a cluster[^]*quorate restore/);
