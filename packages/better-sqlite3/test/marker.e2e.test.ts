@@ -1,6 +1,6 @@
 // The file exists exactly if its database does, and no tool finds an old copy under its name.
 
-import { existsSync, rmSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readOnlyDirectory, temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
@@ -54,27 +54,12 @@ test("a marker without data is rejected, until a backup replaces it", async () =
   expect(await project.start().values("select a from t")).toEqual(["backup"]);
 });
 
-const withArchive = () => ({
-  QUORATE_ARCHIVE: temporaryDirectory(),
-  QUORATE_RESTORE_IF_EMPTY: "true",
-});
-
-test("a marker without data is restored from the archive", async () => {
-  const project = new Project();
-  const variables = withArchive();
-  const first = await project.start(variables).exec("create table t as select 'kept' as a");
-  await first.exit();
-
-  rmSync(project.path("shop.db.quorate"), { recursive: true });
-
-  expect(await project.start(variables).values("select a from t")).toEqual(["kept"]);
-});
-
 test("a marker without data is rejected if the archive is empty", async () => {
   const project = new Project();
   writeMarker(project.file);
 
-  await expect(project.start(withArchive()).open()).rejects.toThrow("does not have its data");
+  const program = project.start({ QUORATE_ARCHIVE: temporaryDirectory() });
+  await expect(program.open()).rejects.toThrow("does not have its data");
 });
 
 test("a file in a read-only folder needs QUORATE_DATA, and works with a warning", async () => {

@@ -154,16 +154,6 @@ test("three processes migrate once, lose nothing with their leader, and need a m
   expect(last).toMatch(/^true QUORATE_\w+ (none|unknown)$/m);
 });
 
-test("with QUORATE_RESTORE_IF_EMPTY, a database that must exist returns on a new machine", async () => {
-  const variables = { QUORATE_ARCHIVE: temporaryDirectory(), QUORATE_RESTORE_IF_EMPTY: "true" };
-  const write = `Database("shop.db").exec("create table t as select 'kept' as a")`;
-  await newProject().launch(write, variables).ended;
-  const read = `const db = Database("shop.db", { fileMustExist: true });
-    console.log(db.prepare("select a from t").get().a);`;
-  const restored = newProject().launch(read, variables);
-  expect(await restored.ended).toEqual({ exitCode: 0, output: "kept\n" });
-});
-
 test("with only QUORATE_DATA, the node of the last run starts without a connection", async () => {
   const { cwd, launch } = newProject();
   await launch(`new Database("shop.db")`, { QUORATE_DATA: "data" }).ended;

@@ -27,7 +27,6 @@ describe.each([
       bootstrapUntil: "2027-01-15T12:00Z",
       archiveIntervalMs: 200,
       archiveRetentionMs: 2000,
-      restoreIfEmpty: false,
       raft: { heartbeatMs: 20 },
       limits: { maxCommandBytes: 10_000 },
     };

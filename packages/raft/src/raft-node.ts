@@ -42,7 +42,6 @@ import type {
   Transferred,
 } from "./api.ts";
 import { ArchiveWork } from "./archive/archive-work.ts";
-import { restoreIfEmpty } from "./archive/restore/restore-if-empty.ts";
 import { serveBundles } from "./calls/bundle-server.ts";
 import { PendingChanges } from "./calls/changes.ts";
 import { ForwardedChanges } from "./calls/forwarded-changes.ts";
@@ -644,7 +643,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     try {
       checkDiscovery(options, options.transport);
       const capacity = capacityOf(options.transport, options.limits?.maxCommandBytes);
-      const recovered = await recover(options, machine, restoreIfEmpty);
+      const recovered = await recover(options, machine);
       const isInitial = recovered.lastApplied.index === 0;
       const initialMs = isInitial ? await restoreInitialState(options) : undefined;
       node = new RaftNode(options, { ...recovered, initialMs }, machine, capacity);

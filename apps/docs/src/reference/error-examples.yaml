@@ -98,9 +98,6 @@ QUORATE_RELEASE_OUTDATED: >-
   this release lacks a breaking migration that has begun: shop.splitNames
 QUORATE_REQUEST_INVALID: The content type is "text/plain", expected application/json.
 QUORATE_RESPONSE_INVALID: The response contains no list of members.
-QUORATE_RESTORE_AT_START: >-
-  this node has no data, and restores s3://shop/production up to index 22866
-  (2027-01-15T09:41:00.000Z)
 QUORATE_RESULT_DISCARDED: the result of call 17 was acknowledged and is no longer kept
 QUORATE_RUNS_ALONE: this node has a secret but no peers, so it shares no state and no locks
 QUORATE_RUNTIME_UNSUPPORTED: >-

@@ -52,7 +52,7 @@ function defineRestore(cli: Cli, command: Command, adapters: Adapters): void {
     .option("--cluster-id <id>", "the old cluster, if the archive has a fork")
     .addOption(to.conflicts(flagsOfNode));
   addSettingsOptions(command, {
-    data: "directory to create; it must be missing or empty",
+    data: "directory to create; it must have no data",
     storage: "storage of the new node (default: QUORATE_STORAGE, --config, or file)",
   });
   addInitialVoterOptions(command).action((source: string | undefined, flags: Flags) => {

@@ -5,7 +5,7 @@
 // a crash, the record in the directory says that it is unfinished.
 
 import { existsSync } from "node:fs";
-import { mkdir, readdir, rm, stat } from "node:fs/promises";
+import { mkdir, readdir, realpath, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { codeOf, fullCodeOf, QuorateError, type StoreIdentity } from "@quorate/contracts";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
@@ -13,6 +13,7 @@ import { createScratch, renameDurably } from "../files/output-file.ts";
 import { lockDirectory, markUsed, namesBesideLock } from "./claim.ts";
 import type { Place } from "./old-stores.ts";
 import { writeRecord } from "./storage-record.ts";
+import { hasOnlyWaited } from "./waited-directory.ts";
 
 export type NewDirectory = {
   readonly directory: string;
@@ -38,13 +39,18 @@ export async function createDirectory<Result>(
   if (ownType === undefined) {
     return { directory, storage: storage.type, ...(await fillInPlace(into, fill)) };
   }
-  await rejectMountPoint(directory);
-  await nodeFileSystem.makeDirectory(dirname(directory));
-  await using scratch = await createScratch(`${directory}.partial-`);
+  // A rename would replace a symbolic link, and so put the data beside its volume.
+  const target = existsSync(directory) ? await realpath(directory) : directory;
+  await rejectMountPoint(target);
+  await nodeFileSystem.makeDirectory(dirname(target));
+  await using scratch = await createScratch(`${target}.partial-`);
   const partial = join(scratch.path, "new");
   await mkdir(partial, { mode: 0o700 });
   const result = await fill({ directory: partial, storage });
-  await renameDurably(partial, directory);
+  // A supervisor may have started the node again during a long download.
+  const content = await rejectUsed(target);
+  if (content === "waited") await rename(target, join(scratch.path, "replaced"));
+  await renameDurably(partial, target);
   return { directory, storage: storage.type, isMovable: true, ...result };
 }
 
@@ -81,15 +87,21 @@ async function identityAt({ directory, storage }: Place): Promise<StoreIdentity>
   });
 }
 
-/** Rejects unless the directory is missing or empty. */
-export async function rejectUsed(directory: string): Promise<void> {
+/** Rejects unless the directory is missing, empty, or of a stopped node that has only waited. */
+export async function rejectUsed(directory: string): Promise<"none" | "waited"> {
   const names = await readdir(directory).catch((error: unknown) => {
     if (codeOf(error) === "ENOENT") return [];
     // The path is a file, which counts as a used directory.
     if (codeOf(error) === "ENOTDIR") return [directory];
     throw error;
   });
-  if (names.length > 0) throw notEmpty(directory);
+  if (names.length === 0) return "none";
+  const isReplaceable = await hasOnlyWaited(directory, names).catch((error: unknown) => {
+    // A store that cannot be read may have data.
+    throw codeOf(error) === "QUORATE_DATA_LOCKED" ? error : notEmpty(directory, error);
+  });
+  if (!isReplaceable) throw notEmpty(directory);
+  return "waited";
 }
 
 /** The final rename cannot replace the root of a volume. */
@@ -105,13 +117,14 @@ async function rejectMountPoint(directory: string): Promise<void> {
   });
 }
 
-function notEmpty(directory: string): QuorateError {
+function notEmpty(directory: string, cause?: unknown): QuorateError {
   return new QuorateError<string>({
     code: "QUORATE_CONFIG_INVALID",
     message: `${directory} is not empty, or not a directory`,
     hint:
       "Move it aside, or use a directory that does not exist yet: " +
       "existing files are never overwritten.",
+    cause,
   });
 }
 

@@ -52,7 +52,8 @@ export async function withOldData<Result>(
   return await work(await readClusterData(copy));
 }
 
-async function copyStoreFiles(
+/** Rejects with `QUORATE_DATA_LOCKED` if the node runs. */
+export async function copyStoreFiles(
   type: StorageType,
   { from, to }: { readonly from: string; readonly to: string },
 ): Promise<void> {

@@ -36,7 +36,7 @@ export async function runNode<S extends State>(
   // The handlers are installed at once, so that a signal during the start also closes the node.
   const signalHandlers = closeWithGrace({ delay: SHUTDOWN_MS, logger: false }, async ({ err }) => {
     if (err !== undefined) tell(`error: ${err.stack ?? err.message}\n`);
-    // A start that waits for another process or for its archive would outlast the shutdown.
+    // A start that still waits for another process would outlast the time for the shutdown.
     const started = await Promise.race([starting, waiting.promise]).catch(() => undefined);
     await started?.close();
   });

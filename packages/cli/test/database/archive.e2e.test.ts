@@ -1,6 +1,6 @@
 // Restores of a database from its archive, as a new cluster and as an ordinary file.
 
-import { readdirSync, readFileSync, renameSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { serve } from "@quorate/server";
 import { state } from "@quorate/sqlite/fixtures";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
@@ -46,10 +46,9 @@ it("imports no file after the loss of its disk, and names the steps that restore
 
   const data = newPath();
   const empty = await open({ ...options, data });
-  const hint = expect.stringMatching(/stop .* move .* aside, and run quorate restore/);
+  const hint = expect.stringMatching(/stop .* run quorate restore.* has only waited/);
   await expect(empty.ready({ timeoutMs: 1 })).rejects.toMatchObject({ hint });
   await empty.close();
-  renameSync(data, newPath());
   await quorate(["restore", options.archive, "--data", data]);
 
   await using restored = await open({ ...options, data });
@@ -90,4 +89,13 @@ it("writes the same bytes as db.backup, without the functions of the application
   const file = newPath();
   await quorate(["restore", archive, "--to", file]);
   expect(readFileSync(file).equals(readFileSync(backup))).toBe(true);
+});
+
+it("makes no cluster of an archive that ends inside an import", async () => {
+  const archive = temporaryDirectory();
+  let index = (await histories.find(({ name }) => name === "an import")?.write(archive)) ?? 0;
+  while (index > 0 && (await fileAt(archive, ["--index", `${index}`])) !== "inside the import") {
+    index -= 1;
+  }
+  expect(await clusterAt(archive, ["--index", `${index}`])).toBe("inside the import");
 });

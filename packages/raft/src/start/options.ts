@@ -31,12 +31,7 @@ import {
   type PeersOptions,
   placeOptions,
 } from "../members/peers/peer-options.ts";
-import {
-  checkRestoreIfEmpty,
-  DEFAULT_CLUSTER,
-  placementOf,
-  transportFor,
-} from "../members/peers/placement.ts";
+import { DEFAULT_CLUSTER, placementOf, transportFor } from "../members/peers/placement.ts";
 import { withLogging } from "../monitor/logging.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
 import {
@@ -133,19 +128,6 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
      */
     readonly archiveRetentionMs?: number | undefined;
     /**
-     * If this node has no data, its start restores the latest state of `archive`. It begins anew
-     * only if the archive is empty, and waits while the archive is away. Requires a node without
-     * peers. The start rejects with `QUORATE_NOT_RESTORABLE` for a fork, for damage, and for an
-     * archive that still grows. Default false, because a laptop may have the URL of production.
-     */
-    readonly restoreIfEmpty?: boolean | undefined;
-    /**
-     * Returns the first commands after such a restore.
-     *
-     * @internal
-     */
-    readonly restoreCommands?: () => readonly Uint8Array[];
-    /**
      * Returns true for a command without a write. Its upload may wait for the next other entry.
      *
      * @internal
@@ -232,8 +214,7 @@ type OwnName =
   | "onLease"
   | "measuresProposals"
   | "forwardsChanges"
-  | "isIdleEntry"
-  | "restoreCommands";
+  | "isIdleEntry";
 
 /** The options that every way to start a node has. */
 export const sharedOptions: OptionTable<
@@ -276,11 +257,6 @@ export const sharedOptions: OptionTable<
     description: "for how long the archive can restore a moment; 7 days unless it is set",
     variable: { name: "QUORATE_ARCHIVE_RETENTION_MS" },
   },
-  restoreIfEmpty: {
-    ...row.flag,
-    description: "a node without data and without peers restores the latest state of its archive",
-    variable: { name: "QUORATE_RESTORE_IF_EMPTY" },
-  },
   limits: row.group(limitOptions),
   onEvent: { check: callback },
   logger: { check: port("a logger", "debug", "info", "warn", "error") },
@@ -297,7 +273,6 @@ const raftNodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknow
   onCall: { check: callback, isInternal: true },
   onLease: { check: callback, isInternal: true },
   isIdleEntry: { check: callback, isInternal: true },
-  restoreCommands: { check: callback, isInternal: true },
   measuresProposals: { ...row.flag, isInternal: true },
   forwardsChanges: row.flag,
 };
@@ -327,7 +302,6 @@ export function resolveOptions<Query, QueryResult, Result>(
   );
   checkCoreOptions(options);
   const placement = placementOf(options);
-  checkRestoreIfEmpty(placement, options);
   return withLogging({
     ...options,
     cluster: options.cluster ?? DEFAULT_CLUSTER,

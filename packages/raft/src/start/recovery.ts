@@ -7,7 +7,6 @@ import {
   type DurableStateMachine,
   type Incident,
   QuorateError,
-  type SnapshotStore,
   type StoredSnapshot,
   type StoredState,
   type StoreIdentity,
@@ -35,26 +34,12 @@ export type Recovered = {
 
 type Machine = DurableStateMachine<never, unknown, unknown>;
 
-/** The contents of the log storage and of the snapshot store, which are both open. */
-export type LoadedStores = {
-  readonly stored: StoredState;
-  readonly snapshot: StoredSnapshot | undefined;
-  readonly snapshots: SnapshotStore | undefined;
-};
-
 /** Loads the stores, checks that they belong to this node, and installs the snapshot. */
-export async function recover(
-  options: AnyNodeOptions,
-  machine: Machine,
-  restoreIfEmpty: (loaded: LoadedStores, options: AnyNodeOptions) => Promise<LoadedStores>,
-): Promise<Recovered> {
+export async function recover(options: AnyNodeOptions, machine: Machine): Promise<Recovered> {
   const { snapshots } = machine;
-  let stored = await loadWhenFree(options.storage, options);
+  const stored = await loadWhenFree(options.storage, options);
   checkSavedTerm(stored);
-  let snapshot = snapshots && (await loadWhenFree(snapshots, options));
-  if (options.restoreIfEmpty === true) {
-    ({ stored, snapshot } = await restoreIfEmpty({ stored, snapshot, snapshots }, options));
-  }
+  const snapshot = snapshots && (await loadWhenFree(snapshots, options));
   const identity = await claimIdentity(stored, snapshot, options);
   const metadata = await recordNewRun({ stored, snapshot, identity }, options);
   checkNoGap(stored.log.base.index, snapshot?.index ?? 0);
@@ -79,7 +64,7 @@ function loadWhenFree<Content>(
   });
 }
 
-export function reportDuringStart(incident: Incident, options: AnyNodeOptions): void {
+function reportDuringStart(incident: Incident, options: AnyNodeOptions): void {
   const { monitor, onEvent } = options;
   const event = { type: "incident", ...incident } as const;
   monitor?.onEvent(event);
@@ -149,7 +134,6 @@ export function clusterIdOf(
   stored: StoredState,
   snapshot: StoredSnapshot | undefined,
 ): string | undefined {
-  checkNoUnfinishedRestore(stored);
   if (stored.log.lastIndex === 0 && snapshot === undefined) return undefined;
   const clusterId = clusterIdInMetadata(stored);
   if (clusterId === undefined) {
@@ -170,14 +154,6 @@ export function clusterIdOf(
       "majority runs; to use the other restore it as a new cluster",
     details: { clusterId, otherClusterId: snapshot.clusterId },
   });
-}
-
-/** Such a store has only a part of the data, and the next restore would replace any new writes. */
-function checkNoUnfinishedRestore(stored: StoredState): void {
-  if (clusterIdInMetadata(stored) === undefined) return;
-  if (parseMetadata(stored.metadata)?.unfinishedRestore === undefined) return;
-  const message = "the store has only a part of its data, because a restore has not finished";
-  throw new QuorateError({ code: "QUORATE_NOT_RESTORABLE", reason: "unfinished", message });
 }
 
 /**
@@ -238,7 +214,7 @@ export function checkNoGap(baseIndex: number, snapshotIndex: number): void {
  * Returns the identity of a loaded store. Initialises a new store, and rejects the store of another
  * node or cluster.
  */
-export async function claimIdentity(
+async function claimIdentity(
   stored: StoredState,
   snapshot: StoredSnapshot | undefined,
   options: AnyNodeOptions,

@@ -43,6 +43,8 @@ test("a database returns from three lost volumes, and its first life stays resto
     await writeAndArchive();
     await shell.run(loseVolume);
     await shell.run(start);
+    await expect.poll(() => shell.run(`docker logs ${name} 2>&1`)).toContain("quorate restore");
+    await shell.run(step(readme, "docker stop seats", { seats: name }));
     expect(await writer.lost()).toEqual([]);
   }
   await writeAndArchive();

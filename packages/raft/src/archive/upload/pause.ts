@@ -6,12 +6,12 @@ import type { Clock } from "@quorate/contracts";
 export const ROUND_MS = 1000;
 
 /** Resolves after `ms`, or as soon as the signal aborts. */
-export async function pause(clock: Clock, ms: number, signal?: AbortSignal): Promise<void> {
-  if (signal?.aborted === true) return;
+export async function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
+  if (signal.aborted) return;
   const { promise, resolve } = Promise.withResolvers<unknown>();
   const cancelTimer = clock.schedule(clock.now() + ms, () => resolve(undefined));
-  signal?.addEventListener("abort", resolve);
+  signal.addEventListener("abort", resolve);
   await promise;
   cancelTimer();
-  signal?.removeEventListener("abort", resolve);
+  signal.removeEventListener("abort", resolve);
 }
