@@ -1,0 +1,2 @@
+// Quorate's options for overlapping deploys.
+export default { voters: 1 };
