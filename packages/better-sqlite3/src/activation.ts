@@ -2,7 +2,7 @@
 // waits until its node is active, and exits when that node ends. Another program may write from
 // then on, so the caches of this one must not survive.
 
-import { BroadcastChannel, isMainThread } from "node:worker_threads";
+import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
 import { errorOf } from "./errors.ts";
 import type { Link } from "./link/link.ts";
 import { print } from "./print.ts";
@@ -11,7 +11,11 @@ import { processSettings } from "./variables.ts";
 /** `EX_TEMPFAIL` of sysexits.h: the process may be started again. */
 const EXIT_CODE = 75;
 const POLL_MS = 100;
-const CHANNEL = "quorate.noLongerActive";
+/** Worker threads inherit this flag. */
+const IS_ACTIVE = "quorate.isActive";
+const WAITING_NOTICE =
+  "quorate: this process waits until its node is active. " +
+  "To run a command beside a standby at once, give it QUORATE_STANDBY=false";
 
 const noLongerActive = {
   code: "QUORATE_LOCK_LOST",
@@ -22,38 +26,39 @@ const noLongerActive = {
 
 /** Blocks until the node is active, or has no peers. `currentLink` changes with each takeover. */
 export function waitUntilActive(currentLink: () => Link): void {
+  const canExit = isMainThread || getEnvironmentData(IS_ACTIVE) === true;
   const restoreHandlers = removeSignalHandlers();
   try {
     for (;;) {
       const link = currentLink();
-      const reply = link.call({ type: "waitUntilActive", settings: processSettings() });
+      const reply = link.call({ type: "waitUntilActive", settings: processSettings(), canExit });
       if (reply.type === "disconnect" && reply.isTakeover) continue;
       if (reply.failure !== undefined) throw errorOf(reply.failure);
-      if (reply.type === "response" && reply.value === "active") exitWith(link);
-      return;
+      const state = "value" in reply ? reply.value : undefined;
+      if (state === "active") exitWith(link);
+      if (state !== "standby") return;
+      print(WAITING_NOTICE);
     }
   } finally {
     restoreHandlers();
   }
 }
 
-/** Call it in the main thread. In a worker of the program, `process.exit` ends only that worker. */
-export function exitWithWorkers(): void {
-  const channel = new BroadcastChannel(CHANNEL);
-  channel.addEventListener("message", () => process.exit(EXIT_CODE));
-  channel.unref();
-}
-
 function exitWith(link: Link): void {
-  link.finalFailure = noLongerActive;
-  setInterval(() => link.hasEnded() && process.exit(EXIT_CODE), POLL_MS).unref();
+  let isExiting = false;
+  const exitIfEnded = (): void => {
+    if (link.hasEnded() && !isExiting) process.exit(EXIT_CODE);
+  };
+  setEnvironmentData(IS_ACTIVE, true);
+  // A program that retries its statement in a loop would never let the timer run.
+  link.final = { failure: noLongerActive, onLateCall: exitIfEnded };
+  setInterval(exitIfEnded, POLL_MS).unref();
   // This also covers a program that ends by itself, because a statement has thrown.
   process.prependListener("exit", () => {
-    if (!link.hasEnded()) return;
+    isExiting = true;
+    if (!link.hasEnded() || !isMainThread) return;
     print(`quorate: ${noLongerActive.message}`);
     process.exitCode = EXIT_CODE;
-    // oxlint-disable-next-line unicorn/require-post-message-target-origin
-    if (!isMainThread) new BroadcastChannel(CHANNEL).postMessage(undefined);
   });
 }
 

@@ -94,6 +94,14 @@ export type Call = {
   readonly mayHaveRun: boolean;
 };
 
+/** Returns "active", or "alone" without peers. A guest that must wait first gets "standby". */
+export type WaitUntilActive = {
+  readonly type: "waitUntilActive";
+  readonly settings: ProcessSettings;
+  /** False in a worker whose main thread is not active. That thread would outlive the lock. */
+  readonly canExit: boolean;
+};
+
 export type Request =
   | Call
   | {
@@ -103,8 +111,7 @@ export type Request =
       readonly saved: SavedConnection | undefined;
     }
   | { readonly type: "backup"; readonly path: string }
-  /** The response is "active", or "alone" for a node without peers. */
-  | { readonly type: "waitUntilActive"; readonly settings: ProcessSettings }
+  | WaitUntilActive
   /** See `SharedNode.waitForMarker`. */
   | { readonly type: "waitForMarker" };
 

@@ -16,7 +16,6 @@
 
 import { existsSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
-import { exitWithWorkers } from "./activation.ts";
 import { createConstructor } from "./api/constructor.ts";
 import { invalidSetting } from "./errors.ts";
 import { restoreMarker, rememberIfExists } from "./file/marker.ts";
@@ -46,7 +45,6 @@ function prepareProcess(file: string): void {
   restoreMarker(pathsOf(file));
   rememberIfExists(file);
   watchForBypass(file);
-  exitWithWorkers();
   enableSignals();
   // If the file is missing, this process may be npm, which starts the program in another folder.
   if (existsSync(file)) makePathsAbsolute();

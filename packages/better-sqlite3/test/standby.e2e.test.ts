@@ -2,10 +2,22 @@
 
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import type { Scope } from "./support/obey.ts";
 import { preload, Project, threeNodes } from "./support/project.ts";
 
 const ALL = "select a from t";
 const STANDBY = { QUORATE_STANDBY: "true" };
+
+function retryForEver({ db }: Scope): never {
+  console.error("retrying");
+  for (;;) {
+    try {
+      db.exec("select 1");
+    } catch {
+      // No timer runs meanwhile.
+    }
+  }
+}
 
 test("one program runs, its commands share its lock, and a standby follows it", async () => {
   const project = new Project("export default { timeoutMs: 120_000, onEvent() {} }");
@@ -28,6 +40,9 @@ test("one program runs, its commands share its lock, and a standby follows it", 
   await exempt.exit();
   for (const { program } of standbys) await expect.poll(() => program.log).toContain("a standby");
 
+  command.run(retryForEver).catch(() => {});
+  await expect.poll(() => command.log).toContain("retrying");
+
   await first.program.exit();
 
   expect([await first.program.ended, await command.ended]).toEqual([0, 75]);
@@ -36,7 +51,9 @@ test("one program runs, its commands share its lock, and a standby follows it", 
   expect(await second.program.values(ALL)).toEqual(["server", "command", "exempt"]);
   const handlers = await second.program.run(() => String(process.listeners("SIGTERM")));
   expect(handlers).toBe("() => {}");
-  for (const { program } of standbys.filter((node) => node !== second)) {
+  for (const { program, variables } of standbys.filter((node) => node !== second)) {
+    const waiting = project.start({ ...variables, ...STANDBY });
+    await expect.poll(() => waiting.log).toContain("QUORATE_STANDBY=false");
     expect(await program.stop("SIGTERM")).toBe("SIGTERM");
   }
 });
@@ -45,4 +62,26 @@ test("without peers, the variable has no effect", async () => {
   const program = new Project().start(STANDBY);
   expect(await program.values("select 1")).toEqual([1]);
   expect(program.log).toBe("");
+});
+
+test("a worker thread is rejected, unless its main thread has become active first", async () => {
+  const project = new Project("export default { voters: 1, onEvent() {} }");
+  const [node] = await threeNodes();
+  const variables = {
+    ...preload,
+    ...STANDBY,
+    ...node,
+    QUORATE_PEERS: node["QUORATE_LISTEN"],
+    QUORATE_BOOTSTRAP_UNTIL: new Date(Date.now() + 7_200_000).toISOString(),
+  };
+  const script = `
+    const { isMainThread, Worker } = require("node:worker_threads");
+    if (isMainThread) new Worker(__filename);
+    else require("better-sqlite3")("shop.db").exec("create table t (a)");`;
+  const remedy = "--import better-sqlite3";
+
+  expect((await project.launch(script, variables).ended).output).toContain(remedy);
+
+  const corrected = { ...variables, NODE_OPTIONS: `${preload.NODE_OPTIONS} ${remedy}` };
+  expect(await project.launch(script, corrected).ended).toMatchObject({ exitCode: 0 });
 });

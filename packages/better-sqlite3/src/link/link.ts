@@ -26,8 +26,8 @@ export class Link {
   isInCall = false;
   /** If true, a request that has ended without a response has not run. */
   hasStoppedCleanly = false;
-  /** If it is set, no other link may replace this one, and calls fail with it after the end. */
-  finalFailure: Failure | undefined;
+  /** If it is set, no other link replaces this one after its end, and calls get that failure. */
+  final: { readonly failure: Failure; readonly onLateCall: () => void } | undefined;
   readonly #end: LinkEnd;
   readonly #disconnects: MessagePort;
   #disconnect: Disconnect | undefined;
@@ -43,8 +43,8 @@ export class Link {
   /** Undefined while the link is usable. */
   get disconnect(): Disconnect | undefined {
     this.#disconnect ??= receiveMessageOnPort(this.#disconnects)?.message;
-    if (this.#disconnect === undefined || this.finalFailure === undefined) return this.#disconnect;
-    return { type: "disconnect", failure: this.finalFailure, isTakeover: false };
+    if (this.#disconnect === undefined || this.final === undefined) return this.#disconnect;
+    return { type: "disconnect", failure: this.final.failure, isTakeover: false };
   }
 
   /** True as soon as the node begins to stop, which may be seconds before the `disconnect`. */
@@ -57,6 +57,7 @@ export class Link {
   /** Blocks until the node has responded or ended. */
   call(request: Request, onCallback?: OnCallback): Response | Disconnect {
     if (this.isInCall) throw busy();
+    if (this.#disconnect !== undefined) this.final?.onLateCall();
     this.isInCall = true;
     try {
       send(this.#end, request);

@@ -57,7 +57,7 @@ export class NodeHandle {
     if (this.#link === undefined || this.#link.disconnect !== undefined) {
       // The next node cannot start while this thread has the database's files open.
       this.#localReads?.close();
-      if (this.#link?.finalFailure !== undefined) return this.#link;
+      if (this.#link?.final !== undefined) return this.#link;
       this.#link?.close();
       this.#link = this.newLink();
     }

@@ -11,6 +11,7 @@ import {
   type Request,
   type Response,
   type SavedConnection,
+  type WaitUntilActive,
 } from "../protocol.ts";
 import { findDifferingVariable, usesStandby } from "../variables.ts";
 import { Callbacks } from "./callbacks.ts";
@@ -77,7 +78,7 @@ export class LinkServer {
       case "waitForMarker":
         return this.#node.waitForMarker();
       case "waitUntilActive":
-        return this.#waitUntilActive(request.settings);
+        return this.#waitUntilActive(request);
       case "open":
         return this.#open(request.id, request.settings, request.saved);
       case "call":
@@ -87,10 +88,14 @@ export class LinkServer {
     }
   }
 
-  async #waitUntilActive(settings: ProcessSettings): Promise<"active" | "alone"> {
+  async #waitUntilActive({ settings, canExit }: WaitUntilActive): Promise<string> {
     checkIsIntendedNode(settings);
     if (!(await this.#node.hasPeers()) || this.#isClosed) return "alone";
+    if (!canExit) throw onlyInWorker();
+    const isFirstRequest = !this.needsStandbyLock;
     this.needsStandbyLock = true;
+    // A guest does not see the output of this thread, and so prints why it waits.
+    if (isFirstRequest && this.#isGuest && !this.#node.hasStandbyLock) return "standby";
     this.#standby = await this.#node.waitUntilActive();
     return "active";
   }
@@ -139,6 +144,14 @@ export class LinkServer {
       timeoutMs: router.link.migrationTimeoutMs,
     });
   }
+}
+
+function onlyInWorker(): Error {
+  return rejection(
+    "QUORATE_OPTIONS_INVALID",
+    "with QUORATE_STANDBY, the main thread must load the driver before it starts a worker",
+    "start the program with node --import better-sqlite3, in addition to the preload",
+  );
 }
 
 function notActive(): Error {

@@ -90,6 +90,10 @@ export class SharedNode {
     await Promise.race([this.#markerWritten, this.#noDatabase.promise, giveUp()]);
   }
 
+  get hasStandbyLock(): boolean {
+    return this.#standby?.lock !== undefined;
+  }
+
   async hasPeers(): Promise<boolean> {
     return hasPeers(await this.#userOptions);
   }

@@ -7,7 +7,7 @@
 // 3. A node holds the lock only once, and restarts when that lock ends. Otherwise a waiting write
 //    of the old program could get the next token. The program then exits: ../activation.ts.
 
-import { type Clock, isQuorateError, messageOf } from "@quorate/contracts";
+import { type Clock, codeOf, isQuorateError, messageOf } from "@quorate/contracts";
 import type { Lock, Locks } from "@quorate/locks";
 import type { Database } from "@quorate/sqlite";
 
@@ -31,9 +31,9 @@ export class Standby {
   readonly locked: Promise<Lock>;
   /** Rule 2. It waits for the database, which the first program of a cluster has yet to create. */
   readonly fenced: Promise<void>;
+  lock: Lock | undefined;
   readonly #parts: Parts;
   readonly #clock: Clock;
-  #lock: Lock | undefined;
   #freeSinceMs: number | undefined;
   #printedId: string | undefined;
 
@@ -46,14 +46,14 @@ export class Standby {
 
   /** Looks at the time, because after a pause a statement may run before the lock's timer. */
   get hasLockEnded(): boolean {
-    return this.#lock?.signal.aborted === true;
+    return this.lock?.signal.aborted === true;
   }
 
   async #waitForLock(): Promise<Lock> {
     for (;;) {
       try {
-        this.#lock = await this.#tryToLock();
-        if (this.#lock !== undefined) return this.#lock;
+        this.lock = await this.#tryToLock();
+        if (this.lock !== undefined) return this.lock;
       } catch (error) {
         // The node reports a missing leader itself.
         if (!this.#isTemporary(error)) throw error;
@@ -67,15 +67,16 @@ export class Standby {
     const { database, locks } = this.#parts;
     // A read comes first, because each `tryAcquire` would be a write, and an upload to the archive.
     const held = await locks.inspect(LOCK_NAME);
-    // After a crash, the lock still names this node.
-    this.#showActive(held?.owner === database.node.id ? undefined : held?.owner);
+    const { id, role, configuration } = database.node.raft.currentStatus();
+    // The lock may still name this node after its crash, or a node from before a restore.
+    const members = [...configuration.voters, ...configuration.learners];
+    this.#showActive(members.find((member) => member === held?.owner && member !== id));
     if (held !== undefined) {
       this.#freeSinceMs = undefined;
       return undefined;
     }
     this.#freeSinceMs ??= this.#clock.now();
     const isOverdue = this.#clock.now() - this.#freeSinceMs >= LEADER_FIRST_MS;
-    const { id, role, configuration } = database.node.raft.currentStatus();
     const mayRequest = role === "leader" || (isOverdue && configuration.voters.includes(id));
     return mayRequest ? locks.tryAcquire(LOCK_NAME) : undefined;
   }
@@ -83,7 +84,8 @@ export class Standby {
   async #becomeActive({ token, signal }: Lock): Promise<void> {
     const { database, print, onLockEnded } = this.#parts;
     signal.addEventListener("abort", () => {
-      print(`quorate: this node is no longer active: ${messageOf(signal.reason)}`);
+      const isLost = codeOf(signal.reason) === "QUORATE_LOCK_LOST";
+      if (isLost) print(`quorate: this node is no longer active: ${messageOf(signal.reason)}`);
       this.#showActive(undefined);
       onLockEnded();
     });
