@@ -2,6 +2,7 @@
 
 import { VirtualCluster } from "@quorate/sqlite/fixtures";
 import { expect, test } from "vitest";
+import { FunctionProxies } from "../src/node-thread/function-proxies.ts";
 import { OpenConnection } from "../src/node-thread/open-connection.ts";
 import type { ConnectionSettings, SavedConnection } from "../src/protocol.ts";
 
@@ -12,7 +13,8 @@ const lost = { code: "QUORATE_TRANSACTION_LOST", outcome: "none" };
 /** Runs `script`, and continues its connection as the next node would. */
 async function takeOverAfter(script: string) {
   const cluster = await VirtualCluster.start(["create table t (a)"]);
-  const parts = { database: cluster.leader, connections: new Map(), callbacks: { count: 0 } };
+  const node = { database: cluster.leader, functions: new FunctionProxies(undefined) };
+  const parts = { ...node, connections: new Map(), callbacks: { count: 0 } };
   const open = (saved?: SavedConnection) =>
     new OpenConnection(parts as never, {} as ConnectionSettings, saved);
   const first = open();

@@ -122,7 +122,8 @@ function notEmpty(directory: string, cause?: unknown): QuorateError {
     code: "QUORATE_CONFIG_INVALID",
     message: `${directory} is not empty, or not a directory`,
     hint:
-      "Move it aside, or use a directory that does not exist yet: " +
+      "If it has the current data, start its node. " +
+      "Otherwise move it aside, or use a directory that does not exist yet: " +
       "existing files are never overwritten.",
     cause,
   });
