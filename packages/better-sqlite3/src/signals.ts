@@ -9,46 +9,31 @@
 import { constants } from "node:os";
 import { isatty } from "node:tty";
 import { stopNodes } from "./nodes.ts";
+import { stopWorkerHost, watchForWorkerHost } from "./worker-host.ts";
 
 /** Windows never delivers SIGTERM, and cannot raise SIGHUP. */
 const SIGNALS: readonly NodeJS.Signals[] =
   process.platform === "win32" ? ["SIGINT"] : ["SIGTERM", "SIGINT", "SIGHUP"];
 
 let state: "disabled" | "enabled" | "listening" = "disabled";
-let hasConnected = false;
 
-/** Changes nothing in the process yet, because it may be npm, which never loads the driver. */
+/** Does not listen yet, because this process may be npm, which never loads the driver. */
 export function enableSignals(): void {
   state = "enabled";
+  watchForWorkerHost(listenForSignals);
 }
 
+/** Call it after the waits of the start, because a blocked thread runs no listener. */
 export function listenForSignals(): void {
-  if (state === "disabled") return;
-  updateListeners();
-  if (state === "listening") return;
+  if (state !== "enabled") return;
   state = "listening";
+  updateListeners();
   process.on("newListener", onListenersChanged);
   process.on("removeListener", onListenersChanged);
   // A handler of `once` has left no listener, so a second signal would interrupt the last upload.
   process.prependListener("exit", updateListeners);
   process.prependOnceListener("beforeExit", receivePendingSignal);
   interceptKill();
-}
-
-/**
- * Runs `connect`, and listens afterwards. The first connection may wait for a cluster. A blocked
- * thread runs no listener, so only the default action can end that wait at once.
- */
-export function connectInterruptibly<Connection>(connect: () => Connection): Connection {
-  if (hasConnected) return connect();
-  for (const signal of SIGNALS) process.off(signal, onSignal);
-  try {
-    const connection = connect();
-    hasConnected = true;
-    return connection;
-  } finally {
-    listenForSignals();
-  }
 }
 
 function onSignal(signal: NodeJS.Signals, signalNumber?: number): void {
@@ -60,6 +45,7 @@ function stopAndRaise(signal: NodeJS.Signals): never {
   // A signal often arrives twice, from a terminal and from npm. That must not interrupt the upload.
   updateListeners();
   stopNodes();
+  stopWorkerHost();
   // Node restores the terminal only if the signal has never had a listener.
   if (isatty(0) && process.stdin.isRaw) process.stdin.setRawMode(false);
   state = "disabled";

@@ -18,6 +18,7 @@ export type SupervisorData = {
   readonly node: NodeData;
   /** If true, the node starts at once. Otherwise it starts with the first link. */
   readonly isEager: boolean;
+  readonly isOfWorker: boolean;
   /** Counters on which the program's thread waits for the supervisor's start and exit. */
   readonly started: Int32Array;
   readonly stopped: Int32Array;

@@ -7,16 +7,21 @@ import { expect, test } from "vitest";
 import { writePlain } from "./support/plain-files.ts";
 import { preload, Project, threeNodes } from "./support/project.ts";
 
-/** Starts a program whose last write is not due for an upload during the test. */
-async function startWriter() {
+/** Returns an archive in which the last write is not due during the test. */
+function slowArchive() {
   const archive = temporaryDirectory();
   const variables = { QUORATE_ARCHIVE: archive, QUORATE_ARCHIVE_INTERVAL_MS: "600000" };
-  const program = await new Project().start(variables).exec("create table t (a)");
-  await program.exec("insert into t values ('the last write')");
   const isUploaded = () =>
     readdirSync(archive, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())
       .some((file) => readFileSync(join(file.parentPath, file.name)).includes("the last write"));
+  return { variables, isUploaded };
+}
+
+async function startWriter() {
+  const { variables, isUploaded } = slowArchive();
+  const program = await new Project().start(variables).exec("create table t (a)");
+  await program.exec("insert into t values ('the last write')");
   return { program, isUploaded };
 }
 
@@ -81,7 +86,37 @@ test("a script that receives a signal in its last statement dies of it", async (
   expect(ended).toEqual({ exitCode: undefined, output: "" });
 });
 
-test("a signal ends a first connection that waits for its cluster", async () => {
+test("a signal just before a late first connection is not lost", async () => {
+  const script = `
+    const Database = require("better-sqlite3");
+    setImmediate(() => {
+      require("node:child_process").execSync("kill " + process.pid);
+      Database("shop.db");
+    });`;
+
+  const ended = await new Project().launch(script, preload).ended;
+
+  expect(ended).toEqual({ exitCode: undefined, output: "" });
+});
+
+test.for([
+  ["a signal", "process.kill(process.pid)", undefined],
+  ["the exit", "process.exit(3)", 3],
+] as const)("%s stops the node of a worker thread too", async ([, end, exitCode]) => {
+  const { variables, isUploaded } = slowArchive();
+  const script = `
+    const { isMainThread, parentPort, Worker } = require("node:worker_threads");
+    if (isMainThread) return new Worker(__filename).on("message", () => ${end});
+    const db = require("better-sqlite3")("shop.db").exec("create table t (a)");
+    db.exec("insert into t values ('the last write')");
+    parentPort.on("message", () => {}).postMessage("written");`;
+
+  const ended = await new Project().launch(script, { ...preload, ...variables }).ended;
+
+  expect([ended, isUploaded()]).toEqual([{ exitCode, output: "" }, true]);
+});
+
+test("a signal ends a start that waits for its cluster", async () => {
   const [alone] = await threeNodes();
   const project = new Project();
   writePlain(project.file, "row");
@@ -89,7 +124,7 @@ test("a signal ends a first connection that waits for its cluster", async () => 
   const script = `
     const Database = require("better-sqlite3");
     const signal = () => void require("node:child_process").execSync("kill " + process.pid);
-    setImmediate(() => Database("shop.db", { get timeout() { return signal() ?? 0; } }));`;
+    Database("shop.db", { get timeout() { return signal() ?? 0; } });`;
 
   const ended = await project.launch(script, { ...preload, ...alone }).ended;
 

@@ -6,7 +6,7 @@
 
 import { SqliteError } from "../errors.ts";
 import { isReplicated } from "../nodes.ts";
-import { connectInterruptibly } from "../signals.ts";
+import { listenForSignals } from "../signals.ts";
 import { Database as Replicated } from "./database.ts";
 import type { Options } from "./options.ts";
 
@@ -26,7 +26,9 @@ export function createConstructor(loadOriginal: () => DatabaseConstructor): Data
   function Database(...opening: Opening): Replicated {
     const subclass = new.target ?? Database;
     if (isReplicated(opening[0])) {
-      return connectInterruptibly(() => Reflect.construct(Replicated, opening, subclass));
+      const connection = Reflect.construct(Replicated, opening, subclass);
+      listenForSignals();
+      return connection;
     }
     original ??= loadOriginal();
     // The original may have methods that the driver lacks.

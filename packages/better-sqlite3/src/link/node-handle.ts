@@ -1,17 +1,16 @@
 // Represents a node in the program's thread. It starts the supervisor, creates links through it,
 // and stops it at the exit of the process.
 
-import type { Worker } from "node:worker_threads";
+import { isMainThread, type Worker } from "node:worker_threads";
 import { notStarted } from "../errors.ts";
 import type { LocalReads } from "../local-reads.ts";
 import { loadLocalReads, type NodeData, startThread, type SupervisorData } from "../threads.ts";
+import { STOP_LIMIT_MS } from "../worker-host.ts";
 import { newCounter } from "./channel.ts";
 import { Link } from "./link.ts";
 
 /** A thread starts within seconds, unless a preloaded module fails in it. */
 const START_LIMIT_MS = 60_000;
-/** The node has a shorter deadline of its own. This one is for a statement that never ends. */
-const STOP_LIMIT_MS = 60_000;
 const RUNS_LAST = Symbol.for("quorate.movesToEnd");
 
 export class NodeHandle {
@@ -27,7 +26,7 @@ export class NodeHandle {
     const node = { ...data, revocations: this.#revocations };
     this.directory = node.directory;
     const counters = { started: newCounter(), stopped: this.#stopped };
-    this.#supervisor = startSupervisor({ node, isEager, ...counters });
+    this.#supervisor = startSupervisor({ node, isEager, isOfWorker: !isMainThread, ...counters });
     // Without this tag, two handles would move their exit listeners behind each other for ever.
     Object.assign(this.stop, { [RUNS_LAST]: true });
     this.#listenLastForExit();

@@ -12,6 +12,7 @@ import { type NewLink, incrementAndWake } from "../link/channel.ts";
 import { print } from "../print.ts";
 import type { Disconnect } from "../protocol.ts";
 import type { SupervisorData } from "../threads.ts";
+import { announceWorkerHost } from "../worker-host.ts";
 import { becomeGuest, checkMayTakeOver } from "./guest.ts";
 import { becomeHost } from "./host.ts";
 import { endedBy, failedWith, type NodeAccess, unreachable } from "./node-access.ts";
@@ -20,7 +21,7 @@ import { endedBy, failedWith, type NodeAccess, unreachable } from "./node-access
 const RETRY_MS = 50;
 const MAX_ATTEMPTS = 600;
 
-const { node, isEager, started, stopped }: SupervisorData = workerData;
+const { node, isEager, isOfWorker, started, stopped }: SupervisorData = workerData;
 const links = new Set<NewLink>();
 /** Undefined after a failure, until the next link tries again. */
 let current: Promise<NodeAccess> | undefined;
@@ -77,6 +78,7 @@ async function becomeGuestOrHost(): Promise<NodeAccess> {
     if (guest !== undefined) return guest;
     checkMayTakeOver();
     const access = await becomeHost(node);
+    if (access !== undefined && isOfWorker) announceWorkerHost(stopped, () => void stop());
     if (access !== undefined) return access;
     await delay(RETRY_MS);
   }

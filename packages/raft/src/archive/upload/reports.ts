@@ -72,7 +72,9 @@ export class Reports {
   }
 
   onBootstrapped(): void {
-    const hint = "if you expected data, stop, correct the path or prefix, and run quorate restore";
+    const hint =
+      "if you expected data, stop the nodes, move their data directories aside, " +
+      "correct the path or prefix, and run quorate restore";
     this.#loop.publish({ type: "archiveEmpty", archive: this.#name, hint });
   }
 
