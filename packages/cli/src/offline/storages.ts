@@ -35,9 +35,9 @@ export const filesOfStorage: Readonly<
   file: {
     identity: markerFileName("file"),
     names:
-      /^(raft-log\.file|hard-state\.bin|metadata\.bin|segment-\d+\.log|snapshot-\d+[\d-]*\.(bin|tmp))/,
+      /^(raft-log\.file|hard-state\.bin|metadata\.bin|segment-\d+\.log|snapshot-\d+[\d-]*\.(bin|tmp))(\.tmp)?$/,
   },
-  sqlite: { identity: markerFileName("sqlite"), names: /^(raft-log|snapshots)\.sqlite/ },
+  sqlite: { identity: markerFileName("sqlite"), names: /^(raft-log|snapshots)\.sqlite(-[a-z]+)?$/ },
 };
 
 /**

@@ -13,18 +13,23 @@ import { DatabaseFolder, storageTypeOf, storeFiles, storesIn } from "./storages.
 /** The locks and the socket that a killed node leaves behind. */
 const LEFTOVER = /^((snapshot-|driver-)?lock-\d+-[\da-f]+\.(sock|lock|tmp)|driver\.sock)$/;
 /** The files that `openDatabase` writes before the cluster has a database. */
-const UNCREATED_DATABASE = /^(database-0\..+|open(-shm|-wal)?|modified\.txt|scratch-.+)$/;
+const UNCREATED_DATABASE =
+  /^(database-0\.[a-z]+(-shm|-wal|\.tmp)?|open(-shm|-wal)?|modified\.txt|scratch-.+)$/;
 /** A blank store is smaller. The limit avoids a copy of a large store at every start. */
 const MAX_BLANK_BYTES = 32 * 2 ** 20;
 
 /** `names` lists the directory. Rejects with `QUORATE_DATA_LOCKED` if its node still waits. */
 export async function hasOnlyWaited(directory: string, names: readonly string[]): Promise<boolean> {
   if (!names.every((name) => isWrittenAtStart(directory, name))) return false;
-  // Without a log here, the node may keep it elsewhere, and may still run.
-  if (!names.some((name) => storeFiles.identities.includes(name))) return false;
-  const holder = await findHolder(directory, "driver-lock");
-  if (holder !== undefined) throw dataLocked({ directory, holder });
-  return hasBlankStores(directory, names.filter(storeFiles.isOne));
+  for (const lock of ["lock", "snapshot-lock", "driver-lock"] as const) {
+    const holder = await findHolder(directory, lock);
+    if (holder !== undefined) throw dataLocked({ directory, holder });
+  }
+  const hasLog = names.some((name) => storeFiles.identities.includes(name));
+  if (hasLog) return hasBlankStores(directory, names.filter(storeFiles.isOne));
+  // The start has ended before its first file. With any file, the node may have its log elsewhere.
+  const entries = readdirSync(directory, { recursive: true, withFileTypes: true });
+  return entries.every((entry) => entry.isDirectory() || LEFTOVER.test(entry.name));
 }
 
 /** Any other file may be the operator's, and must not be deleted. */

@@ -1,6 +1,6 @@
 // A restore into the directory of a node that has waited beside its archive.
 
-import { lstatSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { lstatSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { sqlite } from "@quorate/storage-sqlite";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
@@ -63,14 +63,23 @@ it.each(Object.entries(nodes))("replaces the directory of %s after its stop", as
   expect(await restored.call.locks.raiseTokens({ above: 0 })).toBeGreaterThan(TOKEN);
 });
 
-it.each(["notes.txt", "sqlite/salvaged.db", "hard-state.bin"])(
-  "keeps a directory with unknown content in %s",
-  async (name) => {
-    const place = await afterWait();
-    writeFileSync(join(place.data, name), "unknown");
-    expect(await restore(place)).toContain("is not empty");
-  },
-);
+it.each([
+  "notes.txt",
+  "sqlite/salvaged.db",
+  "hard-state.bin",
+  "segment-0000000001.log.bak",
+  "sqlite/database-0.sqlite.bak",
+])("keeps a directory with unknown content in %s", async (name) => {
+  const place = await afterWait();
+  writeFileSync(join(place.data, name), "unknown");
+  expect(await restore(place)).toContain("is not empty");
+});
+
+it("replaces the directory of a start that has failed before its first file", async () => {
+  const place = await afterLoss();
+  mkdirSync(join(place.data, "sqlite"), { recursive: true });
+  expect(await restore(place)).toContain("new cluster");
+});
 
 it("keeps a symbolic link to the directory", async () => {
   const place = await afterWait();
