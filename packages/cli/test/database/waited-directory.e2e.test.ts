@@ -68,6 +68,7 @@ it.each([
   "sqlite/salvaged.db",
   "hard-state.bin",
   "segment-0000000001.log.bak",
+  "raft-log.sqlite.bak",
   "sqlite/database-0.sqlite.bak",
 ])("keeps a directory with unknown content in %s", async (name) => {
   const place = await afterWait();
