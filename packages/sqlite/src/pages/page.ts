@@ -6,6 +6,8 @@ import { crc32 } from "node:zlib";
 export const PAGE_BYTES = 4096;
 /** The size of one checksum in the file of checksums. */
 export const CHECKSUM_BYTES = 4;
+/** The first bytes of page 1. See "Database File Format", section 1.3. */
+export const SQLITE_MAGIC = "SQLite format 3\0";
 
 const crcOfZeros = crc32(new Uint8Array(PAGE_BYTES));
 
@@ -23,7 +25,7 @@ export function checksumOf(page: Uint8Array): number {
  */
 export function emptyDatabase(): Uint8Array {
   const page = Buffer.alloc(PAGE_BYTES);
-  page.write("SQLite format 3\0", 0, "latin1");
+  page.write(SQLITE_MAGIC, 0, "latin1");
   page.writeUInt16BE(PAGE_BYTES, 16);
   setJournalMode(page, "wal");
   page.set([64, 32, 32], 21); // the fixed payload fractions

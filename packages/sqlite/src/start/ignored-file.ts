@@ -3,10 +3,8 @@
 
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { QuorateError } from "@quorate/contracts";
+import { SQLITE_MAGIC } from "../pages/page.ts";
 import { hashOfFile } from "./read-without-trace.ts";
-
-/** "Database File Format", section 1.3. */
-const MAGIC = "SQLite format 3\0";
 
 /** Call it at every start, because the file's old program may have written to it meanwhile. */
 export async function checkWasImported(
@@ -25,14 +23,14 @@ export async function checkWasImported(
 
 function isSqliteFile(path: string): boolean {
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return false;
-  const head = Buffer.alloc(MAGIC.length);
+  const head = Buffer.alloc(SQLITE_MAGIC.length);
   const descriptor = openSync(path, "r");
   try {
     readSync(descriptor, head);
   } finally {
     closeSync(descriptor);
   }
-  return head.toString() === MAGIC;
+  return head.toString() === SQLITE_MAGIC;
 }
 
 function notImported(from: string, how: string): QuorateError {

@@ -8,6 +8,7 @@ import { encodePayload, type ImportedPages } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { checksumOf, PAGE_BYTES, setJournalMode } from "../pages/page.ts";
 import type { OpenFile } from "../wal/open-file.ts";
+import { pause } from "./pause.ts";
 
 export type Sender = {
   readonly router: StatementRouter;
@@ -46,7 +47,7 @@ async function sendMissingPages({ file, hash }: Copy, sender: Sender, options: C
     // engine/importer.ts describes the results.
     let result = await send(pages);
     while (result === "pause") {
-      await pause(sender.clock);
+      await pause(sender.clock, PAUSE_MS);
       result = await send(noPages);
     }
     if (result === "exists") break;
@@ -83,8 +84,4 @@ function readFirstPage(file: OpenFile): Buffer {
   if (page.readUInt16BE(16) !== PAGE_BYTES) throw new Error("the copy has another page size");
   setJournalMode(page, "wal");
   return page;
-}
-
-function pause(clock: Clock): Promise<void> {
-  return new Promise((resolve) => void clock.schedule(clock.now() + PAUSE_MS, resolve));
 }
