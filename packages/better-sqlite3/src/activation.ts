@@ -6,6 +6,7 @@ import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worke
 import { errorOf } from "./errors.ts";
 import type { Link } from "./link/link.ts";
 import { print } from "./print.ts";
+import type { Activation } from "./protocol.ts";
 import { processSettings } from "./variables.ts";
 
 /** `EX_TEMPFAIL` of sysexits.h: the process may be started again. */
@@ -34,7 +35,7 @@ export function waitUntilActive(currentLink: () => Link): void {
       const reply = link.call({ type: "waitUntilActive", settings: processSettings(), canExit });
       if (reply.type === "disconnect" && reply.isTakeover) continue;
       if (reply.failure !== undefined) throw errorOf(reply.failure);
-      const state = "value" in reply ? reply.value : undefined;
+      const state = "value" in reply ? (reply.value as Activation) : undefined;
       if (state === "active") exitWith(link);
       if (state !== "standby") return;
       print(WAITING_NOTICE);

@@ -94,7 +94,10 @@ export type Call = {
   readonly mayHaveRun: boolean;
 };
 
-/** Returns "active", or "alone" without peers. A guest that must wait first gets "standby". */
+/** A guest that must wait first gets "standby". "closed" is never sent: its link has ended. */
+export type Activation = "active" | "standby" | "noPeers" | "closed";
+
+/** Returns an `Activation`. */
 export type WaitUntilActive = {
   readonly type: "waitUntilActive";
   readonly settings: ProcessSettings;

@@ -3,6 +3,7 @@
 import { failureOf, rejection } from "../failures.ts";
 import { type AttachedLink, type LinkEnd, send } from "../link/channel.ts";
 import {
+  type Activation,
   type Call,
   type ConnectionSettings,
   type Goodbye,
@@ -88,9 +89,10 @@ export class LinkServer {
     }
   }
 
-  async #waitUntilActive({ settings, canExit }: WaitUntilActive): Promise<string> {
+  async #waitUntilActive({ settings, canExit }: WaitUntilActive): Promise<Activation> {
     checkIsIntendedNode(settings);
-    if (!(await this.#node.hasPeers()) || this.#isClosed) return "alone";
+    if (!(await this.#node.hasPeers())) return "noPeers";
+    if (this.#isClosed) return "closed";
     if (!canExit) throw onlyInWorker();
     const isFirstRequest = !this.needsStandbyLock;
     this.needsStandbyLock = true;
@@ -110,10 +112,12 @@ export class LinkServer {
     if (mustWait && (await this.#node.hasPeers())) throw notActive();
     // A resumed connection does not wait for a majority, because its ROLLBACK must not fail.
     const node = await (saved === undefined ? this.#node.open(settings) : this.#node.running);
+    const hasPeers = await this.#node.hasPeers();
     if (this.#standby !== undefined) await this.#standby.fenced;
-    else if (node.hasPeers) this.#migrationLock ??= this.#newMigrationLock(node);
+    else if (hasPeers) this.#migrationLock ??= this.#newMigrationLock(node);
     const parts = {
       ...node,
+      hasPeers,
       isGuest: this.#isGuest,
       connections: this.#connections,
       callbacks: this.#callbacks,

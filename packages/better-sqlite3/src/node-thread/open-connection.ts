@@ -48,6 +48,7 @@ import type { RunningNode } from "./shared-node.ts";
 
 /** The node, and the state that the connections of one link share. */
 type Parts = RunningNode & {
+  readonly hasPeers: boolean;
   readonly connections: ReadonlyMap<number, OpenConnection>;
   readonly callbacks: Callbacks;
   readonly isGuest: boolean;

@@ -23,7 +23,6 @@ export type RunningNode = {
   readonly functions: FunctionProxies;
   readonly lender: Lender;
   readonly locks: Locks;
-  readonly hasPeers: boolean;
   readonly timeoutMs: number;
 };
 
@@ -143,8 +142,7 @@ export class SharedNode {
     const { signal, router, engine } = database;
     signal.addEventListener("abort", () => this.#events.onFailure(signal.reason));
     const lender = new Lender({ router, engine, revocations });
-    const parts = { database, functions, lender, locks: locks(database) };
-    return { ...parts, hasPeers: hasPeers(userOptions), timeoutMs };
+    return { database, functions, lender, locks: locks(database), timeoutMs };
   }
 
   /** Polled while no node has a database or a file. Returns true to create an empty database. */
