@@ -40,6 +40,8 @@ export function directoryArchive(path: string): Archive {
   const root = resolve(path);
   const archive: Archive = {
     name: root,
+    whyNoWitness:
+      "a directory that two machines share may cache its listings, and both would continue alone",
     async put(key, chunks, { signal }) {
       checkArgument(archiveKey, "key", key);
       await putFile({ root, key, chunks, signal });

@@ -34,6 +34,11 @@ export type Archive = {
   /** The place for messages, such as `s3://shop/production`. It contains no credentials. */
   readonly name: string;
   /**
+   * Set it if the listing of one machine may miss what another has stored, even rarely. A node with
+   * the option `witness` then rejects this archive, and shows this reason. Default: none.
+   */
+  readonly whyNoWitness?: string | undefined;
+  /**
    * Stores an object, and resolves when it is durable. No `get` or `list` ever sees a part of it.
    * A second `put` of a key has the same content as the first, and succeeds.
    *

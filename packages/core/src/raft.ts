@@ -5,6 +5,7 @@ import { checkResponse } from "./additions/incarnations.ts";
 import { checkPause } from "./additions/leader-pace.ts";
 import { invalid } from "./data/errors.ts";
 import type { ChangeRequest } from "./data/membership-change.ts";
+import { isId } from "./data/message-fields.ts";
 import type { FollowerResponse, Message } from "./data/message.ts";
 import {
   checkConfiguration,
@@ -31,6 +32,7 @@ import type {
   PlacedConfiguration,
   RestoredState,
   SnapshotPosition,
+  TicketOffer,
 } from "./data/types.ts";
 import { isWellFormed } from "./data/well-formed.ts";
 import {
@@ -49,6 +51,7 @@ import {
   onPreVoteResponse,
   onVoteRequest,
   onVoteResponse,
+  startElection,
 } from "./rules/election.ts";
 import {
   leaderDeadline,
@@ -61,7 +64,12 @@ import {
 } from "./rules/heartbeats.ts";
 import { checkState, checkStep, observe } from "./rules/invariants.ts";
 import { areInLog, evictApplied, evictBacklog } from "./rules/log-reads.ts";
-import { concludeChange, maintainMembership, proposeChange } from "./rules/membership.ts";
+import {
+  concludeChange,
+  maintainMembership,
+  maintainTicket,
+  proposeChange,
+} from "./rules/membership.ts";
 import {
   forwardReads,
   onReadIndexRequest,
@@ -397,6 +405,60 @@ export class Raft {
     return this.#server.bootstrap.membersThatListTooFew(this.#server);
   }
 
+  // Two voters and a witness, with the option `witness`. See additions/witness.ts.
+
+  /**
+   * Returns the ticket that the driver should try to win now, because the other voter seems to have
+   * failed. Call it after each `ready()`.
+   */
+  ticketToClaim(): string | undefined {
+    const server = this.#server;
+    const { role, witness } = server;
+    const ticket = witness.ticketToClaim(server, role.name === "leader" ? role : undefined);
+    if (ticket === undefined) return undefined;
+    // A winner that cannot lead would stop both voters.
+    return server.mayCampaign && !server.disk.hasStalled(server) ? ticket : undefined;
+  }
+
+  /** Reports that this process has won a ticket. No other process must ever win the same ticket. */
+  reportTicketWon(ticket: string, now: number): void {
+    this.#input(now, (server) => {
+      server.witness.won = ticket;
+      if (server.role.name === "leader" || !server.mayCampaign) return;
+      if (server.witness.isQuorumAlone(server)) startElection(server, { isTransfer: false });
+    });
+  }
+
+  /** For a leader: the second of two voters, or the learner that waits for a ticket to become it. */
+  get partner(): NodeId | undefined {
+    return this.#server.witness.partner(this.#server);
+  }
+
+  /**
+   * Gives a leader a ticket for itself and its {@link Raft.partner}. Never offer a ticket twice.
+   * Undefined withdraws an offer that the leader has not used yet.
+   */
+  offerTicket(offer: TicketOffer | undefined): void {
+    if (offer?.ticket !== undefined && !isId(offer.ticket)) {
+      throw invalid("the ticket is invalid", "use a short random string");
+    }
+    this.#server.witness.offer = offer;
+  }
+
+  /** Makes a leader drop a ticket that a voter could not win. A needless call is safe. */
+  dropTicket(ticket: string): void {
+    this.#server.witness.unusable = ticket;
+  }
+
+  /**
+   * Returns false while the promotion of this learner should wait for an offer, and makes it the
+   * {@link Raft.partner}. An earlier promotion is safe, but both voters then need each other.
+   */
+  preparePromotion(id: NodeId): boolean {
+    const { role, witness } = this.#server;
+    return role.name === "leader" && witness.preparePromotion(this.#server, role, id);
+  }
+
   // Snapshots
 
   /**
@@ -509,6 +571,7 @@ function takeReady(server: Server): Ready {
 }
 
 function lead(server: Server, leader: Leader): void {
+  maintainTicket(server, leader);
   maintainMembership(server, leader);
   offerLeadership(server, leader);
   const hasWork = server.lastApplied < server.log.lastIndex || leader.reads.size > 0;

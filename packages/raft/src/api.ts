@@ -150,7 +150,7 @@ export type NodeStatus = RaftStatus & {
   readonly clusterName: string;
   /** The random id of the cluster. It is undefined while the store is empty, and then constant. */
   readonly clusterId: string | undefined;
-  /** The conditions of the membership and of `compareSnapshots`. `healthOf` adds all others. */
+  /** The conditions of the members, `witness` and `compareSnapshots`. `healthOf` adds the rest. */
   readonly conditions: readonly Condition[];
   /** True if the store is empty, and the leader has reported that this node is not a member. */
   readonly isWaitingToBeAdded: boolean;
@@ -174,6 +174,16 @@ export type NodeStatus = RaftStatus & {
   readonly incomingSnapshot: IncomingSnapshot | undefined;
   /** Undefined without the option `archive`. */
   readonly archive?: ArchiveStatus | undefined;
+  /** Undefined without the option `witness`. */
+  readonly witness?: WitnessStatus | undefined;
+};
+
+/** The state of two voters with a witness. Only the leader knows it; elsewhere both are false. */
+export type WitnessStatus = {
+  /** True if each node could have continued alone at the latest check, at most 30 s ago. */
+  readonly isReady: boolean;
+  /** True while this leader is the only voter, and so acknowledges writes that are on one disk. */
+  readonly isOnOneDisk: boolean;
 };
 
 /** The progress of the archive. A follower has it about a second after its leader. */

@@ -86,6 +86,7 @@ import {
   resolveOptions,
 } from "./start/options.ts";
 import { recover, type Recovered } from "./start/recovery.ts";
+import { WitnessWork } from "./witness/witness-work.ts";
 
 /** The interval between two checks of the deadlines of pending calls. */
 const EXPIRY_CHECK_MS = 25;
@@ -113,6 +114,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   readonly #blocking: Blocking | undefined;
   readonly #comparison: Comparison | undefined;
   readonly #archive: ArchiveWork | undefined;
+  readonly #witness: WitnessWork | undefined;
   readonly #proposals: Proposals<Result>;
   readonly #forwardedProposals: ForwardedProposals<Result>;
   readonly #readyCalls: ReadyCalls;
@@ -212,6 +214,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#log.perform(ready);
     for (const message of ready.messages) this.#members.send(message);
     this.#archive?.perform(ready);
+    this.#witness?.perform(now);
 
     for (const event of ready.events) {
       // With `voters`, a removal needs no operator: the node leaves, or is added again.
@@ -549,6 +552,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       clusterId: this.#members.clusterId,
       conditions: [
         ...this.#members.conditions,
+        ...(this.#witness?.conditions ?? []),
         ...(this.#comparison?.conditions ?? []),
         ...(this.#blocking?.conditions ?? []),
       ],
@@ -562,6 +566,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       isDiskLow: this.#log.isDiskLow,
       incomingSnapshot: this.#snapshots?.incoming,
       archive: this.#archive?.status,
+      witness: this.#witness?.status,
     };
   }
 
@@ -736,6 +741,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       deployment: options,
       voters: options.voters,
       waitReasonOfArchive: () => this.#archive?.startCheck.waitReason,
+      adviceOfWitness: () => this.#witness?.advice,
       isReceivingSnapshot: () => this.#snapshots?.isReceiving === true,
       wallClock: options.wallClock ?? (() => loop.clock.wallTime()),
       random,
@@ -750,6 +756,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       const parts = { loop, options, peerCalls: this.peerCalls, snapshots: this.#snapshots };
       this.#archive = new ArchiveWork(options.archive, parts);
     }
+    this.#witness = this.#newWitnessWork(random);
     if (monitor !== undefined) {
       monitor.setNodeId(identity.nodeId);
       const queues = { proposals: this.#proposals, reads: this.#reads };
@@ -823,6 +830,14 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     return new Comparison(this.#loop, this.peerCalls, parts);
   }
 
+  #newWitnessWork(random: Random): WitnessWork | undefined {
+    const { witness, archive } = this.#options;
+    if (witness !== true || archive === undefined) return undefined;
+    const parts = { loop: this.#loop, peerCalls: this.peerCalls, members: this.#members };
+    const areUploadsFailing = () => this.#archive?.isFailing === true;
+    return new WitnessWork({ ...parts, archive, random, areUploadsFailing });
+  }
+
   #newForwardedProposals(): ForwardedProposals<Result> {
     serveBundles<Result>(this.#loop, {
       peerCalls: this.peerCalls,
@@ -892,6 +907,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#shareLease();
     this.#turns.stop();
     this.#pauses.stop();
+    this.#witness?.stop();
     this.#lostFiles.stop();
     this.#members.onStopped();
     this.#replica.stop(this.#stoppedError("none"));

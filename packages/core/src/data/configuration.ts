@@ -61,8 +61,10 @@ function decodeAscii(bytes: Uint8Array): string {
 
 /** True if a value has the form of a configuration. */
 export function isConfiguration(value: unknown): value is Configuration {
-  const { voters, learners, outgoing = voters, records = [] } = fieldsOf(value);
+  const { voters, learners, outgoing = voters, ticket, records = [] } = fieldsOf(value);
   if (!isIdList(voters) || !isIdList(learners) || !isIdList(outgoing)) return false;
+  const isPair = new Set([...voters, ...outgoing]).size === 2;
+  if (ticket !== undefined && !(isId(ticket) && isPair)) return false;
   return (
     voters.length > 0 &&
     outgoing.length > 0 &&

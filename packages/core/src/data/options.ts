@@ -196,6 +196,11 @@ export type RaftOptions = {
   readonly reads?: Partial<ReadOptions>;
   readonly membership?: Partial<MembershipOptions>;
   readonly limits?: Partial<LimitOptions>;
+  /**
+   * True if the driver offers and claims tickets, with which one of two voters continues alone.
+   * A leader without this option drops the ticket of its configuration. Default false.
+   */
+  readonly witness?: boolean;
   /** Checks the invariants after every input, which is slower. Default false. */
   readonly checkInvariants?: boolean;
 };
@@ -208,6 +213,7 @@ export type CompleteOptions = Pick<RaftOptions, "id" | "configuration" | "random
   readonly reads: ReadOptions;
   readonly membership: MembershipOptions;
   readonly limits: LimitOptions;
+  readonly witness: boolean;
   readonly checkInvariants: boolean;
 };
 
@@ -231,6 +237,7 @@ export function completeOptions(options: RaftOptions): CompleteOptions {
     configuration: options.configuration,
     random: options.random,
     ...completeTuning(options),
+    witness: options.witness === true,
     checkInvariants: options.checkInvariants ?? false,
   };
   checkConfiguration(complete.configuration);
@@ -299,7 +306,7 @@ function checkRequired(options: Partial<RaftOptions> | undefined): void {
 
 /** Throws a {@link RaftOptionsError} unless a cluster can start with this configuration. */
 export function checkConfiguration(configuration: Configuration): void {
-  const { voters, learners, outgoing, records = [] } = configuration ?? {};
+  const { voters, learners, outgoing, ticket, records = [] } = configuration ?? {};
   if (!Array.isArray(voters) || !Array.isArray(learners)) {
     throw invalid(
       "the configuration has no lists of voters and learners",
@@ -311,6 +318,9 @@ export function checkConfiguration(configuration: Configuration): void {
       "the configuration is a joint one",
       "bootstrap a cluster with voters and learners",
     );
+  }
+  if (ticket !== undefined) {
+    throw invalid("the configuration has a ticket", "pass it to offerTicket of the leader");
   }
   if (voters.length === 0) {
     throw invalid("the configuration has no voters", "name at least one voter");

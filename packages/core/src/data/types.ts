@@ -48,8 +48,17 @@ export type Configuration = {
    * commits then need a majority of `voters` and a majority of `outgoing`. Thesis 4.3.
    */
   readonly outgoing?: readonly NodeId[];
+  /** Only with two voters: the one that wins this ticket at the witness is a quorum alone. */
+  readonly ticket?: string;
   /** Further facts about members. A member without such facts has no record. */
   readonly records?: readonly ServerRecord[];
+};
+
+/** A new ticket that a leader and its partner could each win. Not in the thesis. */
+export type TicketOffer = {
+  readonly partner: NodeId;
+  /** Undefined if the witness is unusable. The partner then gets its vote without a ticket. */
+  readonly ticket: string | undefined;
 };
 
 /** Facts about one member, replicated as part of the configuration. */

@@ -36,10 +36,10 @@ export function onElectionTimeout(server: Server): void {
     server.restartElectionTimer();
   } else if (server.disk.delaysElection(server)) {
     server.restartElectionTimer();
-  } else if (needsPreVote(server)) {
-    startPreVote(server);
   } else {
-    startElection(server, { isTransfer: false });
+    server.witness.onCampaign({ hasLostConnection: server.adaptive.hasLostConnection(server) });
+    if (needsPreVote(server)) startPreVote(server);
+    else startElection(server, { isTransfer: false });
   }
 }
 
@@ -172,12 +172,13 @@ function countVotes(server: Server, { votes }: Candidate): void {
 }
 
 /**
- * An election is won with the votes of a majority. Only the first election of a cluster needs all
- * voters: additions/bootstrap.ts says why.
+ * An election is won with the votes of a majority. The first election of a cluster needs all voters
+ * (additions/bootstrap.ts), and the winner of a ticket only itself (additions/witness.ts).
  */
 export function tallyVotes(server: Server, votes: ReadonlyMap<NodeId, boolean>): Tally {
   const { configuration } = server;
   if (server.bootstrap.isInProgress(server)) return tallyOfAll(configuration, votes);
+  if (server.witness.isQuorumAlone(server)) return votes.has(server.id) ? "won" : "open";
   return tallyOfMajority(configuration, votes);
 }
 

@@ -15,6 +15,7 @@ import {
   isReplaced,
   lastKnownStore,
 } from "../additions/incarnations.ts";
+import { aloneIn, involvesTicket, withoutTicket } from "../additions/witness.ts";
 import {
   encodeConfiguration,
   isJoint,
@@ -75,7 +76,7 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
     if (proven.length < majorityOf(target.voters)) return reject(server, "awaitingVoters");
   }
 
-  const next = firstStep(configuration, target);
+  const next = firstStep(configuration, server.witness.withTicket(server, target));
   const ambiguous = findVoterWithTwoStores(configuration, next);
   if (ambiguous !== undefined) return reject(server, "readmitAlone", ambiguous);
   if (growsTooLarge(server, next)) return reject(server, "tooLarge");
@@ -90,7 +91,8 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
 export function firstStep(from: Configuration, to: Configuration): Configuration {
   const added = to.voters.filter((voter) => !from.voters.includes(voter));
   const removed = from.voters.filter((voter) => !to.voters.includes(voter));
-  if (added.length + removed.length <= 1) return to;
+  const maxDirectChanges = involvesTicket(from, to) ? 0 : 1;
+  if (added.length + removed.length <= maxDirectChanges) return to;
   // Outgoing voters still count, so the joint configuration keeps their records.
   const leaving = (from.records ?? []).filter(
     ({ id }) => removed.includes(id) && recordOf(to, id) === undefined,
@@ -103,7 +105,8 @@ export function firstStep(from: Configuration, to: Configuration): Configuration
 /** Returns the configuration that follows a joint configuration. Thesis 4.3. */
 export function withoutOutgoing(joint: Configuration): Configuration {
   const { outgoing: _outgoing, ...configuration } = joint;
-  return withoutStaleRecords(configuration);
+  const isPair = configuration.voters.length === 2;
+  return withoutStaleRecords(isPair ? configuration : withoutTicket(configuration));
 }
 
 /**
@@ -139,6 +142,18 @@ export function maintainMembership(server: Server, leader: Leader): void {
   // change.
   for (const change of [dueReadmission(server, leader), duePromotion(server, leader)]) {
     if (change !== undefined && proposeChange(server, { changes: [change] }).accepted) return;
+  }
+}
+
+/** Uses, adds or drops a ticket: see additions/witness.ts. Called once per turn. */
+export function maintainTicket(server: Server, leader: Leader): void {
+  const { witness, configuration, id } = server;
+  // The winner changes no quorum, so it waits for no commit.
+  if (witness.isQuorumAlone(server)) {
+    appendConfiguration(server, leader, aloneIn(configuration, id));
+  } else if (leader.transfer === undefined) {
+    const next = witness.dueChange(server, leader);
+    if (next !== undefined) appendConfiguration(server, leader, next);
   }
 }
 
@@ -210,7 +225,8 @@ function duePromotion(server: Server, leader: Leader): MembershipChange | undefi
   const live = promised.find(
     ({ id }) => leader.peers.get(id)?.mode === "replicate" && isLive(server, leader, id),
   );
-  return live === undefined ? undefined : { type: "promote", id: live.id };
+  const isDue = live !== undefined && server.witness.preparePromotion(server, leader, live.id);
+  return isDue ? { type: "promote", id: live.id } : undefined;
 }
 
 /** True for a new voter that lacks many entries and would delay every commit. Thesis 4.2.1. */

@@ -10,6 +10,7 @@ import { FailedOffers } from "../additions/preferred-leader.ts";
 import { HeldLease } from "../additions/read-leases.ts";
 import { Removal } from "../additions/removal.ts";
 import { DiskSpeed } from "../additions/slow-hardware.ts";
+import { Witness } from "../additions/witness.ts";
 import { membersOf } from "../data/configuration.ts";
 import type { Message } from "../data/message.ts";
 import type { CompleteOptions } from "../data/options.ts";
@@ -84,6 +85,7 @@ export class Server {
   readonly lease: HeldLease = new HeldLease();
   readonly bootstrap: Bootstrap = new Bootstrap();
   readonly removal: Removal;
+  readonly witness: Witness = new Witness();
   /** True while the driver forbids this server to lead. */
   isSuspended = false;
 
@@ -174,6 +176,7 @@ export class Server {
     this.backoff.onRoleChanged();
     this.lease.onRoleChanged();
     this.removal.onRoleChanged(this);
+    this.witness.onRoleChanged(this);
     if (previousRole !== role.name) {
       this.emit({ type: "roleChanged", role: role.name, previousRole, term: this.term });
     }

@@ -88,6 +88,10 @@ export class ArchiveWork {
     };
   }
 
+  get isFailing(): boolean {
+    return this.#parts.reports.isFailing;
+  }
+
   start(): void {
     void this.startCheck.run(this.#running.signal);
     void this.#followProgress();

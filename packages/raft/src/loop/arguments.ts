@@ -38,7 +38,7 @@ export const transportSchema: schema.Schema = port(
 const archiveMethods = port("an archive", "put", "get", "list", "delete");
 
 export const archiveSchema: schema.Schema = (value, path) =>
-  archiveMethods(value, path) ?? object({ name: text })(value, path);
+  archiveMethods(value, path) ?? object({ name: text, whyNoWitness: optional(text) })(value, path);
 
 export const clockSchema: schema.Schema = port("a clock", "now", "wallTime", "schedule", "defer");
 
@@ -68,6 +68,7 @@ export const configurationSchema: schema.Schema = object<Configuration>({
   voters: listOf(schema.id),
   learners: listOf(schema.id),
   outgoing: optional(listOf(schema.id)),
+  ticket: optional(schema.id),
   records: optional(listOf(object({ id: schema.id }))),
 });
 

@@ -50,9 +50,11 @@ import { RETRY_MS } from "./announcements/timer.ts";
 import { type Received, WaitingMessages } from "./announcements/waiting-messages.ts";
 import { addressChanges } from "./changes/address-changes.ts";
 import { AutomaticChanges } from "./changes/automatic-changes.ts";
+import { contactOf, type LocalNode } from "./changes/cluster-view.ts";
 import { Departure } from "./changes/departure.ts";
 import { Conditions } from "./conditions/conditions.ts";
 import { Duplicates } from "./conditions/duplicates.ts";
+import type { Advice } from "./conditions/no-leader.ts";
 import { Suspension } from "./suspension/suspension.ts";
 import type { Descent } from "./identity/descent.ts";
 import { Identity, type IdentityOptions } from "./identity/identity.ts";
@@ -69,6 +71,7 @@ type Options = IdentityOptions & {
   readonly metadata: Metadata;
   readonly deployment: DeploymentOptions;
   readonly voters: number | undefined;
+  readonly adviceOfWitness: () => Advice | undefined;
 };
 
 /** A message for the core, or for the calls between nodes. */
@@ -87,6 +90,7 @@ export class Members {
   readonly #deployment: Deployment;
   readonly #identity: Identity;
   readonly #announcements: AnnouncementExchange;
+  readonly #localNode: LocalNode;
   readonly #departure: Departure;
   readonly #changes: AutomaticChanges;
   readonly #receiver: Receiver;
@@ -128,13 +132,19 @@ export class Members {
     this.#contacts = contacts;
     this.#deployment = deployment;
     this.#identity = identity;
+    this.#localNode = localNode;
     this.#departure = departure;
     this.#changes = changes;
     this.#receiver = { identity, metadataStore, peers };
     this.#sentTerm = raft.status().term;
     this.#runClaims = new RunClaims(metadataStore, contacts);
     this.#suspension = new Suspension({ ...shared, deployment, metadataStore, onChange });
-    this.#conditions = new Conditions({ ...shared, deployment, suspension: this.#suspension });
+    this.#conditions = new Conditions({
+      ...shared,
+      deployment,
+      suspension: this.#suspension,
+      adviceOfWitness: options.adviceOfWitness,
+    });
     this.#announcements = new AnnouncementExchange({
       ...shared,
       incarnation: options.incarnation,
@@ -195,6 +205,12 @@ export class Members {
 
   get isLeaving(): boolean {
     return this.#departure.leaving !== undefined;
+  }
+
+  /** Returns the id of a peer's latest run, if it has announced one. */
+  runOf(id: NodeId): number | undefined {
+    const contact = contactOf(this.#localNode, id);
+    return contact && currentRun(contact.announcement.history);
   }
 
   /** Gives the transport its first peers. */

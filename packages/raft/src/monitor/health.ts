@@ -63,7 +63,8 @@ export function healthOf<More = unknown>(
   if (status.role !== "leader") return { ...health, tolerates: undefined };
   // During a change of voters, both the old and the new voters need a majority.
   const spare = Math.min(spareVoters(voters, members), spareVoters(outgoing, members));
-  return { ...health, tolerates: Math.max(0, spare) };
+  const ofWitness = status.witness?.isReady === true ? 1 : 0;
+  return { ...health, tolerates: Math.max(0, spare + ofWitness) };
 }
 
 export function healthOfMembers(status: NodeStatus, monitor: NodeMonitor): readonly MemberHealth[] {

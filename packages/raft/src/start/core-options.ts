@@ -38,6 +38,7 @@ type Groups = { readonly raft?: RaftTuning; readonly limits?: NodeLimits };
 type Source = Groups &
   MembersOptions & {
     readonly random?: RaftOptions["random"];
+    readonly witness?: boolean | undefined;
   };
 
 /**
@@ -144,6 +145,7 @@ export function coreOptions(
     incarnation,
     configuration: initialConfiguration(placementOf(options), nodeId),
     random: options.random ?? Math.random,
+    witness: options.witness === true,
     ...coreGroups(options.raft),
     limits: {
       ...options.limits,

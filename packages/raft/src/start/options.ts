@@ -41,6 +41,7 @@ import {
   type RaftTuning,
   tuningOptions,
 } from "./core-options.ts";
+import { checkWitness } from "./witness-option.ts";
 
 /** A log storage and a snapshot store, as `files` and `sqlite` return them. */
 export type NodeStores = {
@@ -85,8 +86,8 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
     readonly bootstrapUntil?: string | undefined;
     /**
      * The number of voters that the leader maintains, at least 1. The leader adds every node of
-     * this cluster as a learner, and replaces voters that leave or do not respond. Default: 3, but
-     * named members change only through `changeMembership`.
+     * this cluster as a learner, and replaces voters that leave or do not respond. Default: 3, or
+     * 2 with `witness`; but named members change only through `changeMembership`.
      */
     readonly voters?: number | undefined;
     readonly storage: LogStorage;
@@ -127,6 +128,12 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
      * state never expires. The leader's value applies. Default: 7 days.
      */
     readonly archiveRetentionMs?: number | undefined;
+    /**
+     * Lets one of two voters continue if the other fails. The `archive` decides which, so it must
+     * be on neither machine. Until the other node is back, an acknowledged write is on one disk.
+     * Set it on both nodes. It has no effect while there are more voters. Default false.
+     */
+    readonly witness?: boolean | undefined;
     /**
      * Returns true for a command without a write. Its upload may wait for the next other entry.
      *
@@ -257,6 +264,11 @@ export const sharedOptions: OptionTable<
     description: "for how long the archive can restore a moment; 7 days unless it is set",
     variable: { name: "QUORATE_ARCHIVE_RETENTION_MS" },
   },
+  witness: {
+    ...row.flag,
+    description: "one of two voters continues if the other fails; the archive decides which",
+    variable: { name: "QUORATE_WITNESS" },
+  },
   limits: row.group(limitOptions),
   onEvent: { check: callback },
   logger: { check: port("a logger", "debug", "info", "warn", "error") },
@@ -301,6 +313,7 @@ export function resolveOptions<Query, QueryResult, Result>(
     options,
   );
   checkCoreOptions(options);
+  checkWitness(options);
   const placement = placementOf(options);
   return withLogging({
     ...options,

@@ -217,7 +217,5 @@ export function verifySnapshotFile(fileSystem: FileSystem, snapshot: SnapshotFil
 }
 
 function encodeCluster({ clusterId, configuration }: Cluster): Uint8Array {
-  const { voters, learners, outgoing, records } = configuration;
-  const cluster = { clusterId, configuration: { voters, learners, outgoing, records } };
-  return new TextEncoder().encode(JSON.stringify(cluster));
+  return new TextEncoder().encode(JSON.stringify({ clusterId, configuration }));
 }

@@ -41,6 +41,11 @@ export class Reports {
     return all.filter((one) => one === all.find((other) => isSameKind(one, other)));
   }
 
+  /** True from the first failure of a task, even before that is a condition. */
+  get isFailing(): boolean {
+    return this.#failingSinceMs.size > 0;
+  }
+
   onFailure(subject: Subject, error: unknown): void {
     const nowMs = this.#loop.clock.now();
     const sinceMs = this.#failingSinceMs.get(subject) ?? nowMs;

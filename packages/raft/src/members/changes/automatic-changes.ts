@@ -138,9 +138,13 @@ export class AutomaticChanges {
     this.#voterTarget = voterTarget(view);
     const changesOfVotes = voteChanges(view);
     const hasVoteChanges = changesOfVotes.length > 0;
-    const result = hasVoteChanges
-      ? raft.proposeConfiguration({ changes: changesOfVotes })
-      : undefined;
+    const [first] = changesOfVotes;
+    const isOnePromotion = changesOfVotes.length === 1 && first?.type === "promote";
+    const awaitsTicket = isOnePromotion && !raft.preparePromotion(first.id);
+    const result =
+      hasVoteChanges && !awaitsTicket
+        ? raft.proposeConfiguration({ changes: changesOfVotes })
+        : undefined;
     const isBlocked = result?.accepted === false && result.reason === "listsTooFew";
     this.#listingTooFew = isBlocked ? (result.ids ?? []) : [];
     // A blocked change counts as complete. It is unblocked by restarting a node with a longer

@@ -64,6 +64,7 @@ export function clusterView(
     followers: byLog.map(viewOf),
     joiners: joinersOf(node, nowMs),
     contactTimeoutMs,
+    hasWitness: raft.options.witness,
   };
 }
 

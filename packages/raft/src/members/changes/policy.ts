@@ -32,6 +32,8 @@ export type ClusterView = {
   readonly joiners: readonly { readonly id: NodeId; readonly address?: string }[];
   /** The leader's election timeout. It grows on an overloaded machine. */
   readonly contactTimeoutMs: number;
+  /** The leader's option `witness`. */
+  readonly hasWitness?: boolean;
 };
 
 /**
@@ -67,7 +69,10 @@ export function voteChanges(view: ClusterView): readonly MembershipChange[] {
   const target = voterTarget(view);
   const dropsLast =
     leavingOrSilent.length > 0 && ranking.length < target && ranking.length % 2 === 0;
-  const wanted = dropsLast ? ranking.length - 1 : target;
+  // One of a pair gives up its vote before it stops, so that a deploy does not need the witness.
+  const leavesPair =
+    view.hasWitness === true && ranking.length === 2 && ranking[1]?.leaving !== undefined;
+  const wanted = dropsLast || leavesPair ? ranking.length - 1 : target;
   // A leader never demotes itself, because it would stop before the next leader has its entries.
   // It transfers the leadership first, and needs a second voter for that.
   const votes = Math.max(wanted, leader.leaving === undefined ? 1 : 2);

@@ -14,7 +14,7 @@ import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import type { Duplicates } from "./duplicates.ts";
 import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./messages.ts";
-import { noLeader } from "./no-leader.ts";
+import { type Advice, noLeader } from "./no-leader.ts";
 import { foreignNodesOf, majorityOfOtherCluster } from "./other-clusters.ts";
 
 type Dependencies = {
@@ -26,6 +26,7 @@ type Dependencies = {
   readonly duplicates: Duplicates;
   readonly suspension: Suspension;
   readonly changes: AutomaticChanges;
+  readonly adviceOfWitness: () => Advice | undefined;
 };
 
 /**
@@ -88,7 +89,8 @@ export class Conditions {
     const { discovered, isAlone } = deployment;
     const replaced = voters.filter((voter) => voter !== id && this.#isReplaced(voter, nowMs));
     const { problem, usesBroker } = discovered ?? {};
-    return [noLeader({ id, voters, silent, replaced, problem, usesBroker, isAlone, peers })];
+    const node = { id, voters, silent, replaced, problem, usesBroker, isAlone, peers };
+    return [noLeader({ ...node, ofWitness: this.#dependencies.adviceOfWitness() })];
   }
 
   /** True if only empty nodes run with the id of a voter, or only other nodes at its address. */

@@ -1,0 +1,141 @@
+// Tries to win a ticket when the other voter has failed.
+//
+// A process stores a *mark* in the folder of the ticket, and then lists that folder. It has won if
+// it finds `open`, and no mark of another process. Of two processes, the one that lists last sees
+// the mark of the other. So this needs no conditional write, which some servers silently ignore.
+
+import { messageOf, type Random } from "@quorate/contracts";
+import { votersOf } from "@quorate/core/internal";
+import { descentsIn } from "../archive/format/descents.ts";
+import { objectsFrom } from "../archive/format/keys.ts";
+import { pause } from "../archive/upload/pause.ts";
+import { randomId } from "../members/identity/random-id.ts";
+import {
+  type ArchiveAccess,
+  bounded,
+  MARK_PREFIX,
+  type Objects,
+  OPEN,
+  ownObjects,
+} from "./objects.ts";
+
+/** Why this node has not won. */
+export type Obstacle =
+  | { readonly type: "starting" | "marked" | "missing" | "archiveAhead" | "restored" }
+  | { readonly type: "unreachable"; readonly cause: string };
+
+type Failure = { readonly ticket: string; readonly obstacle: Obstacle; readonly pauseMs: number };
+
+/** A new process may run on an older copy of its disk. Only its partner can detect that. */
+export const START_WAIT_MS = 10_000;
+const FIRST_PAUSE_MS = 25;
+const MAX_PAUSE_MS = 1000;
+
+export class Claims {
+  /** True once this process has passed the probe with its partner. */
+  hasMetPartner = false;
+  /** The number of attempts that have ended. */
+  attempts = 0;
+  readonly #access: ArchiveAccess;
+  readonly #signal: AbortSignal;
+  readonly #objects: Objects;
+  /** Names the process and not its store, so that a copy of a disk inherits no win. */
+  readonly #ownPrefix: string;
+  #startedAtMs: number | undefined;
+  #isClaiming = false;
+  #failure: Failure | undefined;
+
+  constructor(access: ArchiveAccess, random: Random, signal: AbortSignal) {
+    this.#access = access;
+    this.#signal = signal;
+    this.#objects = ownObjects(access, signal);
+    this.#ownPrefix = `${MARK_PREFIX}${randomId(random)}.`;
+  }
+
+  /** Called in each turn. */
+  claimIfDue(nowMs: number): void {
+    this.#startedAtMs ??= nowMs;
+    const ticket = this.#access.loop.raft.ticketToClaim();
+    if (ticket !== undefined && !this.#isClaiming && !this.#isStarting) void this.#claim(ticket);
+  }
+
+  obstacleTo(ticket: string): Obstacle | undefined {
+    if (this.#isStarting) return { type: "starting" };
+    return this.#failure?.ticket === ticket ? this.#failure.obstacle : undefined;
+  }
+
+  get #isStarting(): boolean {
+    const nowMs = this.#access.loop.clock.now();
+    return !this.hasMetPartner && nowMs - (this.#startedAtMs ?? nowMs) < START_WAIT_MS;
+  }
+
+  async #claim(ticket: string): Promise<void> {
+    const { raft, clock, scheduleTurn } = this.#access.loop;
+    const previous = this.#failure?.ticket === ticket ? this.#failure : undefined;
+    const isUsual = this.hasMetPartner && previous === undefined;
+    this.#isClaiming = true;
+    const attempt = isUsual ? this.#markAndList(ticket) : this.#attemptWithCaution(ticket);
+    const obstacle = await attempt.catch(unreachable);
+    this.attempts += 1;
+    if (this.#signal.aborted) return;
+    if (obstacle === undefined) {
+      raft.reportTicketWon(ticket, clock.now());
+    } else {
+      const pauseMs = Math.min(previous ? 2 * previous.pauseMs : FIRST_PAUSE_MS, MAX_PAUSE_MS);
+      this.#failure = { ticket, obstacle, pauseMs };
+      await pause(clock, pauseMs, this.#signal);
+    }
+    this.#isClaiming = false;
+    scheduleTurn();
+  }
+
+  /** Looks before it marks, because new marks would keep the other node from ending a tie. */
+  async #attemptWithCaution(ticket: string): Promise<Obstacle | undefined> {
+    const obstacle = (await this.#list(ticket)) ?? (await this.#findLaterHistory());
+    return obstacle ?? this.#markAndList(ticket);
+  }
+
+  async #markAndList(ticket: string): Promise<Obstacle | undefined> {
+    // Each attempt has a new name, because the deletion of an earlier mark may still take effect.
+    await this.#objects.put(`${ticket}/${this.#ownPrefix}${this.attempts}`);
+    return this.#list(ticket);
+  }
+
+  /** Returns undefined if the ticket is free for this process. Never call it after a win. */
+  async #list(ticket: string): Promise<Obstacle | undefined> {
+    const names = await this.#objects.list(`${ticket}/`);
+    const own = names.filter((name) => name.startsWith(this.#ownPrefix));
+    const isMarked = names.some((name) => name !== OPEN && !own.includes(name));
+    const isOpen = names.includes(OPEN);
+    if (isOpen && !isMarked) return undefined;
+    // In a tie, each has seen the mark of the other. Exactly one withdraws, so the other wins next.
+    const withdraws = !isOpen || this.#isSecondVoter;
+    for (const name of withdraws ? own : []) await this.#objects.delete(`${ticket}/${name}`);
+    return { type: isMarked ? "marked" : "missing" };
+  }
+
+  get #isSecondVoter(): boolean {
+    const { latestConfiguration, options } = this.#access.loop.raft;
+    return votersOf(latestConfiguration.configuration).some((id) => id < options.id);
+  }
+
+  /** An older copy of a disk would lose writes, and a restore has replaced the whole cluster. */
+  async #findLaterHistory(): Promise<Obstacle | undefined> {
+    const { loop } = this.#access;
+    const archive = bounded(this.#access, this.#signal);
+    const next = { clusterId: loop.clusterId(), index: loop.raft.status().lastIndex + 1 };
+    for (const { parentId } of (await descentsIn(archive)).values()) {
+      if (parentId === next.clusterId) return { type: "restored" };
+    }
+    for (const folder of ["log", "snapshots"] as const) {
+      for await (const _ of objectsFrom(archive, { ...next, folder })) {
+        return { type: "archiveAhead" };
+      }
+    }
+    return undefined;
+  }
+}
+
+function unreachable(error: unknown): Obstacle {
+  return { type: "unreachable", cause: messageOf(error) };
+}

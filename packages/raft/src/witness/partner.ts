@@ -1,0 +1,92 @@
+// Lets a leader use the archive through its partner, and so find out what that node would see in a
+// failover. The partner may have other credentials, another gateway or another bucket.
+
+import { messageOf } from "@quorate/contracts";
+import { archiveFolder, archiveKey, schema } from "@quorate/contracts/adapter-kit";
+import type { NodeId } from "@quorate/core";
+import { decodeJson, encodeJson } from "../loop/json.ts";
+import type { PeerCalls } from "../loop/peer-calls.ts";
+import { type Objects, REQUEST_LIMIT_MS } from "./objects.ts";
+
+/** See `peer-calls.ts`. */
+const CALL_TYPE = 0x86;
+/** Longer than the partner's own limit, so that the leader learns of an archive that hangs. */
+const CALL_LIMIT_MS = REQUEST_LIMIT_MS + 1000;
+
+type Request = { readonly action: keyof Objects | "probePassed"; readonly path: string };
+type Response = { readonly names: readonly string[]; readonly failure?: string };
+
+const { listOf, object, oneOf, optional, string } = schema;
+const requestSchema = object<Request>({
+  action: oneOf("put", "list", "delete", "probePassed"),
+  path: (value, path) => archiveFolder(value, path) && archiveKey(value, path),
+});
+const responseSchema = object<Response>({ names: listOf(string), failure: optional(string) });
+
+export class PartnerError extends Error {
+  readonly reason: "silent" | "optionMissing" | "unreachable";
+
+  constructor(reason: PartnerError["reason"], message: string = reason) {
+    super(message);
+    this.reason = reason;
+  }
+}
+
+/** Every method rejects with a `PartnerError`. */
+export class Partner implements Objects {
+  readonly id: NodeId;
+  readonly #peerCalls: PeerCalls;
+  readonly #signal: AbortSignal;
+
+  constructor(id: NodeId, peerCalls: PeerCalls, signal: AbortSignal) {
+    this.id = id;
+    this.#peerCalls = peerCalls;
+    this.#signal = signal;
+  }
+
+  async put(path: string): Promise<void> {
+    await this.#call({ action: "put", path });
+  }
+
+  list(folder: string): Promise<readonly string[]> {
+    return this.#call({ action: "list", path: folder });
+  }
+
+  async delete(path: string): Promise<void> {
+    await this.#call({ action: "delete", path });
+  }
+
+  async reportProbePassed(): Promise<void> {
+    await this.#call({ action: "probePassed", path: "" });
+  }
+
+  async #call(request: Request): Promise<readonly string[]> {
+    if (this.#signal.aborted) throw new PartnerError("silent");
+    const call = Uint8Array.of(CALL_TYPE, ...encodeJson(request));
+    const options = { timeoutMs: CALL_LIMIT_MS, signal: this.#signal };
+    const bytes = await this.#peerCalls.call(this.id, call, options).catch(() => undefined);
+    if (bytes === undefined) throw new PartnerError("silent");
+    // `decodeJson` has checked the value against the schema.
+    const response = decodeJson(bytes, responseSchema) as Response | undefined;
+    if (response === undefined) throw new PartnerError("optionMissing");
+    if (response.failure !== undefined) throw new PartnerError("unreachable", response.failure);
+    return response.names;
+  }
+}
+
+/** Responds to the calls of a leader whose partner this node is. */
+export function serveLeader(peerCalls: PeerCalls, own: Objects, onProbePassed: () => void): void {
+  async function respond({ action, path }: Request): Promise<Response> {
+    if (action === "list") return { names: await own.list(path) };
+    if (action === "probePassed") onProbePassed();
+    else await own[action](path);
+    return { names: [] };
+  }
+  peerCalls.handle(CALL_TYPE, (call) => {
+    // `decodeJson` has checked the value against the schema.
+    const request = decodeJson(call.subarray(1), requestSchema) as Request | undefined;
+    if (request === undefined) return undefined;
+    const onError = (error: unknown) => encodeJson({ names: [], failure: messageOf(error) });
+    return respond(request).then(encodeJson, onError);
+  });
+}

@@ -1,0 +1,157 @@
+// A leader's care for the ticket. It closes old tickets, creates the next one, and checks that each
+// of the two nodes could win it. Otherwise wrong credentials would show only in the failover.
+
+import { messageOf, type Random } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import { pause } from "../archive/upload/pause.ts";
+import type { PeerCalls } from "../loop/peer-calls.ts";
+import { randomId } from "../members/identity/random-id.ts";
+import { type ArchiveAccess, MARK_PREFIX, type Objects, OPEN, ownObjects } from "./objects.ts";
+import { Partner, PartnerError } from "./partner.ts";
+import { probe } from "./probe.ts";
+
+/** What a leader has committed, and with whom. */
+export type Situation = {
+  readonly term: number;
+  readonly ticket: string | undefined;
+  readonly partnerId: NodeId | undefined;
+  /** Differs after each start of the partner, which may have changed its options. */
+  readonly partnerRun: number | undefined;
+};
+
+/** Why the node `id` could not win a ticket. */
+export type Problem = {
+  readonly reason: "unreachable" | "optionMissing" | "probeFailed" | "missing" | "marked";
+  readonly id: NodeId;
+  readonly cause?: string;
+};
+
+type Parts = ArchiveAccess & {
+  readonly peerCalls: PeerCalls;
+  readonly random: Random;
+  readonly onProbePassed: () => void;
+};
+
+type Task = Situation & { readonly own: Objects; readonly signal: AbortSignal };
+
+const CHECK_EVERY_MS = 30_000;
+const RETRY_MS = 1000;
+/** A link or a bucket that keeps failing must not fill the log with tickets. */
+const TICKET_PAUSE_MS = 1000;
+/** A cache can expire during a probe, so one success does not refute a failure. */
+const PROBES_AFTER_FAILURE = 10;
+
+export class Tickets {
+  /** The ticket that both nodes saw at the latest check. */
+  confirmed: Pick<Situation, "ticket" | "partnerRun"> | undefined;
+  problem: Problem | undefined;
+  readonly #parts: Parts;
+  #probed: Pick<Situation, "partnerRun"> | undefined;
+  #hasProbeFailed = false;
+  #nextTicketAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Works until the signal reports that the situation has changed. Never rejects. */
+  async maintain(situation: Situation, signal: AbortSignal): Promise<void> {
+    const { loop } = this.#parts;
+    const task = { ...situation, own: ownObjects(this.#parts, signal), signal };
+    let retryMs = RETRY_MS;
+    while (!signal.aborted) {
+      const result = await this.#round(task).catch((error) => this.#problemOf(error, task));
+      if (signal.aborted) return;
+      if (result !== "silent") this.#onResult(result, task);
+      if (result === undefined && task.partnerId === undefined) return;
+      await pause(loop.clock, result === undefined ? CHECK_EVERY_MS : retryMs, signal);
+      // Only an operator ends a failure of the probe, and each request has a price.
+      const backsOff = this.problem !== undefined && this.problem.reason !== "unreachable";
+      retryMs = backsOff ? Math.min(2 * retryMs, CHECK_EVERY_MS) : RETRY_MS;
+    }
+  }
+
+  async #round(task: Task): Promise<Problem | undefined> {
+    const { loop, peerCalls } = this.#parts;
+    const { partnerId, partnerRun, own, signal } = task;
+    if (task.ticket === undefined) await this.#closeOldTickets(task);
+    if (partnerId === undefined) return undefined;
+    const partner = new Partner(partnerId, peerCalls, signal);
+    if (!(await this.#passesProbe(task, partner))) return { reason: "probeFailed", id: partnerId };
+
+    const ticket = task.ticket ?? (await this.#createTicket(task));
+    const ownProblem = problemIn(await own.list(`${ticket}/`), loop.raft.options.id);
+    const problem = ownProblem ?? problemIn(await partner.list(`${ticket}/`), partnerId);
+    if (problem !== undefined || signal.aborted) return problem;
+    this.confirmed = { ticket, partnerRun };
+    if (ticket !== task.ticket) loop.raft.offerTicket({ partner: partnerId, ticket });
+    return undefined;
+  }
+
+  #onResult(problem: Problem | undefined, { ticket, partnerId }: Task): void {
+    const { raft, scheduleTurn } = this.#parts.loop;
+    this.problem = problem;
+    scheduleTurn();
+    if (problem === undefined || partnerId === undefined) return;
+    this.confirmed = undefined;
+    // A second disk matters more than a failover, so a promotion must wait no longer.
+    if (ticket === undefined) raft.offerTicket({ partner: partnerId, ticket: undefined });
+    else if (problem.reason !== "unreachable") raft.dropTicket(ticket);
+  }
+
+  /**
+   * Keeps an older copy of a disk from winning a ticket that the cluster has left. Marks stay,
+   * because a listing in progress may have seen `open` already.
+   */
+  async #closeOldTickets({ own, term }: Task): Promise<void> {
+    this.#parts.loop.raft.offerTicket(undefined);
+    for (const path of await own.list("")) {
+      // This leader may be deposed, and must not close the ticket of a later term.
+      const isOld = Number.parseInt(path, 10) <= term;
+      if (isOld && !path.includes(`/${MARK_PREFIX}`)) await own.delete(path);
+    }
+  }
+
+  async #passesProbe({ own, term, partnerRun }: Task, partner: Partner): Promise<boolean> {
+    if (this.#probed !== undefined && this.#probed.partnerRun === partnerRun) return true;
+    const probes = this.#hasProbeFailed ? PROBES_AFTER_FAILURE : 1;
+    for (let passed = 0; passed < probes; passed += 1) {
+      if (await probe([partner, own], () => `${this.#newName(term)}/`)) continue;
+      this.#hasProbeFailed = true;
+      return false;
+    }
+    await partner.reportProbePassed();
+    this.#parts.onProbePassed();
+    this.#hasProbeFailed = false;
+    this.#probed = { partnerRun };
+    return true;
+  }
+
+  async #createTicket({ own, term, signal }: Task): Promise<string> {
+    const { clock } = this.#parts.loop;
+    const waitMs = this.#nextTicketAtMs - clock.now();
+    if (waitMs > 0) await pause(clock, waitMs, signal);
+    const ticket = this.#newName(term);
+    await own.put(`${ticket}/${OPEN}`);
+    this.#nextTicketAtMs = clock.now() + TICKET_PAUSE_MS;
+    return ticket;
+  }
+
+  #newName(term: number): string {
+    return `${term}-${randomId(this.#parts.random)}`;
+  }
+
+  /** A partner that is silent says nothing about the witness. The core acts on that silence. */
+  #problemOf(error: unknown, { partnerId }: Task): Problem | "silent" {
+    const cause = messageOf(error);
+    if (!(error instanceof PartnerError) || partnerId === undefined) {
+      return { reason: "unreachable", id: this.#parts.loop.raft.options.id, cause };
+    }
+    return error.reason === "silent" ? "silent" : { reason: error.reason, id: partnerId, cause };
+  }
+}
+
+function problemIn(names: readonly string[], id: NodeId): Problem | undefined {
+  if (!names.includes(OPEN)) return { reason: "missing", id };
+  return names.length > 1 ? { reason: "marked", id } : undefined;
+}

@@ -1,0 +1,107 @@
+// Two instances with a witness, and a bucket whose faults a test controls.
+
+import { type Archive, fullCodeOf } from "@quorate/contracts";
+import { memoryArchive } from "@quorate/memory";
+import { onTestFinished } from "vitest";
+import { healthOf } from "../../src/index.ts";
+import { addressOf, Fleet, type Instance, type InstanceOptions } from "./fleet.ts";
+import { startMember } from "./member.ts";
+
+export type BucketCall = {
+  /** The number of the instance that calls. */
+  readonly number: number;
+  readonly action: "put" | "list" | "delete";
+  readonly key: string;
+};
+
+export class Pair extends Fleet {
+  readonly objects = new Map<string, Uint8Array>();
+  /** Runs before each call takes effect. It may throw or wait. */
+  before: (call: BucketCall) => void | Promise<void> = () => {};
+
+  constructor() {
+    super(startMember);
+    onTestFinished(() => this.crash());
+  }
+
+  /** Starts the instances 1 and 2, and returns the leader and the follower of the whole pair. */
+  async form(optionsOf?: (number: number) => InstanceOptions): Promise<[Instance, Instance]> {
+    await this.start(1, optionsOf?.(1));
+    await this.start(2, optionsOf?.(2));
+    return this.whole();
+  }
+
+  override start(number: number, options: InstanceOptions = {}): Promise<Instance> {
+    const place = { peers: [1, 2].map(addressOf), voters: undefined };
+    const archive = this.#archiveOf(number);
+    return super.start(number, { ...place, archive, witness: true, ...options });
+  }
+
+  restart({ number, disk }: Instance, options: InstanceOptions = {}): Promise<Instance> {
+    return this.start(number, { disk, ...options });
+  }
+
+  /** Stops instances without a last upload. */
+  override async crash(instances: readonly Instance[] = this.instances): Promise<void> {
+    await Promise.all(instances.map(({ raft }) => raft.close({ timeoutMs: 0 })));
+  }
+
+  /** Waits until one instance may fail. Returns the leader and a follower. */
+  whole(): Promise<[Instance, Instance]> {
+    return this.rolesWhen((instance) => healthOf(instance).tolerates === 1);
+  }
+
+  /** Waits for an instance of which `holds` is true. Returns it and another that runs. */
+  async rolesWhen(holds: (instance: Instance) => boolean): Promise<[Instance, Instance]> {
+    const running = this.instances.filter(({ hasStopped }) => !hasStopped);
+    await this.until(() => running.some(holds));
+    const found = running.find(holds);
+    const other = running.find((instance) => instance !== found);
+    if (found === undefined || other === undefined) throw new Error("only one instance runs");
+    return [found, other];
+  }
+
+  set isBucketDown(isDown: boolean) {
+    this.before = () => (isDown ? Promise.reject(new Error("connection refused")) : undefined);
+  }
+
+  wait(ms: number): Promise<void> {
+    return new Promise((resolve) => this.clock.schedule(this.clock.now() + ms, resolve));
+  }
+
+  /** The kinds of the witness's objects, such as `open` and `process`. */
+  get kinds(): readonly string[] {
+    const keys = [...this.objects.keys()].filter((key) => key.startsWith("witness/"));
+    return keys.map((key) => /\/([a-z]+)[^/]*$/.exec(key)?.[1] ?? key).toSorted();
+  }
+
+  #archiveOf(number: number): Archive {
+    const archive = memoryArchive(this.objects);
+    const before = (action: BucketCall["action"], key: string) =>
+      this.before({ number, action, key });
+    return {
+      ...archive,
+      async put(key, chunks, options) {
+        await before("put", key);
+        await archive.put(key, chunks, options);
+      },
+      async *list(folder, options) {
+        await before("list", folder);
+        yield* archive.list(folder, options);
+      },
+      async delete(key) {
+        await before("delete", key);
+        await archive.delete(key);
+      },
+    };
+  }
+}
+
+export function ticketOf({ raft }: Instance): string | undefined {
+  return raft.currentStatus().configuration.ticket;
+}
+
+/** Returns the conditions of an instance, each as `CODE/reason`. */
+export function codesOf({ raft }: Instance): readonly string[] {
+  return raft.currentStatus().conditions.map((condition) => fullCodeOf(condition));
+}
