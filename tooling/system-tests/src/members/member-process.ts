@@ -12,6 +12,8 @@ type Launch<Settings> = {
   readonly settings: Settings;
   /** Flags of Node. */
   readonly flags?: readonly string[];
+  /** They are added to the environment of the test. */
+  readonly variables?: NodeJS.ProcessEnv;
 };
 
 /** The deadline of every condition. It is long, because a busy machine is many times slower. */
@@ -34,10 +36,11 @@ export class MemberProcess<Settings, Methods extends AnyMethods> {
   readonly #waiting = new Map<number, (reply: Reply<unknown>) => void>();
   #lastNumber = 0;
 
-  constructor({ id, program, settings, flags = [] }: Launch<Settings>) {
+  constructor({ id, program, settings, flags = [], variables }: Launch<Settings>) {
     const execArgv = ["--conditions=quorate-source", ...flags];
+    const env = { ...process.env, ...variables };
     // JSON would drop a `value` that is undefined.
-    const options = { execArgv, silent: true, serialization: "advanced" } as const;
+    const options = { execArgv, env, silent: true, serialization: "advanced" } as const;
     const child = fork(program, [JSON.stringify(settings)], options);
     const killer = cleanUp(() => child.kill("SIGKILL"));
     this.id = id;
@@ -57,6 +60,10 @@ export class MemberProcess<Settings, Methods extends AnyMethods> {
       for (const resolve of this.#waiting.values()) resolve({ failure: ended });
       this.#exited.resolve();
     });
+  }
+
+  get pid(): number {
+    return this.#child.pid ?? Number.NaN;
   }
 
   get isRunning(): boolean {

@@ -7,7 +7,7 @@ import { connect, createServer, type Socket } from "node:net";
 import { onTestFinished } from "vitest";
 
 type Route = { readonly proxyPort: number; readonly peerPort: number };
-type Target = { readonly pid: number; readonly peerPort: number };
+type Target = { readonly pid: number; readonly peerPort?: number };
 type Connection = { readonly peerPort: number; readonly caller: Socket; readonly callee: Socket };
 
 export class PeerNetwork {

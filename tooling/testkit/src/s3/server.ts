@@ -1,7 +1,7 @@
 // A real S3 server: rclone, behind a gateway that passes requests on unchanged.
 //
 // Unlike S3, rclone lists an object while it is still being uploaded. So the gateway passes on only
-// complete requests, and one at a time. It also injects outages.
+// complete requests, and one at a time. It also injects outages and latency.
 
 import { once } from "node:events";
 import { mkdirSync } from "node:fs";
@@ -9,6 +9,7 @@ import { createServer, type IncomingMessage, request, type ServerResponse } from
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
+import { setTimeout as delay } from "node:timers/promises";
 import type { TestContext } from "vitest";
 import { temporaryFolder } from "../clean-up.ts";
 import { type Started, start } from "../processes.ts";
@@ -38,9 +39,11 @@ export class S3Server implements AsyncDisposable {
   isAway = false;
   /** The number of requests that `isAway` has ended. */
   droppedRequests = 0;
+  /** Each request waits for this time before it takes effect. */
+  latencyMs = 0;
   readonly #folder = temporaryFolder("s3");
   /** Has a file for each object. */
-  readonly directory: string = join(this.#folder.path, "buckets");
+  readonly directory: string;
   readonly #socketPath = join(this.#folder.path, "socket");
   readonly #rclone: Started;
   readonly #gateway = createServer((incoming, response) => {
@@ -48,8 +51,9 @@ export class S3Server implements AsyncDisposable {
   });
   #previousTurn: Promise<unknown> = Promise.resolve();
 
-  constructor(rclone: string) {
-    const buckets = this.directory;
+  constructor(rclone: string, directory?: string) {
+    const buckets = directory ?? join(this.#folder.path, "buckets");
+    this.directory = buckets;
     mkdirSync(join(buckets, BUCKET), { recursive: true });
     const flags = [
       `--addr=unix://${this.#socketPath}`,
@@ -61,9 +65,12 @@ export class S3Server implements AsyncDisposable {
     this.#rclone = start([rclone, "serve", "s3", buckets, ...flags], { deadlineMs: 7_200_000 });
   }
 
-  /** Resolves with a server that has the empty bucket `shop`. */
-  static async start(host = "127.0.0.1"): Promise<S3Server> {
-    const server = new S3Server(await provideRclone());
+  /**
+   * Resolves with a server that has the empty bucket `shop`. With the `directory` of another server,
+   * both have the same objects, but each caches its listings.
+   */
+  static async start(host = "127.0.0.1", directory?: string): Promise<S3Server> {
+    const server = new S3Server(await provideRclone(), directory);
     await server.#rclone.printed("Starting s3 server");
     await once(server.#gateway.listen(0, host), "listening");
     return server;
@@ -88,6 +95,7 @@ export class S3Server implements AsyncDisposable {
 
   async #serve(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
     const body = Buffer.concat(await incoming.toArray());
+    if (this.latencyMs > 0) await delay(this.latencyMs);
     if (this.isAway) {
       this.droppedRequests += 1;
       response.destroy();

@@ -4,7 +4,7 @@ import { ACCOUNTS, OPENING_BALANCE, type Transfer, type View } from "./bank.ts";
 
 export type Read = {
   readonly member: string;
-  readonly consistency: "lease" | "stale";
+  readonly consistency: "linearizable" | "lease" | "stale";
   /** The length that the history certainly had for this reader when the read began. */
   readonly minLength: number;
   readonly view: View;

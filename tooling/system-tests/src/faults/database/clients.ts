@@ -1,4 +1,4 @@
-// The load: each process has two clients that write and two that read, until it ends.
+// The load: each process has two clients that write and some that read, until it ends.
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { Failure } from "../../members/parent.ts";
@@ -30,6 +30,8 @@ export class Clients {
   readonly failures: Failure[] = [];
   /** The number of acknowledged transfers of each member. */
   readonly acknowledgedBy: Map<string, number> = new Map();
+  /** Each process has one reader for each of these levels. */
+  readonly levels: Read["consistency"][] = ["lease", "stale"];
   /** Adds one client for each of `impatientKinds` to each process. */
   areImpatient = false;
   /** Adds a reader that keeps a lease to each process, and a read everywhere after each write. */
@@ -55,8 +57,7 @@ export class Clients {
     const calls = [
       () => this.#transfer(served, "batch"),
       () => this.#transfer(served, "interactive"),
-      () => this.#read(served, "lease"),
-      () => this.#read(served, "stale"),
+      ...this.levels.map((level) => () => this.#read(served, level)),
     ];
     for (const kind of this.areImpatient ? impatientKinds : []) {
       calls.push(() => this.#transfer(served, kind, limitOf(this.#lastId)));
@@ -94,7 +95,10 @@ export class Clients {
    */
   #readEverywhere(): void {
     if (this.#isStopped) return;
-    for (const served of this.#served.values()) this.#loops.push(this.#read(served, "lease"));
+    const levels = this.levels.filter((level) => level !== "stale");
+    for (const served of this.#served.values()) {
+      for (const level of levels) this.#loops.push(this.#read(served, level));
+    }
   }
 
   async #transfer(

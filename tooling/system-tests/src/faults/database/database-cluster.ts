@@ -1,5 +1,5 @@
-// Three processes with a replicated SQLite database, under load. A test injects its faults, and
-// ends with `problems`.
+// Three processes with a replicated SQLite database, or a pair, under load. A test injects its
+// faults, and ends with `problems`.
 //
 //   bank.ts, member.ts       the application in each process
 //   adapters.ts, stops.ts    the faults in its worker thread
@@ -41,6 +41,8 @@ type Options = {
   readonly retainEntries?: number;
   /** The URL of an archive. */
   readonly archive?: string;
+  /** Starts only these members. Each uses the archive at its URL as the witness. */
+  readonly pair?: Readonly<Record<string, string>>;
   /** Adds clients that time out, abort, roll back, and retry at another member. */
   readonly hasImpatientClients?: boolean;
   /** Adds clients that read so often that the members hold leases. */
@@ -64,20 +66,30 @@ export class DatabaseCluster implements AsyncDisposable {
     cluster.#options = options;
     cluster.clients.areImpatient = options.hasImpatientClients === true;
     cluster.clients.areEager = options.hasEagerReaders === true;
+    if (options.pair !== undefined) cluster.clients.levels.push("linearizable");
     try {
-      const ports = await findFreePorts(ids.length);
-      for (const [position, id] of ids.entries()) {
+      const ports = await findFreePorts(cluster.ids.length);
+      for (const [position, id] of cluster.ids.entries()) {
         cluster.#addresses[id] = `127.0.0.1:${ports[position]}`;
         if (mebibytes === undefined) continue;
         cluster.#disks.set(id, await LoopDisk.mount({ point: cluster.dataOf(id), mebibytes }));
       }
-      for (const id of ids) cluster.start(id);
-      await cluster.writesOn(ids);
+      for (const id of cluster.ids) cluster.start(id);
+      await cluster.writesOn(cluster.ids);
       return cluster;
     } catch (error) {
       await cluster[Symbol.asyncDispose]();
       throw error;
     }
+  }
+
+  get ids(): readonly string[] {
+    const { pair } = this.#options;
+    return pair === undefined ? ids : Object.keys(pair);
+  }
+
+  othersThan(id: string): readonly string[] {
+    return this.ids.filter((other) => other !== id);
   }
 
   dataOf(id: string): string {
@@ -92,8 +104,9 @@ export class DatabaseCluster implements AsyncDisposable {
   }
 
   start(id: string, stopAt?: Step): DatabaseProcess {
-    const { retainEntries, archive } = this.#options;
-    const common = { members: this.#addresses, retainEntries, archive };
+    const { retainEntries, pair, archive = pair?.[id] } = this.#options;
+    const witness = pair !== undefined;
+    const common = { members: this.#addresses, retainEntries, archive, witness };
     const settings = { ...common, id, data: this.dataOf(id), stopAt };
     const program = new URL("member.ts", import.meta.url);
     const member: DatabaseProcess = new MemberProcess({ id, program, settings });
@@ -105,7 +118,7 @@ export class DatabaseCluster implements AsyncDisposable {
   /** Resolves with the leader of the highest term. */
   leader(): Promise<string> {
     return this.until("a leader", async () => {
-      const awake = ids.map((id) => this.member(id)).filter((m) => m.isRunning && !m.isPaused);
+      const awake = this.ids.map((id) => this.member(id)).filter((m) => m.isRunning && !m.isPaused);
       const statuses = await Promise.all(
         awake.map(async (member) => ({ id: member.id, ...(await member.call("status")) })),
       );
@@ -115,7 +128,7 @@ export class DatabaseCluster implements AsyncDisposable {
   }
 
   async follower(): Promise<string> {
-    const [follower = ""] = allExcept(await this.leader());
+    const [follower = ""] = this.othersThan(await this.leader());
     return follower;
   }
 
@@ -141,7 +154,7 @@ export class DatabaseCluster implements AsyncDisposable {
         return probe();
       });
     } catch (cause) {
-      const events = ids.map((id) => `${id}:\n${this.member(id).lastEvents}`);
+      const events = this.ids.map((id) => `${id}:\n${this.member(id).lastEvents}`);
       const errors = JSON.stringify(this.clients.failures.slice(-3));
       const counts = `acknowledged: ${[...this.clients.acknowledgedBy].join(" ")}`;
       throw new Error([String(cause), ...events, counts, errors].join("\n"), { cause });
@@ -176,7 +189,7 @@ export class DatabaseCluster implements AsyncDisposable {
   /** Kills a member, and deletes its data. The others compact their logs. */
   async erase(id: string): Promise<void> {
     await this.kill([id]);
-    await Promise.all(allExcept(id).map((other) => this.checkpoint(other)));
+    await Promise.all(this.othersThan(id).map((other) => this.checkpoint(other)));
     const disk = this.#disks.get(id);
     await disk?.close();
     rmSync(this.dataOf(id), { recursive: true, force: true });
@@ -197,9 +210,9 @@ export class DatabaseCluster implements AsyncDisposable {
   /** Cuts these members off from the others. An empty list heals the network. */
   async partition(group: readonly string[]): Promise<void> {
     if (group.length > 0) this.countFault();
-    const plan = new NetworkPlan(ids, "good");
+    const plan = new NetworkPlan(this.ids, "good");
     plan.partition(group);
-    await Promise.all(ids.map((id) => this.member(id).call("order", plan.order())));
+    await Promise.all(this.ids.map((id) => this.member(id).call("order", plan.order())));
   }
 
   /**
@@ -207,10 +220,10 @@ export class DatabaseCluster implements AsyncDisposable {
    * `expectedCodes` are the errors that the faults of the test may cause.
    */
   async problems(expectedCodes: readonly string[] = []): Promise<readonly string[]> {
-    await this.writesOn(ids);
+    await this.writesOn(this.ids);
     await this.clients.stop();
     const { checker, failures } = this.clients;
-    const files = await Promise.all(ids.map((id) => this.#finalFile(id)));
+    const files = await Promise.all(this.ids.map((id) => this.#finalFile(id)));
     const problems = this.#processes.flatMap(({ failure }) => failure ?? []);
     for (const { id, digest, integrity, view } of files) {
       if (digest !== files[0]?.digest) problems.push(`the file of ${id} differs from the first`);

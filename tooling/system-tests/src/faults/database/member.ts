@@ -4,11 +4,13 @@
 import { once } from "node:events";
 import { statSync } from "node:fs";
 import { flushCompileCache } from "node:module";
+import { healthOf } from "@quorate/raft";
 import { type Database, openDatabase, type Transaction } from "@quorate/sqlite";
 import type { MemberProcess } from "../../members/member-process.ts";
 import { reportEvent, serveParent } from "../../members/parent.ts";
 import type { Order } from "./adapters.ts";
 import { runTransfer, schema, type Transfer, VIEW_QUERY, type View } from "./bank.ts";
+import type { Read } from "./checker.ts";
 import { walFileIn } from "./database-file.ts";
 import type { Step } from "./stops.ts";
 
@@ -18,13 +20,20 @@ export type Settings = {
   readonly members: Readonly<Record<string, string>>;
   readonly retainEntries: number | undefined;
   readonly archive?: string | undefined;
+  readonly witness?: boolean;
   readonly stopAt?: Step | undefined;
 };
 
 export type DatabaseProcess = MemberProcess<Settings, typeof methods>;
 
+/**
+ * With the defaults, a busy machine could cause a failover just before a test takes its winner
+ * down. The other node would then rightly wait for that winner.
+ */
+const pairTiming = { electionTimeoutMs: [1500, 2000], diskStallMs: 60_000 } as const;
+
 const settings: Settings = JSON.parse(process.argv[2] ?? "");
-const { id, data, members, retainEntries, archive, stopAt } = settings;
+const { id, data, members, retainEntries, archive, witness, stopAt } = settings;
 const adapters = new URL("adapters.ts", import.meta.url).href;
 const worker = new BroadcastChannel("faults");
 const post = worker.postMessage.bind(worker);
@@ -43,9 +52,11 @@ let localReads = 0;
 
 const methods = {
   transfer: async (transfer: Transfer) => runTransfer(await opened.promise, transfer),
-  async read(consistency: "lease" | "stale") {
+  async read(consistency: Read["consistency"]) {
     const db = await opened.promise;
-    const { rows } = await (consistency === "stale" ? db.stale : db).execute<View>(VIEW_QUERY);
+    // `execute` always has the level of the database.
+    if (consistency === "linearizable") await db.router.confirmRead({ consistency });
+    const { rows } = await (consistency === "lease" ? db : db.stale).execute<View>(VIEW_QUERY);
     return rows[0];
   },
   async execute(sql: string) {
@@ -83,6 +94,12 @@ const methods = {
     const status = (await started.promise).raft.currentStatus();
     return { commitIndex: status.commitIndex, archive: status.archive };
   },
+  async health() {
+    const node = await started.promise;
+    const { tolerates, conditions } = healthOf(node);
+    const codes = conditions.map(({ code, reason }) => (reason ? `${code}/${reason}` : code));
+    return { tolerates, codes, ticket: node.raft.currentStatus().configuration.ticket };
+  },
   localReads: async () => localReads,
   walBytesWhenFull: async () => walBytesWhenFull,
   async checkpoint() {
@@ -111,6 +128,7 @@ const database = await openDatabase({
   data,
   members,
   archive,
+  ...(witness && { witness, raft: pairTiming }),
   storage: { module: adapters, export: "stores", options: { data, stopAt } },
   transport: { module: adapters, export: "transport" },
   // Checkpoints and large transactions are frequent.

@@ -3,7 +3,7 @@
 
 import type { DatabaseCluster } from "./database-cluster.ts";
 
-type Outage = (cluster: DatabaseCluster, id: string) => Promise<() => unknown>;
+export type Outage = (cluster: DatabaseCluster, id: string) => Promise<() => unknown>;
 
 export const outages: Readonly<Record<"kill" | "close" | "pause" | "cut" | "erase", Outage>> = {
   async kill(cluster, id) {
