@@ -44,6 +44,7 @@ export async function loadBenchmarks({
       file.largeArchiveBenchmark(databaseMiB),
     ]),
     import("./benchmarks/archive-week.ts").then((file) => file.weekBenchmarks()),
+    import("./benchmarks/witness.ts").then((file) => file.witnessBenchmarks()),
     import("./benchmarks/service.ts").then((file) => file.serviceBenchmarks()),
     import("./benchmarks/locks.ts").then((file) => file.lockBenchmarks),
     import("./benchmarks/deploys.ts").then((file) => [file.deployBenchmark]),

@@ -5,6 +5,7 @@ import { beforeEach, expect, test } from "vitest";
 import { archiveBenchmarks } from "../src/benchmarks/archive.ts";
 import { largeArchiveBenchmark } from "../src/benchmarks/archive-large.ts";
 import { weekBenchmarks } from "../src/benchmarks/archive-week.ts";
+import { witnessBenchmarks } from "../src/benchmarks/witness.ts";
 import { measure } from "../src/measure.ts";
 
 const briefly = { runs: 1, sampleMs: 10 };
@@ -15,6 +16,12 @@ test.each(["archive-service", "archive-sqlite"])("%s measures a lag", async (wan
   const pair = all.filter(({ group }) => group === wanted);
   const series = await measure(pair, briefly);
   expect(series.map(({ name }) => name)).toContain(`${wanted}-longest-lag`);
+});
+
+test.each(["witness-failover", "witness-write"])("%s measures a pair", async (wanted) => {
+  const benchmarks = witnessBenchmarks(serverCommand).filter(({ group }) => group === wanted);
+  const series = await measure(benchmarks, briefly);
+  expect(series.map(({ name }) => name)).toContain(wanted);
 });
 
 test("a database passes all steps for large archives", async () => {

@@ -53,13 +53,15 @@ export interface Failure {
    * sample.
    */
   readonly isIdle: boolean;
+  /** Resolves when the cluster can survive the signal. */
+  readonly untilReady?: () => Promise<void>;
 }
 
 /**
  * The time from a signal to the leader until the next write is acknowledged, in ms. The leader does
  * not come back, so each sample needs new servers.
  */
-export function failover(cluster: Deployment, { signal, isIdle }: Failure): Sampler {
+export function failover(cluster: Deployment, { signal, isIdle, untilReady }: Failure): Sampler {
   return async (sampleMs) => {
     for (;;) {
       const { leader, follower, term } = await cluster.roles();
@@ -70,6 +72,7 @@ export function failover(cluster: Deployment, { signal, isIdle }: Failure): Samp
       // The random part puts the signal anywhere between two heartbeats.
       if (isIdle) await delay((7 + 4 * Math.random()) * sampleMs);
       else await closedLoop(put, 1, (3 + Math.random()) * sampleMs);
+      await untilReady?.();
       // After an election, the signal might reach a follower.
       if ((await cluster.roles()).term !== term) continue;
       const start = performance.now();
