@@ -3,7 +3,7 @@
 // It sets no timer. A leader has a turn for each heartbeat anyway, so an idle cluster does not wake
 // up more often for this.
 
-import type { NodeId } from "@quorate/core";
+import type { ChangeResult, MembershipChange, NodeId } from "@quorate/core";
 import { isJoint } from "@quorate/core/internal";
 import { type Introduction, isSameList, type Leaving } from "../announcements/announcement.ts";
 import {
@@ -34,6 +34,8 @@ export class AutomaticChanges {
   #dueAtMs = Number.NEGATIVE_INFINITY;
   #leavingIds: readonly NodeId[] = [];
   #listingTooFew: readonly NodeId[] = [];
+  /** The learners whose promotion such a list has prevented since the last change of votes. */
+  readonly #blockedLearners = new Set<NodeId>();
   #voterTarget: number | undefined;
 
   constructor(node: LocalNode, departure: Pick<Departure, "leaving">) {
@@ -136,15 +138,9 @@ export class AutomaticChanges {
     const { raft } = this.#node;
     const view = clusterView(this.#node, this.#departure.leaving, nowMs);
     this.#voterTarget = voterTarget(view);
-    const changesOfVotes = voteChanges(view);
+    const changesOfVotes = voteChanges(view, this.#blockedLearners);
     const hasVoteChanges = changesOfVotes.length > 0;
-    const [first] = changesOfVotes;
-    const isOnePromotion = changesOfVotes.length === 1 && first?.type === "promote";
-    const awaitsTicket = isOnePromotion && !raft.preparePromotion(first.id);
-    const result =
-      hasVoteChanges && !awaitsTicket
-        ? raft.proposeConfiguration({ changes: changesOfVotes })
-        : undefined;
+    const result = hasVoteChanges ? this.#proposeVotes(changesOfVotes) : undefined;
     const isBlocked = result?.accepted === false && result.reason === "listsTooFew";
     this.#listingTooFew = isBlocked ? (result.ids ?? []) : [];
     // A blocked change counts as complete. It is unblocked by restarting a node with a longer
@@ -159,6 +155,22 @@ export class AutomaticChanges {
     if (result?.accepted !== true && changesOfLearners.length > 0) {
       raft.proposeConfiguration({ changes: changesOfLearners });
     }
+  }
+
+  /** Returns undefined while the second voter of a pair waits for its ticket. */
+  #proposeVotes(changes: readonly MembershipChange[]): ChangeResult | undefined {
+    const { raft } = this.#node;
+    const promoted = changes.filter(({ type }) => type === "promote").map(({ id }) => id);
+    if (changes.length === 1 && !promoted.every((id) => raft.preparePromotion(id))) {
+      return undefined;
+    }
+    const result = raft.proposeConfiguration({ changes });
+    if (result.accepted) {
+      this.#blockedLearners.clear();
+    } else if (result.reason === "listsTooFew") {
+      for (const id of promoted) this.#blockedLearners.add(id);
+    }
+    return result;
   }
 
   #isConfigurationCommitted(): boolean {

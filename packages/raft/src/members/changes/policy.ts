@@ -47,12 +47,17 @@ const LEARNER_SILENCE_MS = 30_000;
 
 /**
  * Returns the promotions and demotions that are due, as one change. It ranks the members, and gives
- * the votes to the first of them.
+ * the votes to the first of them. A `blocked` learner must not hold up the others.
  */
-export function voteChanges(view: ClusterView): readonly MembershipChange[] {
+export function voteChanges(
+  view: ClusterView,
+  blocked: ReadonlySet<NodeId> = new Set(),
+): readonly MembershipChange[] {
   const { leader, followers } = view;
   const voters = followers.filter(({ isVoter }) => isVoter);
-  const learners = followers.filter(({ isVoter }) => !isVoter);
+  const learners = followers
+    .filter(({ isVoter }) => !isVoter)
+    .toSorted((one, other) => Number(blocked.has(one.id)) - Number(blocked.has(other.id)));
   const leavingOrSilent = voters.filter((voter) => !stays(voter, view));
   // A leaving or silent voter ranks last, but keeps its vote until a learner can take it. Otherwise
   // a shutdown of all nodes would leave a single voter, and the loss of that one disk would end
