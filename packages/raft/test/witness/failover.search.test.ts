@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { healthOf } from "../../src/index.ts";
 import { addressOf, reported } from "../support/fleet.ts";
-import { codesOf, Pair } from "../support/pair.ts";
+import { codesOf, Pair, ticketOf } from "../support/pair.ts";
 
 const members = { n1: addressOf(1), n2: addressOf(2) };
 const placements = {
@@ -36,3 +36,139 @@ test.each(["peers", "members"] as const)(
     expect(pair.kinds).toEqual(["open", "process", "process", "process", "process"]);
   },
 );
+
+test("writes and reads of a whole pair do not wait for a bucket that hangs", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  pair.before = () => new Promise(() => {});
+  await pair.settle(follower.hit({ timeoutMs: 0 }));
+  await pair.until(() => healthOf(leader).tolerates === 0);
+  expect(codesOf(leader)).toEqual(["QUORATE_WITNESS_UNUSABLE/unreachable"]);
+  await pair.settle(follower.hit({ timeoutMs: 0 }));
+  expect(await pair.settle(follower.hits())).toBe(2);
+  pair.isBucketDown = false;
+  await pair.whole();
+  expect(codesOf(leader)).toEqual([]);
+});
+
+test("a node fails while the bucket is down, and the other continues when it is back", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  pair.isBucketDown = true;
+  await pair.crash([leader]);
+  await pair.until(() => codesOf(follower).includes("QUORATE_NO_LEADER/witnessUnusable"));
+  pair.isBucketDown = false;
+  await pair.settle(follower.hit({ timeoutMs: 2000 }));
+});
+
+test("a node that returns while the bucket is down votes again, without a ticket", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  await pair.crash([follower]);
+  await pair.settle(leader.hit());
+  pair.isBucketDown = true;
+  await pair.ready([await pair.restart(follower)]);
+  expect(codesOf(leader)).toEqual(["QUORATE_WITNESS_UNUSABLE/unreachable"]);
+  expect(ticketOf(leader)).toBeUndefined();
+  pair.isBucketDown = false;
+  await pair.whole();
+});
+
+test("a node that crashes at any moment after each start never stops the other", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  pair.before = () => pair.wait(20);
+  await pair.crash([follower]);
+  for (let lifeMs = 0; lifeMs < 1500; lifeMs += 70) {
+    await pair.settle(leader.hit({ timeoutMs: 1000 }));
+    const restarted = await pair.restart(follower);
+    await pair.run(lifeMs);
+    await pair.crash([restarted]);
+  }
+  await pair.restart(follower);
+  await pair.whole();
+  expect(pair.kinds.filter((kind) => kind !== "process")).toEqual(["open"]);
+});
+
+test("a node that is killed while it gives up its vote does not stop the other", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  pair.isLost = ({ type }) => type === "appendResponse";
+  void follower.raft.leave("cluster");
+  await pair.until(() => "outgoing" in leader.raft.currentStatus().configuration);
+  await pair.crash([follower]);
+  await pair.settle(leader.hit({ timeoutMs: 1000 }));
+});
+
+test("the node that missed writes waits for the one that ran alone, which needs no bucket", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  await pair.crash([follower]);
+  await pair.settle(leader.hit());
+  await pair.crash([leader]);
+  const outdated = await pair.restart(follower);
+  await pair.until(() => codesOf(outdated).includes("QUORATE_NO_LEADER/partnerRanAlone"));
+  expect(reported(outdated).at(-1)).toContain("quorate recover would lose all writes");
+  pair.isBucketDown = true;
+  await pair.restart(leader);
+  expect(await pair.settle(outdated.hits())).toBe(1);
+});
+
+test("after both have stopped, either continues alone, but only after 10 s", async () => {
+  const pair = new Pair();
+  const [, follower] = await pair.form();
+  await pair.settle(follower.hit());
+  await pair.crash();
+  const restarted = await pair.restart(follower);
+  await pair.run(9000);
+  expect(codesOf(restarted)).toEqual(["QUORATE_NO_LEADER/witnessPending"]);
+  expect(await pair.settle(restarted.hits())).toBe(1);
+});
+
+test("an older copy of a disk does not claim if the archive has more", async () => {
+  const pair = new Pair();
+  const [, follower] = await pair.form();
+  const disk = structuredClone(follower.disk);
+  await pair.settle(follower.hit());
+  await pair.run(2000);
+  await pair.crash();
+  const copy = await pair.restart(follower, { disk });
+  await pair.run(12_000);
+  expect(reported(copy).at(-1)).toContain("The archive has entries that this disk lacks");
+  expect(pair.kinds).toEqual(["open"]);
+});
+
+test("a node whose cluster was restored elsewhere does not claim", async () => {
+  const pair = new Pair();
+  const [leader] = await pair.form();
+  const { clusterId } = leader.raft;
+  await pair.crash();
+  pair.objects.set(`descents/next-${clusterId}-2-${clusterId}-2-0`, new Uint8Array(0));
+  const old = await pair.restart(leader);
+  await pair.run(12_000);
+  expect(reported(old).at(-1)).toContain("A restore has replaced its cluster");
+});
+
+test.each(["missing", "marked"])("the leader replaces a ticket that is %s", async (reason) => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  const ticket = ticketOf(leader);
+  const mark = `witness/${leader.raft.clusterId}/${ticket}/process-ended.0`;
+  if (reason === "missing") pair.objects.clear();
+  else pair.objects.set(mark, new Uint8Array(0));
+  await pair.until(() => ticketOf(leader) !== ticket);
+  await pair.whole();
+  expect(leader.events).toContainEqual(expect.objectContaining({ type: "condition", reason }));
+  await pair.crash([leader]);
+  await pair.settle(follower.hit({ timeoutMs: 1000 }));
+});
+
+test("the leader reports that only the follower cannot reach the bucket", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  pair.before = ({ number }) => {
+    if (number === follower.number) throw new Error("access denied");
+  };
+  await pair.until(() => healthOf(leader).tolerates === 0);
+  expect(reported(leader).at(-1)).toMatch(`${follower.id} cannot use the archive`);
+});

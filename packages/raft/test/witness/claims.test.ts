@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { Pair } from "../support/pair.ts";
+
+test("in a partition, the leader wins, and the follower returns afterwards", async () => {
+  const pair = new Pair();
+  const both = await pair.form();
+  pair.partition([1], [2]);
+  expect(await pair.writing(both)).toEqual([both[0].number]);
+  expect(pair.kinds).toEqual(["process"]);
+  pair.network.heal();
+  await pair.whole();
+});
+
+test("a tie has one winner", async () => {
+  const pair = new Pair();
+  const both = await pair.form();
+  const marked = new Set<number>();
+  const tie = Promise.withResolvers<void>();
+  pair.before = async ({ number, action, key }) => {
+    if (action !== "list" || !key.startsWith("witness/")) return;
+    if (marked.add(number).size === 2) tie.resolve();
+    await tie.promise;
+  };
+  pair.partition([1], [2]);
+  expect(await pair.writing(both)).toHaveLength(1);
+});
+
+test("nobody wins in a bucket that was emptied", async () => {
+  const pair = new Pair();
+  const both = await pair.form();
+  pair.objects.clear();
+  pair.partition([1], [2]);
+  expect(await pair.writing(both)).toEqual([]);
+});
