@@ -17,6 +17,7 @@ import {
   type Objects,
   OPEN,
   ownObjects,
+  wasCreatedIn,
 } from "./objects.ts";
 
 /** Why this node has not won. */
@@ -71,45 +72,51 @@ export class Claims {
 
   async #claim(ticket: string): Promise<void> {
     const { raft, clock, scheduleTurn } = this.#access.loop;
-    const previous = this.#failure?.ticket === ticket ? this.#failure : undefined;
-    const isUsual = this.hasMetPartner && previous === undefined;
     this.#isClaiming = true;
-    const attempt = isUsual ? this.#markAndList(ticket) : this.#attemptWithCaution(ticket);
-    const obstacle = await attempt.catch(unreachable);
+    const result = await this.#attempt(ticket).catch(unreachable);
     this.attempts += 1;
     if (this.#signal.aborted) return;
-    if (obstacle === undefined) {
-      raft.reportTicketWon(ticket, clock.now());
-    } else {
-      const pauseMs = Math.min(previous ? 2 * previous.pauseMs : FIRST_PAUSE_MS, MAX_PAUSE_MS);
-      this.#failure = { ticket, obstacle, pauseMs };
-      await pause(clock, pauseMs, this.#signal);
-    }
+    if (result === "won") raft.reportTicketWon(ticket, clock.now());
+    else if (result !== "needless") await this.#backOff(ticket, result);
     this.#isClaiming = false;
     scheduleTurn();
   }
 
-  /** Looks before it marks, because new marks would keep the other node from ending a tie. */
-  async #attemptWithCaution(ticket: string): Promise<Obstacle | undefined> {
-    const obstacle = (await this.#list(ticket)) ?? (await this.#findLaterHistory());
-    return obstacle ?? this.#markAndList(ticket);
-  }
-
-  async #markAndList(ticket: string): Promise<Obstacle | undefined> {
+  async #attempt(ticket: string): Promise<Obstacle | "won" | "needless"> {
+    const { loop, archive } = this.#access;
+    if (!this.hasMetPartner && !wasCreatedIn(archive, ticket)) return { type: "missing" };
+    // List first. The mark of a node that can send but not receive would stop both nodes.
+    const ofTicket = await this.#listAndWithdraw(ticket, [OPEN]);
+    if (ofTicket !== undefined) return ofTicket;
+    const mayBeOutdated = !this.hasMetPartner || this.#failure?.ticket === ticket;
+    const ofHistory = mayBeOutdated ? await this.#findLaterHistory() : undefined;
+    if (ofHistory !== undefined) return ofHistory;
+    if (loop.raft.ticketToClaim() !== ticket) return "needless";
     // Each attempt has a new name, because the deletion of an earlier mark may still take effect.
-    await this.#objects.put(`${ticket}/${this.#ownPrefix}${this.attempts}`);
-    return this.#list(ticket);
+    const mark = `${this.#ownPrefix}${this.attempts}`;
+    await this.#objects.put(`${ticket}/${mark}`);
+    // A listing without this mark is outdated, or the bucket is being emptied.
+    return (await this.#listAndWithdraw(ticket, [OPEN, mark])) ?? "won";
   }
 
-  /** Returns undefined if the ticket is free for this process. Never call it after a win. */
-  async #list(ticket: string): Promise<Obstacle | undefined> {
+  #backOff(ticket: string, latest: Obstacle): Promise<void> {
+    const previous = this.#failure?.ticket === ticket ? this.#failure : undefined;
+    const pauseMs = Math.min(previous ? 2 * previous.pauseMs : FIRST_PAUSE_MS, MAX_PAUSE_MS);
+    // An error names the key of its mark, and each new wording would be a line in the log.
+    const obstacle = previous?.obstacle.type === latest.type ? previous.obstacle : latest;
+    this.#failure = { ticket, obstacle, pauseMs };
+    return pause(this.#access.loop.clock, pauseMs, this.#signal);
+  }
+
+  /** Withdraws only if there is an obstacle. Never call it after a win, whose mark must stay. */
+  async #listAndWithdraw(ticket: string, needed: readonly string[]): Promise<Obstacle | undefined> {
     const names = await this.#objects.list(`${ticket}/`);
     const own = names.filter((name) => name.startsWith(this.#ownPrefix));
     const isMarked = names.some((name) => name !== OPEN && !own.includes(name));
-    const isOpen = names.includes(OPEN);
-    if (isOpen && !isMarked) return undefined;
+    const isComplete = needed.every((name) => names.includes(name));
+    if (isComplete && !isMarked) return undefined;
     // In a tie, each has seen the mark of the other. Exactly one withdraws, so the other wins next.
-    const withdraws = !isOpen || this.#isSecondVoter;
+    const withdraws = !isComplete || this.#isSecondVoter;
     for (const name of withdraws ? own : []) await this.#objects.delete(`${ticket}/${name}`);
     return { type: isMarked ? "marked" : "missing" };
   }

@@ -4,13 +4,18 @@
 //   witness/<cluster id>/<ticket>/process-<id>.<attempt>   a mark: see claims.ts
 //   witness/<cluster id>/<folder>/probe-<number>           see probe.ts
 //
-// `open` is older than the marks, and sorts before them. So a tool or a rule that empties the
-// bucket deletes it first, and never leaves an open ticket without the mark of its winner.
+// A ticket is `<term>-<checksum of the archive's name>-<random id>`. Every folder begins with
+// the term of the leader that has created it.
+//
+// A ticket that kept `open` but lost the mark of its winner could be won again. So `open` is older
+// than the marks and sorts before them: a tool that empties the bucket in order deletes it first.
 
-import type { Archive } from "@quorate/contracts";
+import type { Archive, Random } from "@quorate/contracts";
+import { crc32 } from "@quorate/contracts/adapter-kit";
 import { BoundedArchive } from "../archive/bounded-archive.ts";
 import { putMarker } from "../archive/format/object.ts";
 import type { Loop } from "../loop/loop.ts";
+import { randomId } from "../members/identity/random-id.ts";
 
 export const OPEN = "open";
 export const MARK_PREFIX = "process-";
@@ -26,6 +31,23 @@ export type Objects = {
 };
 
 export type ArchiveAccess = { readonly loop: Loop; readonly archive: Archive };
+
+export function newFolderName(term: number, archive: Archive, random: Random): string {
+  return `${term}-${checksumOf(archive)}-${randomId(random)}`;
+}
+
+export function termOf(path: string): number {
+  return Number.parseInt(path, 10);
+}
+
+/** False in a copy of the bucket under another name, where the ticket could be won a second time. */
+export function wasCreatedIn(archive: Archive, ticket: string): boolean {
+  return ticket.split("-")[1] === checksumOf(archive);
+}
+
+function checksumOf({ name }: Archive): string {
+  return crc32(new TextEncoder().encode(name)).toString(16);
+}
 
 export function ownObjects(access: ArchiveAccess, signal: AbortSignal): Objects {
   const keyOf = (path: string) => `witness/${access.loop.clusterId()}/${path}`;

@@ -23,3 +23,13 @@ async function sees(reader: Objects, writer: Objects, folder: string): Promise<b
   await writer.delete(`${folder}probe-2`);
   return names.includes("probe-2");
 }
+
+/**
+ * Rejects unless each node may store and delete. A full quota still allows listings. The keys stay
+ * the same, so that a bucket that refuses deletions does not fill up.
+ */
+export async function checkAccess(nodes: readonly Objects[], folder: string): Promise<void> {
+  const pathOf = (position: number) => `${folder}probe-${position + 1}`;
+  await Promise.all(nodes.map((node, position) => node.put(pathOf(position))));
+  await Promise.all(nodes.map((node, position) => node.delete(pathOf(position))));
+}

@@ -5,10 +5,18 @@ import { messageOf, type Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { pause } from "../archive/upload/pause.ts";
 import type { PeerCalls } from "../loop/peer-calls.ts";
-import { randomId } from "../members/identity/random-id.ts";
-import { type ArchiveAccess, MARK_PREFIX, type Objects, OPEN, ownObjects } from "./objects.ts";
+import {
+  type ArchiveAccess,
+  MARK_PREFIX,
+  newFolderName,
+  type Objects,
+  OPEN,
+  ownObjects,
+  termOf,
+  wasCreatedIn,
+} from "./objects.ts";
 import { Partner, PartnerError } from "./partner.ts";
-import { probe } from "./probe.ts";
+import { checkAccess, probe } from "./probe.ts";
 
 /** What a leader has committed, and with whom. */
 export type Situation = {
@@ -32,10 +40,16 @@ type Parts = ArchiveAccess & {
   readonly onProbePassed: () => void;
 };
 
-type Task = Situation & { readonly own: Objects; readonly signal: AbortSignal };
+type Task = Situation & {
+  readonly own: Objects;
+  readonly startedAtMs: number;
+  readonly signal: AbortSignal;
+};
 
 const CHECK_EVERY_MS = 30_000;
 const RETRY_MS = 1000;
+/** A second disk matters more than a failover, so a promotion waits only briefly for the bucket. */
+const PROMOTION_WAIT_MS = 2000;
 /** A link or a bucket that keeps failing must not fill the log with tickets. */
 const TICKET_PAUSE_MS = 1000;
 /** A cache can expire during a probe, so one success does not refute a failure. */
@@ -57,7 +71,8 @@ export class Tickets {
   /** Works until the signal reports that the situation has changed. Never rejects. */
   async maintain(situation: Situation, signal: AbortSignal): Promise<void> {
     const { loop } = this.#parts;
-    const task = { ...situation, own: ownObjects(this.#parts, signal), signal };
+    const own = ownObjects(this.#parts, signal);
+    const task = { ...situation, own, startedAtMs: loop.clock.now(), signal };
     let retryMs = RETRY_MS;
     while (!signal.aborted) {
       const result = await this.#round(task).catch((error) => this.#problemOf(error, task));
@@ -72,15 +87,17 @@ export class Tickets {
   }
 
   async #round(task: Task): Promise<Problem | undefined> {
-    const { loop, peerCalls } = this.#parts;
+    const { loop, archive, peerCalls } = this.#parts;
     const { partnerId, partnerRun, own, signal } = task;
     if (task.ticket === undefined) await this.#closeOldTickets(task);
     if (partnerId === undefined) return undefined;
     const partner = new Partner(partnerId, peerCalls, signal);
+    await checkAccess([partner, own], `${task.term}-access/`);
     if (!(await this.#passesProbe(task, partner))) return { reason: "probeFailed", id: partnerId };
 
     const ticket = task.ticket ?? (await this.#createTicket(task));
-    const ownProblem = problemIn(await own.list(`${ticket}/`), loop.raft.options.id);
+    const ownNames = wasCreatedIn(archive, ticket) ? await own.list(`${ticket}/`) : [];
+    const ownProblem = problemIn(ownNames, loop.raft.options.id);
     const problem = ownProblem ?? problemIn(await partner.list(`${ticket}/`), partnerId);
     if (problem !== undefined || signal.aborted) return problem;
     this.confirmed = { ticket, partnerRun };
@@ -88,15 +105,18 @@ export class Tickets {
     return undefined;
   }
 
-  #onResult(problem: Problem | undefined, { ticket, partnerId }: Task): void {
-    const { raft, scheduleTurn } = this.#parts.loop;
+  #onResult(problem: Problem | undefined, { ticket, partnerId, startedAtMs }: Task): void {
+    const { raft, clock, scheduleTurn } = this.#parts.loop;
     this.problem = problem;
     scheduleTurn();
     if (problem === undefined || partnerId === undefined) return;
     this.confirmed = undefined;
-    // A second disk matters more than a failover, so a promotion must wait no longer.
-    if (ticket === undefined) raft.offerTicket({ partner: partnerId, ticket: undefined });
-    else if (problem.reason !== "unreachable") raft.dropTicket(ticket);
+    const mayBeBrief = problem.reason === "unreachable";
+    if (ticket !== undefined) {
+      if (!mayBeBrief) raft.dropTicket(ticket);
+    } else if (!mayBeBrief || clock.now() - startedAtMs >= PROMOTION_WAIT_MS) {
+      raft.offerTicket({ partner: partnerId, ticket: undefined });
+    }
   }
 
   /**
@@ -107,7 +127,7 @@ export class Tickets {
     this.#parts.loop.raft.offerTicket(undefined);
     for (const path of await own.list("")) {
       // This leader may be deposed, and must not close the ticket of a later term.
-      const isOld = Number.parseInt(path, 10) <= term;
+      const isOld = termOf(path) <= term;
       if (isOld && !path.includes(`/${MARK_PREFIX}`)) await own.delete(path);
     }
   }
@@ -138,7 +158,7 @@ export class Tickets {
   }
 
   #newName(term: number): string {
-    return `${term}-${randomId(this.#parts.random)}`;
+    return newFolderName(term, this.#parts.archive, this.#parts.random);
   }
 
   /** A partner that is silent says nothing about the witness. The core acts on that silence. */

@@ -87,3 +87,15 @@ test.each([0, 1])("the ticket is dropped if node %i of the two lacks the option"
   const both = await pair.rolesWhen((each) => codesOf(each).join().includes("WITNESS_UNUSABLE"));
   expect(both.map(ticketOf)).toEqual([undefined, undefined]);
 });
+
+test("the node that replaces a leaving leader may crash at once", async () => {
+  const pair = new Pair();
+  await pair.startEach([1, 2, 3], listing(1, 2, 3));
+  await pair.ready(pair.instances);
+  const [leader] = await pair.whole();
+  const learners = pair.instances.filter(({ id }) => !voterIdsOf(leader).includes(id));
+  pair.before = () => pair.wait(50);
+  await pair.settle(leader.close({ timeoutMs: 10_000 }));
+  await pair.crash(learners);
+  expect(await pair.writing(pair.instances)).toHaveLength(1);
+});

@@ -17,7 +17,7 @@ test("a tie has one winner", async () => {
   const marked = new Set<number>();
   const tie = Promise.withResolvers<void>();
   pair.before = async ({ number, action, key }) => {
-    if (action !== "list" || !key.startsWith("witness/")) return;
+    if (action !== "put" || !key.startsWith("witness/")) return;
     if (marked.add(number).size === 2) tie.resolve();
     await tie.promise;
   };
@@ -29,6 +29,26 @@ test("nobody wins in a bucket that was emptied", async () => {
   const pair = new Pair();
   const both = await pair.form();
   pair.objects.clear();
+  pair.partition([1], [2]);
+  expect(await pair.writing(both)).toEqual([]);
+});
+
+test("a leader that receives nothing leaves no mark that would stop the follower", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  pair.isLost = ({ to }) => to === leader.id;
+  pair.before = ({ number, action }) =>
+    number === leader.number && action === "list" ? new Promise(() => {}) : undefined;
+  await pair.run(1000);
+  expect(await pair.writing([follower])).toHaveLength(1);
+});
+
+test("nobody wins if the listings lack new marks", async () => {
+  const pair = new Pair();
+  const both = await pair.form();
+  pair.before = () => {
+    for (const key of pair.objects.keys()) if (key.includes("/process-")) pair.objects.delete(key);
+  };
   pair.partition([1], [2]);
   expect(await pair.writing(both)).toEqual([]);
 });

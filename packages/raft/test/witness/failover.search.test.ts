@@ -1,3 +1,4 @@
+import { memoryArchive } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { healthOf } from "../../src/index.ts";
 import { addressOf, reported } from "../support/fleet.ts";
@@ -29,7 +30,7 @@ test.each(["peers", "members"] as const)(
       if (fault.endsWith("disk")) await pair.start(victim.number, optionsOf(victim.number));
       else await pair.restart(victim, optionsOf(victim.number));
       await pair.run(4000);
-      expect(healthOf(survivor).tolerates, fault).toBe(1);
+      expect(healthOf(survivor).tolerates).toBe(1);
     }
     const [, follower] = await pair.whole();
     expect(await pair.settle(follower.hits())).toBe(8);
@@ -58,7 +59,7 @@ test("a node fails while the bucket is down, and the other continues when it is 
   await pair.crash([leader]);
   await pair.until(() => codesOf(follower).includes("QUORATE_NO_LEADER/witnessUnusable"));
   pair.isBucketDown = false;
-  await pair.settle(follower.hit({ timeoutMs: 2000 }));
+  expect(await pair.writing([follower])).toHaveLength(1);
 });
 
 test("a node that returns while the bucket is down votes again, without a ticket", async () => {
@@ -97,7 +98,7 @@ test("a node that is killed while it gives up its vote does not stop the other",
   void follower.raft.leave("cluster");
   await pair.until(() => "outgoing" in leader.raft.currentStatus().configuration);
   await pair.crash([follower]);
-  await pair.settle(leader.hit({ timeoutMs: 1000 }));
+  expect(await pair.writing([leader])).toHaveLength(1);
 });
 
 test("the node that missed writes waits for the one that ran alone, which needs no bucket", async () => {
@@ -163,12 +164,41 @@ test.each(["missing", "marked"])("the leader replaces a ticket that is %s", asyn
   await pair.settle(follower.hit({ timeoutMs: 1000 }));
 });
 
-test("the leader reports that only the follower cannot reach the bucket", async () => {
+test.each(["put", "list", "delete"])(
+  "the leader reports that the follower may not %s",
+  async (denied) => {
+    const pair = new Pair();
+    const [leader, follower] = await pair.form();
+    pair.before = ({ number, action }) => {
+      if (number === follower.number && action === denied) throw new Error("access denied");
+    };
+    await pair.until(() => healthOf(leader).tolerates === 0);
+    expect(reported(leader).at(-1)).toMatch(`${follower.id} cannot use the archive`);
+    await pair.run(5000);
+    expect(pair.kinds.length).toBeLessThan(4);
+  },
+);
+
+test("a node that starts alone does not win in a copy of the bucket", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
-  pair.before = ({ number }) => {
-    if (number === follower.number) throw new Error("access denied");
-  };
-  await pair.until(() => healthOf(leader).tolerates === 0);
-  expect(reported(leader).at(-1)).toMatch(`${follower.id} cannot use the archive`);
+  const archive = { ...memoryArchive(new Map(pair.objects)), name: "copy" };
+  await pair.crash([follower]);
+  pair.partition([1], [2]);
+  const moved = await pair.restart(follower, { archive });
+  await pair.run(11_000);
+  expect(await pair.writing([leader, moved])).toEqual([leader.number]);
+});
+
+test("a promotion waits for a bucket that fails briefly", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  await pair.crash([follower]);
+  await pair.settle(leader.hit());
+  pair.isBucketDown = true;
+  const restarted = await pair.restart(follower);
+  await pair.until(() => codesOf(leader).includes("QUORATE_WITNESS_UNUSABLE/unreachable"));
+  pair.isBucketDown = false;
+  await pair.ready([restarted]);
+  expect(ticketOf(leader)).toBeDefined();
 });

@@ -75,9 +75,11 @@ export function voteChanges(
   const dropsLast =
     leavingOrSilent.length > 0 && ranking.length < target && ranking.length % 2 === 0;
   // One of a pair gives up its vote before it stops, so that a deploy does not need the witness.
-  const leavesPair =
-    view.hasWitness === true && ranking.length === 2 && ranking[1]?.leaving !== undefined;
-  const wanted = dropsLast || leavesPair ? ranking.length - 1 : target;
+  // A learner gets that vote in a later step, because only that step can bring a ticket.
+  const isPair = view.hasWitness === true && target === 2 && voters.length === 1;
+  const leavesPair = isPair && voters[0]?.leaving !== undefined;
+  const usual = dropsLast ? ranking.length - 1 : target;
+  const wanted = leavesPair ? 1 : usual;
   // A leader never demotes itself, because it would stop before the next leader has its entries.
   // It transfers the leadership first, and needs a second voter for that.
   const votes = Math.max(wanted, leader.leaving === undefined ? 1 : 2);
