@@ -47,12 +47,17 @@ const LEARNER_SILENCE_MS = 30_000;
 
 /**
  * Returns the promotions and demotions that are due, as one change. It ranks the members, and gives
- * the votes to the first of them.
+ * the votes to the first of them. A `blocked` learner must not hold up the others.
  */
-export function voteChanges(view: ClusterView): readonly MembershipChange[] {
+export function voteChanges(
+  view: ClusterView,
+  blocked: ReadonlySet<NodeId> = new Set(),
+): readonly MembershipChange[] {
   const { leader, followers } = view;
   const voters = followers.filter(({ isVoter }) => isVoter);
-  const learners = followers.filter(({ isVoter }) => !isVoter);
+  const learners = followers
+    .filter(({ isVoter }) => !isVoter)
+    .toSorted((one, other) => Number(blocked.has(one.id)) - Number(blocked.has(other.id)));
   const leavingOrSilent = voters.filter((voter) => !stays(voter, view));
   // A leaving or silent voter ranks last, but keeps its vote until a learner can take it. Otherwise
   // a shutdown of all nodes would leave a single voter, and the loss of that one disk would end
@@ -70,9 +75,11 @@ export function voteChanges(view: ClusterView): readonly MembershipChange[] {
   const dropsLast =
     leavingOrSilent.length > 0 && ranking.length < target && ranking.length % 2 === 0;
   // One of a pair gives up its vote before it stops, so that a deploy does not need the witness.
-  const leavesPair =
-    view.hasWitness === true && ranking.length === 2 && ranking[1]?.leaving !== undefined;
-  const wanted = dropsLast || leavesPair ? ranking.length - 1 : target;
+  // A learner gets that vote in a later step, because only that step can bring a ticket.
+  const isPair = view.hasWitness === true && target === 2 && voters.length === 1;
+  const leavesPair = isPair && voters[0]?.leaving !== undefined;
+  const usual = dropsLast ? ranking.length - 1 : target;
+  const wanted = leavesPair ? 1 : usual;
   // A leader never demotes itself, because it would stop before the next leader has its entries.
   // It transfers the leadership first, and needs a second voter for that.
   const votes = Math.max(wanted, leader.leaving === undefined ? 1 : 2);
