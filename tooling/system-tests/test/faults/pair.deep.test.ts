@@ -68,7 +68,7 @@ test("only one node continues if the link is cut, and both reach the bucket", as
   expect(await cluster.problems()).toEqual([]);
 });
 
-test("both nodes serve while the bucket is down, slow or emptied, and fail over later", async () => {
+test("a pair serves while the bucket is down, slow or emptied, and fails over later", async () => {
   await using cluster = await startPair({ n1: url, n2: url });
   await untilWhole(cluster, "n1");
 
@@ -129,5 +129,5 @@ async function survive(cluster: DatabaseCluster, outage: Outage, victim: string)
 
 async function emptyBucket(): Promise<void> {
   const archive = s3Archive(url);
-  for (const { key } of await Array.fromAsync(archive.list(""))) await archive.delete(key);
+  for await (const { key } of archive.list("")) await archive.delete(key);
 }

@@ -66,8 +66,8 @@ export class S3Server implements AsyncDisposable {
   }
 
   /**
-   * Resolves with a server that has the empty bucket `shop`. With the `directory` of another server,
-   * both have the same objects, but each caches its listings.
+   * Resolves with a server that has the empty bucket `shop`. With the `directory` of another
+   * server, both have the same objects, but each caches its listings.
    */
   static async start(host = "127.0.0.1", directory?: string): Promise<S3Server> {
     const server = new S3Server(await provideRclone(), directory);
