@@ -27,8 +27,8 @@
   (hasInitialVoter(0) + hasInitialVoter(1) + hasInitialVoter(2) >= (planted(MAJORITY_BOOTSTRAPS) -> 2 : 3))
 
 inline bootstrap() {
-  witness(a_wiped_initial_voter_bootstraps_again, store[s] > 0 && logOfTerm[1] != 0);
-  witness(a_lost_store_is_recorded, storeIn(initialVoterStores[s], 0) < store[0]);
+  goal(a_wiped_initial_voter_bootstraps_again, store[s] > 0 && logOfTerm[1] != 0);
+  goal(a_lost_store_is_recorded, storeIn(initialVoterStores[s], 0) < store[0]);
   choice = initialVoterStores[s];
   becomeLeader(ALL, choice)
 }
@@ -44,7 +44,7 @@ active proctype cluster() {
          bootstrap())
     fi;
     d_step {
-      witness(a_new_cluster_replaces_one_that_has_committed, replaced != 0 || MAX_WIPES < 2);
+      goal(a_new_cluster_replaces_one_that_has_committed, replaced != 0 || MAX_WIPES < 2);
       s = 0; other = 0; choice = 0
     }
   }

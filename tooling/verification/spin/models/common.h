@@ -20,7 +20,7 @@
   fi
 
 // A situation that the search must reach. A model that never gets there would check nothing.
-#define witness(situation, occurs) \
+#define goal(situation, occurs) \
   if \
   :: (occurs) -> c_code { static int seen; if (!seen) puts("reached: " #situation); seen = 1; } \
   :: else \

@@ -127,7 +127,7 @@ inline runCall() {
     when(!isEven(result) && planted(RELEASES_REJECTION_AT_ONCE), respond(call, result))
   :: else ->
     printf("call %d is retried in batch %d\n", call, open);
-    witness(a_duplicate_finds_a_pending_response, truth[call] == NONE);
+    goal(a_duplicate_finds_a_pending_response, truth[call] == NONE);
     when(planted(RELEASES_DUPLICATE_AT_ONCE), respond(call, result))
   fi;
   batch[open].held = batch[open].held | only(call);
@@ -166,7 +166,7 @@ inline apply() {
   :: accepts(name) ->
     printf("batch %d is applied\n", name);
     check(effects_fit_the_state, batch[name].seen == committed.written);
-    witness(a_batch_takes_effect_after_its_undo, !has(inFlight, name) && batch[name].ran != 0);
+    goal(a_batch_takes_effect_after_its_undo, !has(inFlight, name) && batch[name].ran != 0);
     for (i : 0 .. 2) { when(has(batch[name].ran, i), decide(i, batch[name].heldResponse[i])) }
     copy(batch[name].after, committed);
     lastBatch = name;
@@ -178,7 +178,7 @@ inline apply() {
     fi
   :: else ->
     printf("batch %d is skipped\n", name);
-    witness(a_batch_is_skipped, true);
+    goal(a_batch_is_skipped, true);
     waiting = (planted(RESPONDS_AT_COMMIT) -> batch[name].held : 0);
     undo()
   fi;
@@ -229,8 +229,8 @@ active proctype member() {
        fi
     fi;
     d_step {
-      witness(a_result_is_discarded, committed.acknowledgedBelow > 0);
-      witness(two_batches_are_in_flight, flying == 2);
+      goal(a_result_is_discarded, committed.acknowledgedBelow > 0);
+      goal(two_batches_are_in_flight, flying == 2);
       inDoubt = inDoubt & ~responded;
       call = 0; name = 0
     }

@@ -40,13 +40,13 @@ active proctype cluster() {
     chooseOfThree(s);
     step();
     d_step {
-      witness(a_readmitted_server_leads,
+      goal(a_readmitted_server_leads,
         (role[s] == leader && isNewVoter(last[s], s)) || MAX_PROPOSALS < 2);
-      witness(a_wiped_server_follows_a_deposed_leader,
+      goal(a_wiped_server_follows_a_deposed_leader,
         store[s] > 0 && term[s] == 1 && log[s] > 1 && commitOfTerm[2] != 0);
-      witness(a_deposed_leader_readmits,
+      goal(a_deposed_leader_readmits,
         role[s] == leader && term[s] == 1 && (log[s] & changes) != 0 && logOfTerm[2] != 0);
-      witness(a_candidate_has_the_vote_of_a_new_store,
+      goal(a_candidate_has_the_vote_of_a_new_store,
         role[s] == candidate && log[s] != 0 && votes(term[s], s) >= vote(0, 1));
       s = 0; other = 0; choice = 0
     }

@@ -106,10 +106,10 @@ active proctype cluster() {
     d_step {
       check(one_cluster_commits,
         !isSubset(list, wiped) || !(canCommit(voters) || canCommit(proposed)));
-      witness(a_new_cluster_can_form_beside_survivors,
+      goal(a_new_cluster_can_form_beside_survivors,
         isSubset(list, wiped) && !isSubset(voters, wiped));
-      witness(a_readmission_waits, has(wiped & voters, s) && proposed == 0 && !mayReadmit);
-      witness(a_promotion_relies_on_a_promised_voter, target != 0 && proposed == target
+      goal(a_readmission_waits, has(wiped & voters, s) && proposed == 0 && !mayReadmit);
+      goal(a_promotion_relies_on_a_promised_voter, target != 0 && proposed == target
         && listsTooFew(target));
       s = 0; target = 0
     }

@@ -99,7 +99,7 @@ inline closeRequest() {
 // Rule 1. `HeldLease.take`
 inline takeLease() {
   printf("S%d takes a lease with index %d\n", holder, response);
-  witness(a_late_response_gives_a_lease, requestAge > 0);
+  goal(a_late_response_gives_a_lease, requestAge > 0);
   leaseLeft = USABLE - requestAge;
   leaseIndex = response;
   closeRequest()
@@ -137,16 +137,16 @@ inline grant(isForHolder) {
 
 inline respond() {
   grant(true);
-  witness(a_lease_is_granted_in_a_joint_configuration, isJoint);
-  witness(a_new_disk_is_granted_a_lease, has(lost, 1));
-  witness(the_match_of_another_process_raises_a_lease, grantIndex > max(commitIndex, stored[1]));
+  goal(a_lease_is_granted_in_a_joint_configuration, isJoint);
+  goal(a_new_disk_is_granted_a_lease, has(lost, 1));
+  goal(the_match_of_another_process_raises_a_lease, grantIndex > max(commitIndex, stored[1]));
   response = (planted(LEASE_OMITS_MATCH) -> commitIndex : max(commitIndex, grantIndex))
 }
 
 // `GrantedLeases.onAcknowledged`
 inline onAcknowledged(isFromHolder) {
   printf("S0 receives an acknowledgement of %d (from the holder: %d)\n", index, isFromHolder);
-  witness(a_clone_acknowledges_what_the_holder_lacks,
+  goal(a_clone_acknowledges_what_the_holder_lacks,
     !isFromHolder && leaseLeft > 0 && index > stored[1]);
   when(isGrantForHolder == isFromHolder || planted(COUNTS_CLONE), grantIndex = index)
 }
@@ -162,12 +162,12 @@ inline onAcknowledged(isFromHolder) {
 inline commit() {
   if
   :: waitsForHolder && !planted(COMMITS_WITHOUT_HOLDER) ->
-    witness(a_commit_waits_for_a_voter, leaseLeft > 0 && isVoter(1, lastIndex));
-    witness(a_commit_waits_for_a_learner, leaseLeft > 0 && isLearner);
-    witness(a_commit_waits_for_a_removed_member, leaseLeft > 0 && isRemoved)
+    goal(a_commit_waits_for_a_voter, leaseLeft > 0 && isVoter(1, lastIndex));
+    goal(a_commit_waits_for_a_learner, leaseLeft > 0 && isLearner);
+    goal(a_commit_waits_for_a_removed_member, leaseLeft > 0 && isRemoved)
   :: else ->
     printf("S0 commits entry %d\n", index);
-    witness(an_entry_is_committed_under_a_lease, leaseLeft > 0 && holder == 1);
+    goal(an_entry_is_committed_under_a_lease, leaseLeft > 0 && holder == 1);
     commitIndex = index
   fi
 }
@@ -231,11 +231,11 @@ inline adoptTerm() {
 // Rule 2. The constructor of `GrantedLeases`
 inline elect() {
   printf("S%d is elected with %d entries\n", s, stored[s]);
-  witness(a_leader_is_elected_during_the_lease_of_a_leader, leaseLeft > 0 && holder == 0);
-  witness(a_leader_is_elected_during_the_lease_of_a_follower, leaseLeft > 0 && holder == 1);
-  witness(a_leader_is_elected_again_during_a_lease, leaseLeft > 0 && s == 0);
-  witness(a_joint_configuration_elects_during_a_lease, leaseLeft > 0 && outgoing[stored[s]] != 0);
-  witness(a_first_leader_does_not_wait, stored[s] == 0);
+  goal(a_leader_is_elected_during_the_lease_of_a_leader, leaseLeft > 0 && holder == 0);
+  goal(a_leader_is_elected_during_the_lease_of_a_follower, leaseLeft > 0 && holder == 1);
+  goal(a_leader_is_elected_again_during_a_lease, leaseLeft > 0 && s == 0);
+  goal(a_joint_configuration_elects_during_a_lease, leaseLeft > 0 && outgoing[stored[s]] != 0);
+  goal(a_first_leader_does_not_wait, stored[s] == 0);
   when(!hasSuccessor, waitLeft = LEASE);
   when(stored[s] == 0 || planted(NEW_LEADER_DOES_NOT_WAIT), waitLeft = 0);
   when(s == 0 && planted(SAME_LEADER_DOES_NOT_WAIT), waitLeft = 0);
@@ -247,7 +247,7 @@ inline elect() {
 
 inline restart() {
   printf("S%d restarts\n", s);
-  witness(a_leader_forgets_a_running_grant, s == 0 && isLeading && holder == 1 && leaseLeft > 0);
+  goal(a_leader_forgets_a_running_grant, s == 0 && isLeading && holder == 1 && leaseLeft > 0);
   when(s == 0, isLeading = false);
   when(s == holder,
     leaseLeft = 0; closeRequest(); isGrantForHolder = false; isHolderElected = false)
@@ -267,8 +267,8 @@ inline wipe() {
 inline checkReads() {
   check(a_lease_read_is_current, leaseLeft == 0 || isCurrent(max(leaseIndex, ownIndex)));
   check(a_read_of_the_only_voter_is_current, !hasEndlessLease || isCurrent(commitIndex));
-  witness(a_change_leaves_an_only_voter, hasEndlessLease && voters[0] != only(0));
-  witness(a_deposed_leader_still_leads, isLeading && hasSuccessorCommitted)
+  goal(a_change_leaves_an_only_voter, hasEndlessLease && voters[0] != only(0));
+  goal(a_deposed_leader_still_leads, isLeading && hasSuccessorCommitted)
 }
 
 // States that differ only in values that no rule will read are one state.

@@ -89,12 +89,12 @@ inline onTimer() {
   if
   :: -deadline > HEARTBEAT && hasLeader && !hasResumed && !isDisconnected ->
     printf("its timer is late, so it waits again\n");
-    witness(a_paused_server_waits_again, true);
+    goal(a_paused_server_waits_again, true);
     hasResumed = true;
     restartTimer()
   :: else ->
     check(announced_pause_is_respected, silence >= MIN_TIMEOUT + grace || grace == 0 || isTold);
-    witness(a_disconnect_ends_an_announced_pause,
+    goal(a_disconnect_ends_an_announced_pause,
       hasLeader && isDisconnected && silence < MIN_TIMEOUT + announced);
     campaign()
   fi
@@ -116,7 +116,7 @@ inline onDisconnect() {
   printf("the connection to the leader closes\n");
   isDisconnected = true;
   deadline = 2 * HEARTBEAT;
-  witness(the_promise_delays_an_early_campaign, promiseLeft > deadline);
+  goal(the_promise_delays_an_early_campaign, promiseLeft > deadline);
   when(!planted(DISCONNECT_ENDS_PROMISE), deadline = max(deadline, promiseLeft));
   deadline = deadline + extension
 }
@@ -127,7 +127,7 @@ inline onDisconnect() {
 
 inline onCandidateBehind() {
   printf("it rejects a candidate whose log is behind\n");
-  witness(an_extension_is_dropped, deadline > max(0, usualLeft));
+  goal(an_extension_is_dropped, deadline > max(0, usualLeft));
   deadline = min(deadline, max(0, usualLeft))
 }
 

@@ -1,5 +1,5 @@
 // The program behind `pnpm spin`. It searches every model at its long bounds, and prints a table.
-// Arguments select models. The exit code is 1 if a property is violated, a witness is not
+// Arguments select models. The exit code is 1 if a property is violated, a goal is not
 // reached, or a search is not complete.
 import { Argument, Command } from "commander";
 import { dateAndCommit } from "../date-and-commit.ts";

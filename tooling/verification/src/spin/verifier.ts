@@ -21,7 +21,7 @@ export type Report = {
   readonly states: number;
   /** The property that was violated. Without one, the search has visited every state. */
   readonly violated: string | undefined;
-  /** The situations that the model names as witnesses, and that the search has not reached. */
+  /** The situations that the model names as goals, and that the search has not reached. */
   readonly unreached: readonly string[];
 };
 
@@ -65,8 +65,8 @@ export class Verifier implements Disposable {
       throw new Error(`the search of ${this.#name} is not complete:\n${output}`);
     }
     const source = await readFile(join(this.#folder.path, "model.pml"), "utf8");
-    const witnesses = source.match(/(?<="reached: " ")\w+/g) ?? [];
-    const unreached = witnesses.filter((name) => !output.includes(`reached: ${name}\n`));
+    const goals = source.match(/(?<="reached: " ")\w+/g) ?? [];
+    const unreached = goals.filter((name) => !output.includes(`reached: ${name}\n`));
     return { states, violated, unreached: [...new Set(unreached)] };
   }
 

@@ -14,7 +14,7 @@ describe.each(models)("the model $name", (model) => {
   beforeAll(() => verifier.compile());
   afterAll(() => verifier[Symbol.dispose]());
 
-  test.each(model.short)("keeps its properties and reaches its witnesses at %j", async (bounds) => {
+  test.each(model.short)("keeps its properties and reaches its goals at %j", async (bounds) => {
     const { states, violated, unreached } = await verifier.search(bounds);
     console.log(`${model.name}: ${states} states`);
     const trail = violated === undefined ? "" : await verifier.trail(bounds);

@@ -17,7 +17,7 @@ test("a search whose stack exceeds the limit of its memory fails", async () => {
   await expect(verifier.search(bounds, 2_000_000)).rejects.toThrow(/not complete.*MEMLIM/s);
 });
 
-test("a witness that the bounds exclude is reported", async () => {
+test("a goal that the bounds exclude is reported", async () => {
   const { unreached } = await verifier.search({ ...bounds, MIN_TIMEOUT: 2 });
   expect(unreached).toContain("the_promise_delays_an_early_campaign");
 });
