@@ -119,4 +119,69 @@ export const models: readonly Model[] = [
       UNKNOWN_MEANS_NO_EFFECT: "a proposal with an unknown outcome is reported as without effect",
     },
   },
+  {
+    name: "claims",
+    short: [{ MAX_PROCESSES: 3, MAX_ATTEMPTS: 2 }],
+    long: [
+      { MAX_PROCESSES: 3, MAX_ATTEMPTS: 2 },
+      { MAX_PROCESSES: 2, MAX_ATTEMPTS: 3 },
+    ],
+    mistakes: {
+      LISTS_BEFORE_MARKING: "a process lists the folder before it stores its mark",
+      REUSES_MARK: "all attempts of a process use one name",
+      MARKS_NAME_THE_STORE: "two processes on copies of a store share their marks",
+      IGNORES_OPEN: "a process wins although `open` is missing",
+      DELETES_WINNING_MARK: "the winner deletes its mark",
+      CACHES_LISTING: "the archive returns an earlier listing",
+      EMPTIES_MARKS_FIRST: "the archive loses a mark while `open` is still there",
+      EMPTIES_DURING_LISTING: "the archive is emptied after a listing has seen `open`",
+      OPENS_AGAIN: "`open` is stored again in an emptied archive",
+    },
+  },
+  {
+    name: "pair",
+    short: [
+      { MAX_TERM: 2, MAX_CHANGES: 4, MAX_WIPES: 1 },
+      { MAX_TERM: 3, MAX_CHANGES: 2, MAX_WIPES: 1 },
+    ],
+    long: [
+      { MAX_TERM: 2, MAX_CHANGES: 5, MAX_WIPES: 1 },
+      { MAX_TERM: 3, MAX_CHANGES: 3, MAX_WIPES: 1 },
+      { MAX_TERM: 2, MAX_CHANGES: 3, MAX_WIPES: 2 },
+    ],
+    mistakes: {
+      GROWS_IN_ONE_STEP: "a single voter gets a peer and a ticket without a joint configuration",
+      NEW_VOTER_USES_TICKET: "the new voter uses the ticket of a joint configuration",
+      LEAVING_VOTER_USES_TICKET: "the leaving voter uses the ticket of a joint configuration",
+      SHRINKS_IN_ONE_STEP: "a pair with a ticket loses a voter without a joint configuration",
+      REPLACES_TICKET: "one entry replaces a ticket with the next",
+      USES_EARLIER_TICKET: "a win counts although the latest configuration has dropped the ticket",
+      KEEPS_WIN_FOR_NEXT_TICKET: "the win of one ticket counts for a later ticket",
+    },
+  },
+  {
+    name: "pair-leases",
+    short: [{ MAX_TERM: 2, MAX_CHANGES: 2, MAX_WIPES: 1 }],
+    long: [
+      { MAX_TERM: 2, MAX_CHANGES: 3, MAX_WIPES: 1 },
+      { MAX_TERM: 3, MAX_CHANGES: 2, MAX_WIPES: 0 },
+    ],
+    mistakes: {
+      WINNER_DOES_NOT_WAIT: "a winner that has elected itself commits at once",
+      WINNER_COMMITS_WITHOUT_HOLDER: "a winner ignores the lease of the voter that it demotes",
+    },
+  },
+  {
+    name: "pair-and-third",
+    short: [{ MAX_TERM: 2, MAX_CHANGES: 2, MAX_WIPES: 0 }],
+    long: [
+      { MAX_TERM: 2, MAX_CHANGES: 3, MAX_WIPES: 0 },
+      { MAX_TERM: 2, MAX_CHANGES: 2, MAX_WIPES: 1 },
+      { MAX_TERM: 3, MAX_CHANGES: 2, MAX_WIPES: 0 },
+    ],
+    mistakes: {
+      ADDS_THIRD_IN_ONE_STEP: "a pair with a ticket gains a voter without a joint configuration",
+      REPLACEMENT_KEEPS_TICKET: "any voter may use the old ticket while a voter is replaced",
+    },
+  },
 ];

@@ -1,0 +1,29 @@
+// A pair with a witness, and a third server. The rules are in pair.h.
+//
+// The properties, assumptions and bounds are those of pair.pml. A leader may change the voters to
+// any set of the three servers: a pair grows to three voters, three shrink to a pair, or a voter is
+// replaced. The cluster begins as a pair with a ticket, or with three voters.
+
+#define SERVERS 3
+#include "pair.h"
+
+inline noteGoals() {
+  goal(pair_becomes_three, ticketIn(configurationAt[1]) != 0 && configurationAt[committed] == 7);
+  goal(three_become_a_pair_with_a_winner, configurationAt[1] == 7 && won[s] != 0);
+  goal(voter_is_replaced, ticketIn(configurationAt[1]) != 0 && configurationAt[committed] == 5);
+  goal(winner_has_missed_a_change, won[1] != 0 && has(votersIn(configurationAt[last[0]]), 2))
+}
+
+active proctype cluster() {
+  if
+  :: d_step { begin(only(0) | only(1), 1) }
+  :: d_step { begin(only(0) | only(1) | only(2), 0) }
+  fi;
+  do
+  :: atomic {
+       choose(s, SERVERS - 1);
+       step();
+       d_step { noteGoals(); s = 0; other = 0; choice = 0 }
+     }
+  od
+}
