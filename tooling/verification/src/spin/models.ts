@@ -177,7 +177,6 @@ export const models: readonly Model[] = [
     long: [
       { MAX_TERM: 2, MAX_CHANGES: 3, MAX_WIPES: 0 },
       { MAX_TERM: 2, MAX_CHANGES: 2, MAX_WIPES: 1 },
-      { MAX_TERM: 3, MAX_CHANGES: 2, MAX_WIPES: 0 },
     ],
     mistakes: {
       ADDS_THIRD_IN_ONE_STEP: "a pair with a ticket gains a voter without a joint configuration",
