@@ -13,7 +13,8 @@
 // of P0: it is P0 after a restart, or runs on a copy of its disk.
 //
 // Any process may delete its marks between its attempts, and may retry at once. The code does both
-// less often, which only ends ties.
+// less often, which only ends ties. It also lists before it marks, and must see its own mark.
+// Both only prevent wins, so they are left out.
 
 #include "common.h"
 
