@@ -47,6 +47,27 @@ groups:
           summary: "One more failure stops {{ $labels.raft_cluster }}"
           description: Repair the missing node before you restart another.
 
+      - alert: QuorateOnOneDisk
+        expr: max by (raft_cluster) (quorate_on_one_disk) == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.raft_cluster }} acknowledges writes that are on one disk"
+          description: >-
+            Start or reconnect the second node. Until then, the loss of the leader's disk loses the
+            writes that the archive lacks.
+
+      # The condition counts too, because a leader without the option witness has no such metric.
+      - alert: QuorateWitnessUnusable
+        expr: >-
+          group by (raft_cluster) (quorate_witness_ready == 0 and quorate_voters == 2
+          or quorate_condition{code="QUORATE_WITNESS_UNUSABLE"} == 1)
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "The failure of one node may stop the pair {{ $labels.raft_cluster }}"
+          description: Its witness is unusable. quorate doctor names the cause.
+
       - alert: QuorateMemberUnhealthy
         expr: max by (raft_cluster, peer) (quorate_peer_state{state=~"silent|behind|replaced"}) == 1
         for: 5m

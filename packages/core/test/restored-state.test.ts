@@ -81,7 +81,8 @@ test.each([
       message: expect.stringContaining(reason),
       hint:
         "pass the state exactly as it was stored; if the store is corrupted, move it aside, and " +
-        "start with a new incarnation. That needs an intact majority; otherwise restore a backup",
+        "start with a new incarnation. That needs an intact majority; otherwise restore a backup" +
+        ", which loses all later writes",
     }),
   );
 });

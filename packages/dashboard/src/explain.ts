@@ -3,6 +3,7 @@
 import { formatCount, formatDuration, formatList, formatSentences } from "./format.ts";
 import { quorumOf, suspensionOf, troublesOf } from "./headline.ts";
 import { translated } from "./language.ts";
+import { describePairTrouble } from "./pair.ts";
 import type { Election, Period, Picture } from "./picture.ts";
 
 /** How far an election has come. */
@@ -56,6 +57,8 @@ const english = {
   askedForVotes: (id: string, ids: string) => `${id} asked ${ids} for votes`,
   attempts: (count: number) => `It needed ${count} attempts.`,
   onlyVoter: (id: string) => `${id} is the only voter`,
+  byWitness: (id: string) => `The witness let ${id} continue alone`,
+  witnessNote: "It allows that to only one of the two nodes.",
   voted: (ids: string, id: string) => `${ids} voted for ${id}`,
   majority: (id: string, votes: number, voters: number) =>
     `${id} had ${votes} of ${voters}: a majority. Its log was at least as new as each voter's.`,
@@ -112,6 +115,8 @@ const texts = translated(english, {
   askedForVotes: (id, ids) => `${id} 向 ${ids} 请求投票`,
   attempts: (count) => `它共尝试了 ${count} 次。`,
   onlyVoter: (id) => `${id} 是唯一的投票者`,
+  byWitness: (id) => `见证者允许 ${id} 单独继续`,
+  witnessNote: "两个节点中只有一个能获得许可。",
   voted: (ids, id) => `${ids} 投票给 ${id}`,
   majority: (id, votes, voters) =>
     `${id} 得到 ${voters} 票中的 ${votes} 票，已过半数。它的日志至少和每个投票者的一样新。`,
@@ -156,7 +161,9 @@ export function stepsWithoutLeader(picture: Picture): readonly Step[] {
   if (picture.lacksInitialVoters) {
     steps.push({ text: texts().needsAll(voters), note: texts().allNote }, { text: texts().remedy });
   }
-  if (outsider === undefined) {
+  if (picture.pairTrouble !== undefined) {
+    steps.push({ text: describePairTrouble(picture.pairTrouble).slice(0, -1) });
+  } else if (outsider === undefined) {
     steps.push({ text: texts().needsMajority(needed, voters), note: texts().majorityNote });
   }
   const isUnreachable = members.some(({ trouble }) => trouble === "unreachable");
@@ -227,7 +234,7 @@ function votesStep(election: Election): Step {
     ? texts().allVotes(leaderId, voters)
     : texts().majority(leaderId, votes.length, voters);
   const missing = asked.filter((id) => !votes.includes(id)).map((id) => whyNoVote(id, election));
-  const note = formatSentences([count, ...missing]);
+  const note = formatSentences([isByWitness(election) ? texts().witnessNote : count, ...missing]);
   return { atMs: wonAtMs, text: votesOf(election), note, phase: "voting" };
 }
 
@@ -267,7 +274,14 @@ export function causeOf(election: Election): string {
   }
 }
 
-function votesOf({ leaderId, votes }: Election): string {
+/** Among several voters, only a witness lets a node win with its own vote. */
+function isByWitness({ leaderId, asked, votes }: Election): boolean {
+  return asked.length > 0 && votes.every((id) => id === leaderId);
+}
+
+function votesOf(election: Election): string {
+  const { leaderId, votes } = election;
+  if (isByWitness(election)) return texts().byWitness(leaderId);
   const others = votes.filter((id) => id !== leaderId);
   if (others.length === 0) return texts().onlyVoter(leaderId);
   return texts().voted(formatList(others), leaderId);

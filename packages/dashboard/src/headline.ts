@@ -2,6 +2,7 @@
 
 import { formatCount, formatList, formatSentences } from "./format.ts";
 import { translated } from "./language.ts";
+import { describePairTrouble } from "./pair.ts";
 import type { Member, Picture } from "./picture.ts";
 import { wordFor } from "./words.ts";
 
@@ -146,7 +147,7 @@ function proofHeadlineOf({ demo, members }: Picture): Headline | undefined {
 }
 
 function outageHeadlineOf(picture: Picture, leader: Member | undefined): Headline {
-  const { members, tolerates = 0, viewer } = picture;
+  const { members, tolerates = 0, viewer, pairTrouble } = picture;
   const detailWith = (last: string): string => formatSentences([...troublesOf(picture), last]);
   // The other nodes may have a leader that the viewer cannot reach.
   const noLeader = viewer === undefined ? texts().noLeader : texts().hasNoLeader(viewer);
@@ -155,6 +156,9 @@ function outageHeadlineOf(picture: Picture, leader: Member | undefined): Headlin
   }
   if (members.some(({ trouble }) => trouble === "in another cluster")) {
     return { title: noLeader, detail: detailWith(texts().checkVolumes), tone: "bad" };
+  }
+  if (pairTrouble !== undefined) {
+    return { title: noLeader, detail: detailWith(describePairTrouble(pairTrouble)), tone: "bad" };
   }
   if (tolerates < 0) {
     const { needed, voters } = quorumOf(picture);
@@ -169,7 +173,9 @@ function outageHeadlineOf(picture: Picture, leader: Member | undefined): Headlin
 }
 
 /** Returns a sentence on how many more nodes may fail. */
-function describeTolerance({ tolerates, viewer = "" }: Picture, hasTrouble: boolean): string {
+function describeTolerance(picture: Picture, hasTrouble: boolean): string {
+  const { tolerates, viewer = "", pairTrouble } = picture;
+  if (pairTrouble !== undefined) return describePairTrouble(pairTrouble);
   if (tolerates === undefined) return texts().noReport(viewer);
   if (tolerates === 0) return texts().toleratesNone(hasTrouble);
   return texts().tolerates(tolerates, hasTrouble);

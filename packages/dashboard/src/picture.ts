@@ -24,6 +24,7 @@ export type Picture = {
    * follower without a report of its leader.
    */
   readonly tolerates: number | undefined;
+  readonly pairTrouble?: PairTrouble | undefined;
   /** Why the leader rejects writes. */
   readonly rejection?: string | undefined;
   /** The conditions that neither the headline nor the ring shows. */
@@ -78,8 +79,12 @@ export type Trouble =
   | "cut off"
   | "not responding";
 
+/** Why two voters with a witness are not whole. The last two have no leader. */
+export type PairTrouble = "onOneDisk" | "witnessUnusable" | "waitsForPartner" | "waitsForEither";
+
 export type Condition = {
   readonly code?: string;
+  readonly reason?: string | undefined;
   readonly peer?: string | undefined;
   readonly detail: string;
   readonly hint?: string | undefined;
@@ -193,6 +198,7 @@ export type NodeStatus = Omit<Sample, "members"> & {
   readonly conditions: readonly Condition[];
   readonly lastElection?: Election | undefined;
   readonly archive?: ArchiveProgress | undefined;
+  readonly witness?: object | undefined;
   readonly database?: { readonly sizeBytes: number; readonly activeNodeId?: string | undefined };
   readonly members: readonly (MemberReport & {
     readonly name?: string;

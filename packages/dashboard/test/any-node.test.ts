@@ -214,3 +214,33 @@ test("nodes with random ids appear with their hosts and versions, even if they a
   expect(JSON.stringify(picture)).not.toContain("abcdef012345678");
   expect(picture.lanes).toContainEqual(expect.objectContaining({ id: "web-2", version: "1.1.0" }));
 });
+
+const inPair = { witness: {}, members: calm.members.filter(({ id }) => id !== "n2") };
+
+test.each([
+  [[], 1, "good", "Writes continue if 1 node fails."],
+  [["QUORATE_ON_ONE_DISK"], 0, "warning", "writes are on one disk"],
+  [["QUORATE_WITNESS_UNUSABLE"], 0, "warning", "The witness is unusable"],
+])("both nodes of a pair show the conditions %j of its leader", (codes, tolerates, tone, text) => {
+  const conditions = codes.map((code) => ({ code, detail: code }));
+  const leader = { ...calm, ...inPair, tolerates, conditions };
+  const headline = { tone, detail: expect.stringContaining(text) };
+  expect(headlineOf(seenBy(leader))).toMatchObject(headline);
+  expect(headlineOf(seenBy({ ...following, ...inPair }, leader))).toMatchObject(headline);
+});
+
+test.each([
+  ["partnerRanAlone", "it may have run alone"],
+  ["witnessUnusable", "the other node, or the witness"],
+])("one of a pair explains the reason %s without a majority", (reason, text) => {
+  const conditions = [{ code: "QUORATE_NO_LEADER", reason, detail: reason }];
+  const picture = seenBy({ ...alone, witness: {}, members: membersOf("ok", "silent"), conditions });
+  expect(headlineOf(picture).detail).toContain(text);
+  expect(reasonsIn(picture).join()).not.toContain("2 of 2");
+});
+
+test("one vote of two is explained by the witness, and is not called a majority", () => {
+  const steps = JSON.stringify(stepsOf({ ...election, asked: ["n2"], votes: ["n3"] }));
+  expect(steps).toContain("The witness let n3 continue alone");
+  expect(steps).not.toContain("majority");
+});

@@ -76,6 +76,8 @@ QUORATE_NOT_RESTORABLE: at this point, the cluster had imported only a part of i
 QUORATE_NO_LEADER: no leader responded in time; the call has no effect
 QUORATE_NO_SNAPSHOTS: >-
   n1 keeps its whole log: it grows until the disk is full, and every start applies all of it
+QUORATE_ON_ONE_DISK: >-
+  n1 runs alone: an acknowledged write is on one disk until the archive has it
 QUORATE_OPTIONS_INVALID: the URL of the archive must be s3://bucket/prefix, without a login.
 QUORATE_OUT_OF_RANGE: >-
   Out of range: 4096 bytes from -1 on of a snapshot.
@@ -148,6 +150,9 @@ QUORATE_VERSION_MISMATCH: >-
   /var/lib/quorate/log.db has format version 2; this program supports version 1.
 QUORATE_WAIT_TIMEOUT: not granted within 5000 ms
 QUORATE_WORKER_FAILED: the files of the database's thread are missing, probably because of a bundler
+QUORATE_WITNESS_UNUSABLE: >-
+  the witness is unusable, so the failure of one node may stop the other: n2 lacks the option
+  witness
 QUORATE_WRITES_LOST: >-
   acknowledged writes are lost: this node has committed the log up to index 4100, but the leader n2
   has other entries there

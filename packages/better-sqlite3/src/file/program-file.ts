@@ -107,8 +107,8 @@ export function databaseLost({ file, directory }: DatabasePaths): QuorateError {
     "QUORATE_STORAGE_MISMATCH",
     `${file} is the marker of a replicated database, but ${directory} does not have its data`,
     "set QUORATE_DATA and QUORATE_PEERS as before, or restore an archive into new data " +
-      "directories, or replace the marker with a backup. To begin empty, delete the marker on " +
-      "every node. Then start again",
+      "directories, or replace the marker with a backup. Those two lose all later writes. " +
+      "To begin empty, delete the marker on every node. Then start again",
   );
 }
 

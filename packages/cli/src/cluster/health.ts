@@ -107,12 +107,18 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   const vouched = details.unlocated.filter(
     (id) => voters.includes(id) && stateOf(leader, id) === "ok",
   );
+  const needed = hasReadyWitness(details) ? 1 : quorum;
   // The number that the leader reports also covers both majorities of a joint configuration.
   const tolerates = Math.max(
     0,
-    Math.min(connected.length + vouched.length - quorum, leader?.tolerates ?? Infinity),
+    Math.min(connected.length + vouched.length - needed, leader?.tolerates ?? Infinity),
   );
   return { ...details, tolerates, exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
+}
+
+/** Two voters tolerate a failure only with a witness. A relayed report has no field `witness`. */
+function hasReadyWitness({ voters, leader }: Pick<ClusterHealth, "voters" | "leader">): boolean {
+  return voters.length === 2 && leader?.tolerates === 1;
 }
 
 /** True if a cluster has a leader, or if a majority of its voters runs with its data. */
@@ -216,7 +222,7 @@ export function diagnosisOf({ diagnosis, conditions }: NodeStatus): readonly str
 
 /** Returns the line that summarizes the cluster. */
 export function summaryOf(health: ClusterHealth): string {
-  const { clusterId, dispute, view, statuses, voters, quorum, connected, tolerates } = health;
+  const { clusterId, dispute, view, statuses, voters, connected, tolerates } = health;
   if (view === undefined) return "no node responds";
   if (dispute !== undefined) return `cluster ${view.cluster}  NO LEADER  the cluster ids differ`;
   if (health.leaderId === undefined && statuses.every(({ lastIndex }) => lastIndex === 0)) {
@@ -240,10 +246,22 @@ export function summaryOf(health: ClusterHealth): string {
     tolerates === undefined
       ? "NO LEADER"
       : `tolerates ${bound}${countText(tolerates, "more failure")}`;
-  const parts = [`cluster ${view.cluster}`, members, `quorum ${quorum}`];
+  const parts = [`cluster ${view.cluster}`, members, quorumTextOf(health)];
   parts.push(missing.length === 0 ? verdict : `${verdict} (${missing.join(", ")})`);
   if (clusterId !== undefined) parts.push(`id ${clusterId}`);
   return parts.join("  ");
+}
+
+function quorumTextOf(health: ClusterHealth): string {
+  const { quorum, voters, leader, statuses } = health;
+  const text = `quorum ${quorum}`;
+  if (leader === undefined) return text;
+  if (hasReadyWitness(health)) return `${text}, or 1 with the witness`;
+  if (leader.conditions.some(({ code }) => code === "QUORATE_ON_ONE_DISK")) {
+    return `${text}  WRITES ARE ON ONE DISK`;
+  }
+  const isPair = voters.length === 2 && statuses.some(({ witness }) => witness !== undefined);
+  return isPair ? `${text}  witness not ready` : text;
 }
 
 /** Returns the line that summarizes the database, or no line for a cluster without one. */

@@ -16,7 +16,8 @@ import {
 import { mixedTransportsIn, TRANSPORT_HINT } from "./mixed-transports.ts";
 import { isSeenRunning } from "./rash-advice.ts";
 
-const LAST_RESORT = "Only if their data is lost, use quorate recover.";
+const RECOVER = "use quorate recover, which loses the writes that only they have stored.";
+const LAST_RESORT = `Only if their data is lost, ${RECOVER}`;
 const LATE_VOTES =
   "Enough voters run, but their votes do not arrive in time. " +
   "If this lasts, check for packet loss, slow disks and CPU load.";
@@ -55,6 +56,8 @@ function explainAbsentVoters(
       "Start it with its own data directory."
     );
   }
+  const ofPair = explainAbsentPartner(health);
+  if (ofPair !== undefined) return ofPair;
   if (!running.some(hasData)) {
     // If the archive prevents the first election, more voters would not help.
     const ofArchive = reportedCause(statuses, waitsForArchive);
@@ -82,8 +85,22 @@ function explainAbsentVoters(
   }
   return (
     `${cause} Check their volumes, because a node with an empty directory has a new id. ` +
-    "Other nodes cannot replace them: if their data is lost, use quorate recover."
+    `Other nodes cannot replace them: if their data is lost, ${RECOVER}`
   );
+}
+
+/** One of a pair may lack any number of writes, so the usual advice to recover is wrong for it. */
+function explainAbsentPartner(health: ClusterHealth): string | undefined {
+  const { reports, statuses, view, voters } = health;
+  if (view?.witness === undefined || !hasData(view)) return undefined;
+  const [partner, ...others] = voters.filter((id) => id !== view.id);
+  if (partner === undefined || others.length > 0) return undefined;
+  if (statuses.some((status) => status.id === partner && hasData(status))) return undefined;
+  const fact = `${view.id} waits for ${partner}, which may have run alone.`;
+  if (isSeenRunning(partner, reports, statuses)) {
+    return `${fact} It rejects connections. Correct the setting that the conditions below name.`;
+  }
+  return explanationOf(view) ?? `${fact} Start ${partner} with its data.`;
 }
 
 function explainUnlocatedVoters(health: ClusterHealth, unlocated: readonly string[]): string {
@@ -128,7 +145,8 @@ function explainImpairedVoters(
   const empty = idsOf((status) => !hasData(status));
   return (
     `${quorumText(health)} with their data, and the disk of ${empty} is empty. ` +
-    "Start a voter that has its data, or see quorate recover --help."
+    "Start a voter that has its data, or see quorate recover --help. " +
+    "A recovery loses the writes that only the lost disks had."
   );
 }
 

@@ -152,8 +152,8 @@ function requireDirectory(directory: string): void {
 function findInconsistencies(log: Log, latest?: SnapshotReport): readonly Inconsistency[] {
   const { directory, identity, clusterId, base, last } = log;
   const remedy =
-    "Do not start from it. If a majority of the nodes is intact, move it aside. " +
-    "Otherwise restore a backup.";
+    "Do not start from it. If a majority of the nodes is intact, or another node leads, " +
+    "move it aside. Otherwise restore a backup, which loses all later writes.";
   if (last.index === 0 && latest === undefined) return [];
   if (identity === undefined || clusterId === undefined) {
     const missing = identity === undefined ? "identity" : "metadata of its own";

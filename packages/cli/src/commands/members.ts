@@ -1,11 +1,13 @@
 // The commands `members list`, `add`, `promote`, `demote`, `remove`, `change`, `replace`,
 // `prioritize`, `readmit` and `wait`. docs/operate/members.md describes when to use them.
 
-import { QuorateError, reasonOf } from "@quorate/contracts";
+import { fullCodeOf, QuorateError, reasonOf } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
+import type { Condition } from "@quorate/raft";
 import type { ListedMember } from "@quorate/server/http";
 import { type Command, InvalidArgumentError } from "commander";
 import { type Cli, UsageError } from "../program/cli.ts";
+import { describeCode } from "../program/exit-codes.ts";
 import {
   addAddresses,
   addClusterOptions,
@@ -225,9 +227,14 @@ function print(cli: Cli, list: MemberList): void {
   });
   const pending = committed === true ? "" : ", not committed yet";
   const summary = `${counts}, configuration at index ${String(configurationIndex)}${pending}`;
-  const lines = conditions.map(({ detail, hint }) => `warning: ${detail}. To do: ${hint}.\n`);
+  const lines = conditions.map(warningOf);
   const rows = members.map((member) => rowOf(member, list.leaderId));
   cli.report(list, `${tableText(head, rows)}${summary}\n${lines.join("")}`);
+}
+
+function warningOf(condition: Condition): string {
+  const { detail, hint = describeCode(fullCodeOf(condition)).hint } = condition;
+  return `warning: ${detail}. To do: ${hint.replace(/\.$/, "")}.\n`;
 }
 
 function rowOf(member: ListedMember, leaderId: string | undefined) {

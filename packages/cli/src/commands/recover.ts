@@ -5,7 +5,7 @@ import { resolve } from "node:path";
 import type { InitialVoter } from "@quorate/raft";
 import type { Adapters } from "../adapters.ts";
 import { loadRaw } from "../config/load.ts";
-import type { Origin } from "../offline/new-cluster.ts";
+import type { StoppedNode } from "../offline/new-cluster.ts";
 import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import {
@@ -72,7 +72,7 @@ async function placesOf(cli: Cli, adapters: Adapters, flags: RecoverFlags) {
   };
 }
 
-function describeRisks(from: Origin, { cluster, id }: InitialVoter): string {
+function describeRisks(from: StoppedNode, { cluster, id }: InitialVoter): string {
   const lines = [
     `DANGER: this creates a new cluster ${cluster} with ${id} as its only member, ` +
       `from the data of ${from.node} of cluster ${from.cluster}.`,
@@ -84,6 +84,12 @@ function describeRisks(from: Origin, { cluster, id }: InitialVoter): string {
     `If a majority of ${from.members.join(", ")} can still be started, start it instead: ` +
       "no data is lost then.",
   ];
+  if (from.partner !== undefined) {
+    lines.push(
+      `In a pair, ${from.partner} may have run alone: ALL WRITES OF THAT TIME ARE LOST. ` +
+        "If quorate archive list ends at a higher index, quorate restore loses fewer.",
+    );
+  }
   const others = from.members.filter((member) => member !== from.node);
   if (others.length === 0) {
     lines.push("It has no other members.");

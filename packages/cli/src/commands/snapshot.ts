@@ -50,7 +50,8 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
       for (const file of made.namesakes) {
         cli.io.stderr(
           `Warning: ${file} is of another cluster with this name, whose backups never expire. ` +
-            "If you did not replace that cluster, its data was lost: restore this file.\n",
+            "If you did not replace that cluster, its data was lost: restore this file. " +
+            "That loses all later writes.\n",
         );
       }
     });

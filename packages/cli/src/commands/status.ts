@@ -32,11 +32,10 @@ const CLEAR_SCREEN = "\u001b[H\u001b[J";
 const conditionNames: Readonly<Record<string, string>> = {
   QUORATE_UNREACHABLE: "unreachable",
   QUORATE_NO_LEADER: "no leader",
-  "QUORATE_NO_LEADER/votersSilent": "no leader",
-  "QUORATE_NO_LEADER/disksReplaced": "no leader",
+  "QUORATE_NO_LEADER/partnerRanAlone": "waits for its partner",
   QUORATE_NOT_BOOTSTRAPPED: "no cluster",
-  "QUORATE_NOT_BOOTSTRAPPED/archive": "no cluster",
-  "QUORATE_NOT_BOOTSTRAPPED/onlyInArchive": "no cluster",
+  QUORATE_ON_ONE_DISK: "on one disk",
+  QUORATE_WITNESS_UNUSABLE: "witness unusable",
   QUORATE_STORAGE_FULL: "disk full",
   QUORATE_STORAGE_LOST: "files lost",
   QUORATE_PLAIN_TEXT: "not encrypted",
@@ -187,7 +186,10 @@ function errorsOf(report: NodeReport, { view, clusterId }: ClusterHealth): strin
   const { id, status, error } = report;
   const ownConditions = status?.conditions.filter(({ peer }) => peer === undefined) ?? [];
   const conditions = error === undefined ? ownConditions : [error];
-  const errors = conditions.map(fullCodeOf).map((code) => conditionNames[code] ?? code);
+  const errors = conditions.map((condition) => {
+    const fullCode = fullCodeOf(condition);
+    return conditionNames[fullCode] ?? conditionNames[condition.code] ?? fullCode;
+  });
   const stateAtLeader = view?.role === "leader" ? stateOf(view, id) : undefined;
   if (stateAtLeader !== undefined && stateAtLeader !== "ok") errors.push(stateAtLeader);
   for (const { id: peer, lastError } of status?.members ?? []) {

@@ -40,7 +40,11 @@ export type Origin = Readonly<{
   timeMs?: number;
 }>;
 
-type NamedOrigin = Origin & { readonly names: readonly { id: string; name: string }[] };
+export type StoppedNode = Origin & {
+  readonly names: readonly { id: string; name: string }[];
+  /** The only other voter, if there is exactly one. */
+  readonly partner: string | undefined;
+};
 
 export type NewCluster = NewDirectory & {
   /** Undefined for a SQLite file, which does not record its cluster. */
@@ -52,12 +56,14 @@ export type NewCluster = NewDirectory & {
 };
 
 /** Describes the data of a stopped node. Rejects with `QUORATE_DATA_LOCKED` if the node runs. */
-export function readOrigin(old: Place, into: string): Promise<NamedOrigin> {
+export function readOrigin(old: Place, into: string): Promise<StoppedNode> {
   return withOldData(old, into, async (clusterData) => {
     const origin = originOf(clusterData);
     const names = new DisplayNames();
     names.follow(clusterData.configuration);
-    return { ...origin, names: origin.members.map((id) => ({ id, name: names.of(id) })) };
+    const others = clusterData.configuration.voters.filter((id) => id !== origin.node);
+    const partner = others.length === 1 ? others[0] : undefined;
+    return { ...origin, partner, names: origin.members.map((id) => ({ id, name: names.of(id) })) };
   });
 }
 

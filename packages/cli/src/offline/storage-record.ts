@@ -61,7 +61,7 @@ export function checkRow(directory: string, { storage, state }: StorageRecord, t
   throw mismatch(
     `${directory} contains the storage "${storage}", not "${type}"`,
     `Use --storage ${storage}. To change the storage of a node, move the directory aside while ` +
-      "a majority runs, or restore a backup with --storage.",
+      "a majority runs, or restore a backup with --storage, which loses all later writes.",
   );
 }
 

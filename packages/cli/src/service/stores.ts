@@ -115,6 +115,7 @@ async function otherStorage({ directory, type }: Claim): Promise<QuorateError> {
     message: `${directory} contains the storage "${kind}", and no data of the row "${type}"`,
     hint:
       "Start the node with the storage that has written the directory. To change the storage, " +
-      "move the directory aside while a majority runs, or restore a backup with --storage.",
+      "move the directory aside while a majority runs, or restore a backup with --storage, " +
+      "which loses all later writes.",
   });
 }

@@ -21,6 +21,8 @@ test("doctor names recover, and not itself, if the other voters stay silent", as
   await expect.poll(doctor, { timeout: 20_000 }).toMatch(/^Cause: n1 has no leader/);
 
   const advice = await doctor();
-  expect(advice).toMatch(/^Cause: .*Only if their data is lost, use quorate recover\.$/m);
+  expect(advice).toMatch(
+    /^Cause: .*Only if their data is lost, use quorate recover, which loses /m,
+  );
   expect(advice).not.toContain("quorate doctor");
 });

@@ -264,5 +264,6 @@ test("recover calls nodes with random ids by their names", async () => {
   const flags = ["--data", directory, "--into", join(directory, "new")];
   const { stderr } = await run(["recover", ...flags], {});
   expect(stderr).toContain("If a majority of n1, web-2 can still be started");
+  expect(stderr).toContain("web-2 may have run alone: ALL WRITES OF THAT TIME ARE LOST");
   expect(stderr).toContain("Never start web-2 with");
 });

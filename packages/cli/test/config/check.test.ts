@@ -349,6 +349,11 @@ test("an even number of nodes is accepted with a warning", () => {
   ]);
 });
 
+test("two nodes with a witness cause no warning", () => {
+  const two = withValue(["members", "n3"], undefined);
+  expect(check(Object.assign({ witness: true, archive: "s3://shop" }, two)).warnings).toEqual([]);
+});
+
 test("TLS is accepted beyond loopback, without a warning about the nodes' network", () => {
   const tls = { ca: "ca.pem", cert: "n1.pem", key: "n1-key.pem" };
   const config = withValue(["members", "n1", "peer"], "10.0.0.1:7101");

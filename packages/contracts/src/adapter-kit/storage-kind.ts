@@ -61,7 +61,7 @@ export function checkStorageKind(options: StorageDirectory): void {
       hint:
         `Nothing was changed. Open the directory with the storage "${storage}". ` +
         "To change the storage of a node, move the directory aside while a majority runs, " +
-        "or restore a backup with --storage.",
+        "or restore a backup with --storage, which loses all later writes.",
       details: { directory, file, storage },
     });
   }

@@ -124,6 +124,7 @@ function checkWholeNumber(name: string, value: unknown): void {
 function corrupt(reason: string): RaftOptionsError {
   const hint =
     "pass the state exactly as it was stored; if the store is corrupted, move it aside, and start " +
-    "with a new incarnation. That needs an intact majority; otherwise restore a backup";
+    "with a new incarnation. That needs an intact majority; otherwise restore a backup, " +
+    "which loses all later writes";
   return new RaftOptionsError("QUORATE_LOG_CORRUPT", `corrupt store: ${reason}`, hint);
 }

@@ -62,6 +62,7 @@ export class EventHistory {
   readonly #events: RecordedEvent[] = [];
   readonly #listeners = new Set<(event: RecordedEvent) => void>();
   readonly #seen = new Map<string, Map<string, { readonly timeMs: number; repeats: number }>>();
+  readonly #latestByType = new Map<string, MonitoredEvent>();
   readonly #withNames: (text: string) => string;
   #leaderTerm = 0;
 
@@ -110,7 +111,9 @@ export class EventHistory {
       sampling === "always" ? 0 : this.#sample(event, timeMs, sampling === "minutely");
     if (repeats === undefined) return;
     const sequence = this.lastSequence + 1;
-    const text = this.#withNames(describe(event)).replaceAll(/\p{Cc}+/gu, " ");
+    const description = describe(event, this.#latestByType.get(event.type));
+    this.#latestByType.set(event.type, event);
+    const text = this.#withNames(description).replaceAll(/\p{Cc}+/gu, " ");
     const hint = hintOf(event, level);
     const remedy = hint === undefined ? {} : { hint: this.#withNames(hint) };
     const first = { ...event, ...remedy, sequence, timeMs, level, text };

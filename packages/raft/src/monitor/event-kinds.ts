@@ -31,8 +31,11 @@ type Sampling = "always" | "once" | "minutely";
 type Kind<Event> = {
   readonly level: EventLevel;
   readonly sampling: Sampling;
-  readonly describe: (event: Event) => string;
+  /** `previous` is the latest recorded event of the same type. */
+  readonly describe: (event: Event, previous?: Event) => string;
 };
+
+type ConfigurationChanged = Extract<NodeEvent, { type: "configurationChanged" }>;
 
 const rejections = {
   olderTerm: "the candidate's term is older",
@@ -44,8 +47,9 @@ const rejections = {
 const vote = ({ preVote, term }: { preVote: boolean; term: number }) =>
   `${preVote ? "pre-" : ""}vote for term ${term}`;
 const detail = (event: { detail: string }) => event.detail;
-const coded = (event: { code: string; detail: string }, text = event.detail) =>
+const coded = (event: { code: string; detail: string }, text: string) =>
   `${fullCodeOf(event)}: ${text}`;
+const codedDetail = (event: { code: string; detail: string }) => coded(event, event.detail);
 const list = (ids: readonly string[]) => ids.join(", ") || "none";
 
 const kinds: {
@@ -120,12 +124,7 @@ const kinds: {
     sampling: "always",
     describe: (event) => `committed the log up to index ${event.commitIndex}`,
   },
-  configurationChanged: {
-    level: "info",
-    sampling: "always",
-    describe: ({ index, configuration: { voters, learners } }) =>
-      `nodes at index ${index}: voters ${list(voters)}; learners ${list(learners)}`,
-  },
+  configurationChanged: { level: "info", sampling: "always", describe: describeConfiguration },
   removed: {
     level: "error",
     sampling: "always",
@@ -223,12 +222,12 @@ const kinds: {
   brokerDisconnected: {
     level: "warn",
     sampling: "once",
-    describe: coded,
+    describe: codedDetail,
   },
   brokerUnreachable: {
     level: "warn",
     sampling: "once",
-    describe: coded,
+    describe: codedDetail,
   },
   garbageReceived: {
     level: "info",
@@ -246,10 +245,10 @@ const kinds: {
     sampling: "always",
     describe: (event) => `the peer certificate expires ${new Date(event.validUntilMs).toJSON()}`,
   },
-  condition: { level: "warn", sampling: "always", describe: coded },
+  condition: { level: "warn", sampling: "always", describe: codedDetail },
   // With a lower level, a log of warnings would show the beginning, but never the end.
   conditionEnded: { level: "warn", sampling: "always", describe: describeEnd },
-  incident: { level: "warn", sampling: "always", describe: coded },
+  incident: { level: "warn", sampling: "always", describe: codedDetail },
   failed: {
     level: "error",
     sampling: "always",
@@ -283,6 +282,18 @@ export function aboutPeer(peer: string, error: string): string {
   return error.startsWith(`${peer} `) ? error : `cannot reach ${peer}: ${error}`;
 }
 
+/** Names the ticket, because a change of it alone would look like a duplicate line. */
+function describeConfiguration(
+  { index, configuration }: ConfigurationChanged,
+  previous?: ConfigurationChanged,
+): string {
+  const { voters, learners, ticket } = configuration;
+  const nodes = `nodes at index ${index}: voters ${list(voters)}; learners ${list(learners)}`;
+  if (ticket !== undefined) return `${nodes}; the witness has the ticket ${ticket} for a failover`;
+  const dropped = previous?.configuration.ticket;
+  return dropped === undefined ? nodes : `${nodes}; the witness's ticket ${dropped} has ended`;
+}
+
 function describeEnd(event: Extract<NodeEvent, { type: "conditionEnded" }>): string {
   const fact = `${fullCodeOf(event)} has ended on this node`;
   return event.detail === undefined ? fact : `${fact}: ${event.detail}`;
@@ -305,7 +316,9 @@ function describeElection(election: ElectionCompleted): string {
     transfer: `${previousLeaderId} transferred the leadership`,
   }[reason];
   const round = rounds > 1 ? ` in round ${rounds}` : "";
-  const voting = `it asked ${list(asked)}; ${list(votes)} voted for it${round}`;
+  const isByWitness = asked.length > 0 && votes.every((id) => id === leaderId);
+  const result = isByWitness ? "the witness let it continue alone" : `${list(votes)} voted for it`;
+  const voting = `it asked ${list(asked)}; ${result}${round}`;
   const pause =
     pauseMs === undefined
       ? `it committed ${election.committedAtMs - election.startedAtMs} ms after its first request`

@@ -67,6 +67,7 @@ function collectors(node: MonitoredNode, more: MetricTable) {
     ...raftMetrics(node),
     ...healthMetrics(node),
     ...archiveMetrics(node),
+    ...witnessMetrics(node),
     ...measuredMetrics(node),
     ...node.machine?.diagnostics.metrics(),
     ...more,
@@ -234,6 +235,24 @@ function archiveMetrics({ raft }: MonitoredNode): OwnMetrics {
       ofArchive(({ conditions }) =>
         conditions.some(({ code }) => code === "QUORATE_ARCHIVE_FAILED"),
       ),
+    ],
+  };
+}
+
+/** A follower has no series, because its 0 would contradict the leader. */
+function witnessMetrics({ raft }: MonitoredNode): OwnMetrics {
+  const ofLeader = () => {
+    const { role, witness } = raft.currentStatus();
+    return role === "leader" ? witness : undefined;
+  };
+  return {
+    quorate_on_one_disk: [
+      "Leader of a pair: 1 while it acknowledges writes that are on one disk",
+      () => ofLeader()?.isOnOneDisk,
+    ],
+    quorate_witness_ready: [
+      "Leader of a pair: 1 while the witness would let either node continue alone",
+      () => ofLeader()?.isReady,
     ],
   };
 }

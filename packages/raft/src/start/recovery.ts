@@ -151,7 +151,8 @@ export function clusterIdOf(
       `but the log beside it belongs to cluster ${clusterId}`,
     hint:
       "put this node's own snapshot back, or move its data directory aside while a " +
-      "majority runs; to use the other restore it as a new cluster",
+      "majority runs; to use the other restore it as a new cluster, " +
+      "which loses the writes of this cluster",
     details: { clusterId, otherClusterId: snapshot.clusterId },
   });
 }

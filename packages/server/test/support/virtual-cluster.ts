@@ -42,6 +42,17 @@ export class VirtualCluster implements AsyncDisposable {
     return cluster;
   }
 
+  /** Replaces all nodes by a new pair of n1 and n2, which n1 leads. It needs an empty archive. */
+  async startPair(options: Options): Promise<void> {
+    const members = { n1: { http: "http://n1.test" }, n2: { http: "http://n2.test" } };
+    for (const id of ids) await this.kill(id);
+    for (const id of Object.keys(members)) {
+      await this.startEmpty(id, { members, witness: true, ...options });
+    }
+    await this.clock.run(1000);
+    await this.lead("n1");
+  }
+
   async startEmpty(id: string, options: Options = {}): Promise<void> {
     await this.kill(id);
     const service = await this.startService({

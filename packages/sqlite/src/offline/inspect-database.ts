@@ -127,7 +127,8 @@ function corruptionOf(
     ...details,
     means: "The database cannot be rebuilt from this directory alone.",
     remedy:
-      "If a majority of the nodes is intact, move this directory aside and start the node " +
+      "If a majority of the nodes is intact, or another node leads, " +
+      "move this directory aside and start the node " +
       `again. Otherwise use the directory of another node, ${exportStep()}.`,
   };
 }

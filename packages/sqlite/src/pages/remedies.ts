@@ -4,7 +4,8 @@ const ANY_FILE = "sqlite/database-*.sqlite";
 
 export function exportStep(file: string = ANY_FILE): string {
   return (
-    `restore a backup, or export the intact data: pass a copy of ${file} as the option from, ` +
+    "restore a backup, which loses all later writes, or export the intact data: " +
+    `pass a copy of ${file} as the option from, ` +
     'with a new data directory. See "Export the intact data" in the guide on SQLite disks'
   );
 }

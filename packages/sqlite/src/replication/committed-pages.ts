@@ -29,6 +29,6 @@ function readRecord(versions: Versions, pageNumber: number): Uint8Array {
   throw new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
     message: `page ${pageNumber} of the database does not match its checksum`,
-    hint: "save the data of another node, or restore a backup",
+    hint: "save the data of another node, or restore a backup, which loses all later writes",
   });
 }

@@ -64,6 +64,8 @@ function checksumsCorrupted({ files }: Versions): QuorateError {
   return new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
     message: `the checksums of the database in ${files.name.directory} differ from the leader's`,
-    hint: "check the disk, and move this node's directory aside: it then copies the database",
+    hint:
+      "check the disk, and move this node's directory aside: it then copies the database. " +
+      "That loses the writes that no other node has",
   });
 }

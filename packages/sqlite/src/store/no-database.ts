@@ -54,7 +54,8 @@ function databaseWithoutSnapshot(file: string): QuorateError {
       "If another program has written this file, move only the file aside. Otherwise " +
       "put back the log and the snapshots that belong to this file. Or move the whole data " +
       "directory aside and start again: the node copies the database from the " +
-      "leader. To begin a new cluster with this data, pass a copy of the file as `from`.",
+      "leader, and loses the writes that no other node has. " +
+      "To begin a new cluster with this data, pass a copy of the file as `from`.",
     details: { file },
   });
 }

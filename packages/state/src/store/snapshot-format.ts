@@ -109,7 +109,9 @@ export function corruptSnapshot(reason: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
     message: `the tables in the snapshot are corrupted: ${reason}`,
-    hint: "move the data directory aside while a majority runs, or restore a backup",
+    hint:
+      "move the data directory aside while a majority runs, or restore a backup, " +
+      "which loses all later writes",
   });
 }
 

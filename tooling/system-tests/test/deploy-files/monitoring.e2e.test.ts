@@ -178,6 +178,25 @@ const scenarios: [when: string, alerts: string[], action: Action][] = [
     (cluster, archive) => outage(cluster, archive, 31_000),
   ],
   ["a new leader leaves a gap in the archive", ["ArchiveGap", "FrequentElections"], leaveGap],
+  // Prometheus still scrapes n3, so each pair has a node that is down.
+  ["a pair is whole", ["NodeDown"], (cluster) => cluster.startPair({ archive: faultyArchive() })],
+  [
+    "one of a pair is down",
+    ["NodeDown", "OnOneDisk", "MemberUnhealthy"],
+    async (cluster) => {
+      await cluster.startPair({ archive: faultyArchive() });
+      await cluster.kill("n2");
+    },
+  ],
+  [
+    "the witness is away",
+    ["NodeDown", "WitnessUnusable", "ArchiveFailing"],
+    async (cluster) => {
+      const archive = faultyArchive();
+      await cluster.startPair({ archive });
+      await outage(cluster, archive, 15_000);
+    },
+  ],
   ["the leader changes", ["FrequentElections"], (cluster) => cluster.lead("n2")],
   [
     "the leader's disk is full",

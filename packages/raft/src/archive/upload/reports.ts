@@ -79,7 +79,7 @@ export class Reports {
   onBootstrapped(): void {
     const hint =
       "if you expected data, stop the nodes, move their data directories aside, " +
-      "correct the path or prefix, and run quorate restore";
+      "correct the path or prefix, and run quorate restore. That loses the writes since this start";
     this.#loop.publish({ type: "archiveEmpty", archive: this.#name, hint });
   }
 

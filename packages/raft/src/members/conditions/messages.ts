@@ -24,7 +24,8 @@ export function otherCluster(
     detail: `${clusterOf(foreignNode)}, but ${own.id} belongs to cluster ${own.clusterId}`,
     hint:
       "check the volumes and the addresses of both nodes, and delete no data until you know " +
-      "which is wrong. Give that node its own data directory, or move the wrong one aside",
+      "which is wrong. Give that node its own data directory, or move the wrong one aside, " +
+      "which loses the writes that only it has",
   };
 }
 
@@ -43,7 +44,7 @@ export function wrongDisk(
     hint:
       "if this directory is the right one, such as after a restore, stop all other nodes, move " +
       `their data aside, and start ${own.id} again. Otherwise give ${own.id} its own data ` +
-      "directory, or move this one aside",
+      "directory, or move this one aside. That loses the writes of the cluster that you give up",
     details: { clusterId: own.clusterId, otherClusterId, peers },
   });
 }
@@ -80,7 +81,7 @@ export function copies(
     detail: own.isSuspended ? `${fact}, so this process rejects writes` : fact,
     hint:
       "keep the original, which has the latest writes. Stop each copy, move its data directory " +
-      "aside, and start it again",
+      "aside, and start it again. That loses any writes that only a copy has",
   };
 }
 
@@ -92,7 +93,8 @@ export function splitBrain(id: NodeId, rivals: readonly Contact[]): Condition {
     rejectsWrites: true,
     detail: `${id} rejects writes, because another cluster could serve the same callers: ${others}`,
     hint:
-      "choose the cluster whose data you keep. Stop all other nodes, move their data " +
+      "choose the cluster whose data you keep, which loses the writes of the others. " +
+      "Stop all other nodes, move their data " +
       `directories aside, and start them again. If they are gone for good, restart ${id}`,
   };
 }

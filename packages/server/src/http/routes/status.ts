@@ -38,6 +38,8 @@ export type NodeStatus = Omit<StatusReport & Health, "leader" | "members"> & {
   readonly database?: DatabaseStatus;
   /** Only from a node with the option `archive`. Its conditions are in `conditions`. */
   readonly archive?: Omit<ArchiveStatus, "conditions"> | undefined;
+  /** Only from a node with the option `witness`. Both fields are false unless it leads. */
+  readonly witness?: RaftNodeStatus["witness"];
   /** The display name of this node. */
   readonly name: string;
   readonly votedFor: string | null;
@@ -156,6 +158,7 @@ const statusSchema = v.object({
   lastElection: v.optional(election),
   database: v.optional(database),
   archive: v.optional(archive),
+  witness: v.optional(v.object({ isReady: v.boolean(), isOnOneDisk: v.boolean() })),
 } satisfies Record<keyof NodeStatus, v.GenericSchema>);
 
 export function statusRoutes(service: Service): Hono {
@@ -194,6 +197,7 @@ function statusOf(service: Service): NodeStatus {
     })),
     ...health,
     archive: status.archive && progressOf(status.archive),
+    witness: status.witness,
     transport: monitor.transportName,
     broker: monitor.links.broker,
     certificates:
