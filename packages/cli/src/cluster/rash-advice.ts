@@ -1,11 +1,16 @@
 // Keeps the commands from advising a new cluster while the old one can still work. A recovery or a
 // restore loses writes, and leaves two clusters if the other nodes run.
 
+import { fullCodeOf } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/server/http";
 import type { NodeReport } from "./node-reports.ts";
 
-const LEADERLESS_CODES = new Set(["QUORATE_NO_LEADER", "QUORATE_NOT_BOOTSTRAPPED"]);
-const NEW_CLUSTER_COMMAND = /quorate (recover|restore)/;
+const ADVISING_NEW_CLUSTER = new Set([
+  "QUORATE_NO_LEADER/disksReplaced",
+  "QUORATE_NO_LEADER/partnerRanAlone",
+  "QUORATE_NO_LEADER/witnessUnusable",
+  "QUORATE_NOT_BOOTSTRAPPED/onlyInArchive",
+]);
 /** Only a running process causes these errors, at its HTTP port or at its peer port. */
 const REJECTION_CODES: ReadonlySet<string | undefined> = new Set([
   "QUORATE_UNAUTHENTICATED",
@@ -27,9 +32,8 @@ export function withoutRashAdvice(report: NodeReport): NodeReport {
   if (report.status === undefined) return report;
   let { diagnosis } = report.status;
   const conditions = report.status.conditions.map((condition) => {
-    const { code, hint = "" } = condition;
-    if (!LEADERLESS_CODES.has(code) || !NEW_CLUSTER_COMMAND.test(hint)) return condition;
-    diagnosis = diagnosis?.replaceAll(hint, REACH_HINT);
+    if (!ADVISING_NEW_CLUSTER.has(fullCodeOf(condition))) return condition;
+    if (condition.hint) diagnosis = diagnosis?.replaceAll(condition.hint, REACH_HINT);
     return { ...condition, hint: REACH_HINT };
   });
   return { ...report, status: { ...report.status, conditions, diagnosis } };
