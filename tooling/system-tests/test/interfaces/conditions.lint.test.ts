@@ -19,6 +19,7 @@ const derived = [
   "raft/src/monitor/slowness.ts",
   "raft/src/snapshots/blocking.ts",
   "raft/src/snapshots/comparison.ts",
+  "raft/src/witness/messages.ts",
   "sqlite/src/start/database-monitor.ts",
   "state/src/engine/table-engine.ts",
 ];
