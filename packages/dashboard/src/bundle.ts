@@ -11,12 +11,21 @@ const read = (file: string): string => readFileSync(pathOf(file), "utf8");
 const { output } = await build({
   input: pathOf("src/page/main.tsx"),
   write: false,
+  // Calls of `h` are shorter than those of the automatic runtime, which tsconfig.json selects.
+  tsconfig: false,
+  transform: {
+    jsx: { runtime: "classic", pragma: "preactH", pragmaFrag: "PreactFragment" },
+    inject: { preactH: ["preact", "h"], PreactFragment: ["preact", "Fragment"] },
+  },
   output: { minify: true },
 });
 
 const CSS_COMMENT = /\/\*[^]*?\*\/\s*/g;
-const CSS_LAYOUT = /(?<=[{};,:])\s*\n\s*| (?=\{)/g;
-const license = `/* Includes Preact. ${read("node_modules/preact/LICENSE")} */`;
+const CSS_LAYOUT = /(?<=[{};,:])\s+| (?=\{)|;\s*(?=\})/g;
+const license = `/* Includes Preact. ${read("node_modules/preact/LICENSE")} */`.replaceAll(
+  /\s+/g,
+  " ",
+);
 
 export const script: string = license + output[0].code;
 export const style: string = ["views/brand", "views/views", "page/page", "page/data/data"]

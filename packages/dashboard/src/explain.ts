@@ -3,7 +3,6 @@
 import { formatCount, formatDuration, formatList, formatSentences } from "./format.ts";
 import { quorumOf, suspensionOf, troublesOf } from "./headline.ts";
 import { translated } from "./language.ts";
-import { describePairTrouble } from "./pair.ts";
 import type { Election, Period, Picture } from "./picture.ts";
 
 /** How far an election has come. */
@@ -58,7 +57,6 @@ const english = {
   attempts: (count: number) => `It needed ${count} attempts.`,
   onlyVoter: (id: string) => `${id} is the only voter`,
   byWitness: (id: string) => `The witness let ${id} continue alone`,
-  witnessNote: "It allows that to only one of the two nodes.",
   voted: (ids: string, id: string) => `${ids} voted for ${id}`,
   majority: (id: string, votes: number, voters: number) =>
     `${id} had ${votes} of ${voters}: a majority. Its log was at least as new as each voter's.`,
@@ -116,7 +114,6 @@ const texts = translated(english, {
   attempts: (count) => `它共尝试了 ${count} 次。`,
   onlyVoter: (id) => `${id} 是唯一的投票者`,
   byWitness: (id) => `见证者允许 ${id} 单独继续`,
-  witnessNote: "两个节点中只有一个能获得许可。",
   voted: (ids, id) => `${ids} 投票给 ${id}`,
   majority: (id, votes, voters) =>
     `${id} 得到 ${voters} 票中的 ${votes} 票，已过半数。它的日志至少和每个投票者的一样新。`,
@@ -161,9 +158,7 @@ export function stepsWithoutLeader(picture: Picture): readonly Step[] {
   if (picture.lacksInitialVoters) {
     steps.push({ text: texts().needsAll(voters), note: texts().allNote }, { text: texts().remedy });
   }
-  if (picture.pairTrouble !== undefined) {
-    steps.push({ text: describePairTrouble(picture.pairTrouble).slice(0, -1) });
-  } else if (outsider === undefined) {
+  if (outsider === undefined && picture.pairTrouble === undefined) {
     steps.push({ text: texts().needsMajority(needed, voters), note: texts().majorityNote });
   }
   const isUnreachable = members.some(({ trouble }) => trouble === "unreachable");
@@ -234,7 +229,7 @@ function votesStep(election: Election): Step {
     ? texts().allVotes(leaderId, voters)
     : texts().majority(leaderId, votes.length, voters);
   const missing = asked.filter((id) => !votes.includes(id)).map((id) => whyNoVote(id, election));
-  const note = formatSentences([isByWitness(election) ? texts().witnessNote : count, ...missing]);
+  const note = formatSentences(isByWitness(election) ? missing : [count, ...missing]);
   return { atMs: wonAtMs, text: votesOf(election), note, phase: "voting" };
 }
 

@@ -2,6 +2,7 @@
 // its own words, so their log lines become details, which the reader can open.
 
 import { translated } from "./language.ts";
+import { pairTroubleOf } from "./pair.ts";
 import type { LeaderView, NodeStatus, Picture, Condition } from "./picture.ts";
 
 const texts = translated(
@@ -28,7 +29,7 @@ export function conditionsOf(
   status: NodeStatus,
   view: LeaderView | undefined,
   formerClusterId: string | undefined,
-): Pick<Picture, "rejection" | "conditions" | "details" | "lacksInitialVoters"> {
+): Pick<Picture, "rejection" | "conditions" | "details" | "lacksInitialVoters" | "pairTrouble"> {
   const reported = [...status.conditions, ...conditionsOfLeader(status, view)].map(withRemedy);
   // Of all reasons why a node bootstraps no cluster, the page explains only a missing initial
   // voter. Silent members do not show that reason: a node that has heard of a cluster never
@@ -49,7 +50,8 @@ export function conditionsOf(
   }
   const rejecting = view?.conditions.find(({ rejectsWrites }) => rejectsWrites);
   const rejection = rejecting && withRemedy(rejecting).detail;
-  return { rejection, conditions, details, lacksInitialVoters };
+  const pairTrouble = pairTroubleOf({ conditions: reported });
+  return { rejection, conditions, details, lacksInitialVoters, pairTrouble };
 }
 
 /** The page shows a condition and its remedy as one paragraph. */

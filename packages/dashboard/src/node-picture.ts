@@ -6,7 +6,6 @@ import { formatBytes, formatCount } from "./format.ts";
 import type { History } from "./history.ts";
 import { translated } from "./language.ts";
 import { conditionsOf } from "./node-conditions.ts";
-import { pairTroubleOf } from "./pair.ts";
 import type {
   LeaderView,
   Link,
@@ -65,7 +64,6 @@ export function pictureOf(status: NodeStatus, history: History, reported?: Leade
     members,
     links: cutLinksOf(view?.id ?? id, members),
     tolerates: view?.tolerates ?? (isWithoutMajority ? -1 : undefined),
-    pairTrouble: pairTroubleOf(status, view),
     ...conditionsOf(status, view, history.formerClusterId),
     elections: history.elections,
     lanes: history.lanes,

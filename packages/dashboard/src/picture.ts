@@ -198,7 +198,6 @@ export type NodeStatus = Omit<Sample, "members"> & {
   readonly conditions: readonly Condition[];
   readonly lastElection?: Election | undefined;
   readonly archive?: ArchiveProgress | undefined;
-  readonly witness?: object | undefined;
   readonly database?: { readonly sizeBytes: number; readonly activeNodeId?: string | undefined };
   readonly members: readonly (MemberReport & {
     readonly name?: string;

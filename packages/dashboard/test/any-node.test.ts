@@ -215,7 +215,7 @@ test("nodes with random ids appear with their hosts and versions, even if they a
   expect(picture.lanes).toContainEqual(expect.objectContaining({ id: "web-2", version: "1.1.0" }));
 });
 
-const inPair = { witness: {}, members: calm.members.filter(({ id }) => id !== "n2") };
+const inPair = { members: calm.members.filter(({ id }) => id !== "n2") };
 
 test.each([
   [[], 1, "good", "Writes continue if 1 node fails."],
@@ -234,7 +234,7 @@ test.each([
   ["witnessUnusable", "the other node, or the witness"],
 ])("one of a pair explains the reason %s without a majority", (reason, text) => {
   const conditions = [{ code: "QUORATE_NO_LEADER", reason, detail: reason }];
-  const picture = seenBy({ ...alone, witness: {}, members: membersOf("ok", "silent"), conditions });
+  const picture = seenBy({ ...alone, members: membersOf("ok", "silent"), conditions });
   expect(headlineOf(picture).detail).toContain(text);
   expect(reasonsIn(picture).join()).not.toContain("2 of 2");
 });
