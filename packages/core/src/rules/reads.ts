@@ -139,7 +139,7 @@ export function onReadIndexRequest(
  * A round shows that a majority was still in the leader's term after the read began. A later leader
  * needs a vote from that majority, so it had committed nothing by then. The follower has sent its
  * request after its reads began, and the leader handles it later still. So if both were in this
- * term, they are two such witnesses, and among three voters they are the majority.
+ * term, they count as two confirmations, which among three voters are the majority.
  *
  * A late or repeated request proves the same, because no read joins a request that was sent. But it
  * proves nothing about any other read, which may have begun after the request left.
@@ -148,11 +148,11 @@ function isConfirmedByRequest(server: Server, request: ReadIndexRequest): boolea
   if (request.term !== server.term) return false;
   // The lost store may have voted for a later leader, and the new store would not know.
   if (isFromOtherStore(server, request)) return false;
-  const witnesses = new Map([
+  const confirmations = new Map([
     [server.id, true],
     [request.from, true],
   ]);
-  return tallyOfMajority(server.configuration, witnesses) === "won";
+  return tallyOfMajority(server.configuration, confirmations) === "won";
 }
 
 type ConfirmedRequest = {

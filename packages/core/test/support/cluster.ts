@@ -24,6 +24,7 @@ export type ClusterOptions = {
   readonly limits?: RaftOptions["limits"];
   readonly reads?: RaftOptions["reads"];
   readonly membership?: RaftOptions["membership"];
+  readonly witness?: boolean;
   /** Gives each server an incarnation, and a new incarnation when it is wiped. */
   readonly stores?: boolean;
   /** Milliseconds that a message travels. Default 1. */
@@ -39,6 +40,7 @@ type Machine = {
   readonly disk: Disk;
   raft: Raft;
   isUp: boolean;
+  isDiskStalled: boolean;
   applied: Entry[];
   readonly confirmedReads: { readonly readId: number; readonly index: number }[];
   readonly rejectedReads: number[];
@@ -175,6 +177,11 @@ export class Cluster {
     this.#isLost = isLost;
   }
 
+  /** From now until its restart, no write of this server reaches its disk. */
+  stallDisk(id: string): void {
+    this.#machine(id).isDiskStalled = true;
+  }
+
   /** Stops a server. Its volatile state and all messages to it are lost. */
   crash(id: string): void {
     this.#machine(id).isUp = false;
@@ -292,7 +299,7 @@ export class Cluster {
       for (const { logReadId, firstIndex, lastIndex } of ready.logReads) {
         machine.raft.logRead(logReadId, machine.disk.entries.slice(firstIndex - 1, lastIndex));
       }
-      if (ready.write !== undefined) {
+      if (ready.write !== undefined && !machine.isDiskStalled) {
         store(machine.disk, ready.write);
         machine.raft.persisted(ready.write.sequence);
       }
@@ -315,13 +322,14 @@ export class Cluster {
   }
 
   #newMachine(id: string, disk: Disk, number: number): Machine {
-    const { timing, protection, limits, reads, membership } = this.#options;
+    const { timing, protection, limits, reads, membership, witness = false } = this.#options;
     const incarnation = this.#incarnation(id, number);
     const raft = new Raft(
       {
         id,
         configuration: { voters: this.ids, learners: [] },
         random: this.#random,
+        witness,
         checkInvariants: true,
         ...(timing && { timing }),
         ...(protection && { protection }),
@@ -339,6 +347,7 @@ export class Cluster {
       disk,
       raft,
       isUp: true,
+      isDiskStalled: false,
       applied: [],
       confirmedReads: [],
       rejectedReads: [],

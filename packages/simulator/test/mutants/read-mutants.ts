@@ -8,7 +8,7 @@ export type Situation = Pick<AnyOptions, "nodes" | "clients" | "durationMs" | "f
 type ReadMutant = Pick<Mutant, "name" | "edits"> & { readonly situation: Situation };
 
 const file = "rules/reads.ts";
-const majority = 'tallyOfMajority(server.configuration, witnesses) === "won"';
+const majority = 'tallyOfMajority(server.configuration, confirmations) === "won"';
 
 const n1Leads = ["n2", "n3", "n4", "n5"].map(
   (node): TimedAction => ({ atMs: 700, fault: "transfer", node, to: "n1" }),
@@ -33,8 +33,8 @@ export const readMutants: readonly ReadMutant[] = [
     edits: [
       {
         file,
-        find: "(server.configuration, witnesses)",
-        replace: "({ voters: server.configuration.voters }, witnesses)",
+        find: "(server.configuration, confirmations)",
+        replace: "({ voters: server.configuration.voters }, confirmations)",
       },
     ],
     situation: {

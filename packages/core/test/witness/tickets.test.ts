@@ -1,0 +1,194 @@
+// How a ticket enters and leaves the configuration.
+import { describe, expect, test } from "vitest";
+import { isConfiguration } from "../../src/data/configuration.ts";
+import type { Configuration, MembershipChange } from "../../src/index.ts";
+import { elected, threeVoters } from "../rules/situations.ts";
+import { LoneServer } from "../support/lone-server.ts";
+import {
+  acknowledge,
+  configurationOf,
+  followerIn,
+  leaderOf,
+  pair,
+  storing,
+  twoVoters,
+} from "./pairs.ts";
+
+const offer = { partner: "n2", ticket: "t1" };
+const single = { voters: ["n1"], learners: ["n2", "n3"] };
+
+describe("an offer", () => {
+  test("waits for the leader's first commit, and is used only once", () => {
+    const server = elected(storing(twoVoters));
+    expect(server.raft.partner).toBe("n2");
+    server.raft.offerTicket(offer);
+    expect(configurationOf(server)).toEqual(twoVoters);
+    acknowledge(server);
+    expect(configurationOf(server)).toEqual(pair);
+    server.raft.dropTicket("t1");
+    acknowledge(server);
+    acknowledge(server);
+    expect(configurationOf(server)).toEqual(twoVoters);
+  });
+
+  test.each([undefined, { ...offer, partner: "n3" }, { ...offer, ticket: undefined }])(
+    "adds no entry after %j has replaced it",
+    (later) => {
+      const server = leaderOf(twoVoters);
+      server.raft.offerTicket(offer);
+      server.raft.offerTicket(later);
+      server.messages();
+      expect(server.raft.latestConfiguration.index).toBe(1);
+    },
+  );
+
+  test("is not used during a leadership transfer", () => {
+    const server = leaderOf(twoVoters);
+    server.raft.transferLeadership("n2");
+    server.raft.offerTicket(offer);
+    expect(configurationOf(server)).toEqual(twoVoters);
+  });
+
+  test("is not used by three voters", () => {
+    const server = leaderOf(threeVoters);
+    server.raft.offerTicket(offer);
+    expect(configurationOf(server)).toEqual(threeVoters);
+    expect(server.raft.partner).toBeUndefined();
+  });
+});
+
+describe("a leader drops its ticket", () => {
+  test("if it lacks the option", () => {
+    expect(configurationOf(leaderOf(pair, { witness: false }))).toEqual(twoVoters);
+  });
+
+  test("only if the driver names that ticket", () => {
+    const server = leaderOf(pair);
+    server.raft.dropTicket("t0");
+    expect(configurationOf(server)).toEqual(pair);
+  });
+
+  test("only while the other voter responds", () => {
+    const server = leaderOf(pair);
+    server.raft.reportDisconnect("n2", server.now);
+    server.raft.dropTicket("t1");
+    expect(configurationOf(server)).toEqual(pair);
+    acknowledge(server);
+    expect(configurationOf(server)).toEqual(twoVoters);
+  });
+});
+
+describe("the promotion of a second voter", () => {
+  const waiting: Configuration = { ...single, records: [{ id: "n2", promotes: true }] };
+  const promoted = { voters: ["n1", "n2"], learners: ["n3"] };
+
+  test("waits for a ticket, and passes through a joint configuration", () => {
+    const server = leaderOf(waiting);
+    expect(configurationOf(server)).toEqual(waiting);
+    expect(server.raft.partner).toBe("n2");
+    server.raft.offerTicket(offer);
+    expect(configurationOf(server)).toEqual({ ...promoted, outgoing: ["n1"], ticket: "t1" });
+    acknowledge(server);
+    expect(configurationOf(server)).toEqual({ ...promoted, ticket: "t1" });
+  });
+
+  test("waits no longer if the witness is unusable", () => {
+    const server = leaderOf(waiting);
+    server.raft.offerTicket({ ...offer, ticket: undefined });
+    expect(configurationOf(server)).toEqual(promoted);
+  });
+
+  test("is the only promotion that waits, and only with the option", () => {
+    expect(leaderOf(promoted).raft.preparePromotion("n3")).toBe(true);
+    expect(leaderOf(single, { witness: false }).raft.preparePromotion("n2")).toBe(true);
+  });
+
+  test("is not prepared by a follower", () => {
+    expect(followerIn(promoted).raft.preparePromotion("n3")).toBe(false);
+  });
+
+  test("waits until the learner has stored the latest configuration", () => {
+    const server = leaderOf(single);
+    server.raft.proposeConfiguration({ changes: [{ type: "remove", id: "n3" }] });
+    server.messages();
+    server.raft.offerTicket(offer);
+    expect(server.raft.preparePromotion("n2")).toBe(false);
+    expect(server.raft.partner).toBeUndefined();
+    acknowledge(server);
+    expect(server.raft.preparePromotion("n2")).toBe(true);
+  });
+
+  test("keeps one learner as the partner until that learner fails", () => {
+    const { raft, now } = leaderOf(single);
+    raft.preparePromotion("n2");
+    raft.preparePromotion("n3");
+    expect(raft.partner).toBe("n2");
+    raft.reportDisconnect("n2", now);
+    raft.preparePromotion("n3");
+    expect(raft.partner).toBe("n3");
+  });
+
+  test("changes the partner if the offer for the first learner stays unused", () => {
+    const { raft } = leaderOf(single);
+    raft.preparePromotion("n2");
+    raft.offerTicket(offer);
+    expect(raft.preparePromotion("n3")).toBe(false);
+    expect(raft.partner).toBe("n3");
+  });
+});
+
+describe("a change", () => {
+  const withLearner = { ...pair, learners: ["n3"] };
+  const promote = (id: string): MembershipChange => ({ type: "promote", id });
+  const remove = (id: string): MembershipChange => ({ type: "remove", id });
+
+  test("of learners keeps the ticket, and needs no joint configuration", () => {
+    const server = leaderOf(withLearner);
+    server.raft.proposeConfiguration({ changes: [remove("n3")] });
+    expect(configurationOf(server)).toEqual(pair);
+  });
+
+  test.each([
+    ["adds a third voter", withLearner, "n3", [promote("n3")]],
+    ["replaces one of two voters", withLearner, "n3", [promote("n3"), remove("n2")]],
+    ["replaces the only voter", single, "n2", [promote("n2"), remove("n1")]],
+    ["replaces it with two", single, "n2", [promote("n2"), promote("n3"), remove("n1")]],
+  ])("that %s is joint and has no ticket", (_, from, partner, changes) => {
+    const server = leaderOf(from);
+    server.raft.offerTicket({ partner, ticket: "t2" });
+    server.raft.proposeConfiguration({ changes });
+    expect(configurationOf(server).outgoing).toEqual(from.voters);
+    expect(configurationOf(server).ticket).toBeUndefined();
+  });
+});
+
+describe("a ticket is invalid", () => {
+  test.each([
+    { ...pair, ticket: "" },
+    { ...pair, ticket: 1 },
+    { ...pair, voters: ["n1"] },
+    { ...pair, voters: ["n1", "n2", "n3"] },
+    { ...pair, outgoing: ["n1", "n3"] },
+  ])("in %j", (configuration) => {
+    expect(isConfiguration(configuration)).toBe(false);
+  });
+
+  test("in the initial configuration", () => {
+    expect(() => new LoneServer({ configuration: pair })).toThrow(
+      expect.objectContaining({
+        message: "the configuration has a ticket",
+        hint: "pass it to offerTicket of the leader",
+      }),
+    );
+  });
+
+  test("in an offer if it is empty", () => {
+    const { raft } = new LoneServer();
+    expect(() => raft.offerTicket({ ...offer, ticket: "" })).toThrow(
+      expect.objectContaining({
+        message: "the ticket is invalid",
+        hint: "use a short random string",
+      }),
+    );
+  });
+});
