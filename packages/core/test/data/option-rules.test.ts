@@ -34,7 +34,12 @@ function rejection(message: string, hint: string, details = {}) {
 }
 
 test("every option has the documented default", () => {
-  expect(complete({})).toEqual({ ...required, ...defaults, checkInvariants: false });
+  expect(complete({})).toEqual({
+    ...required,
+    ...defaults,
+    witness: false,
+    checkInvariants: false,
+  });
   expect(defaultLimits).toEqual(defaults.limits);
 });
 
@@ -43,7 +48,7 @@ test("other packages can read the rules of every group", () => {
 });
 
 test("given options replace only their own defaults, and unknown ones are ignored", () => {
-  const given = { incarnation: "i1", checkInvariants: true };
+  const given = { incarnation: "i1", witness: true, checkInvariants: true };
   expect(complete({ ...given, protection: { preVote: false, postVote: true } })).toEqual({
     ...required,
     ...defaults,

@@ -9,7 +9,8 @@ const constants = new Set(["options"]);
 
 /**
  * Fields that are copied but not serialized, because they do not affect the search: a cached slice,
- * the id of a log read (log reads complete at once), and the state of leases (no server reads).
+ * the id of a log read (log reads complete at once), the state of leases (no server reads), and
+ * that of the witness (no configuration has a ticket).
  */
 const withoutInfluence = new Set([
   ...constants,
@@ -18,6 +19,7 @@ const withoutInfluence = new Set([
   "lease",
   "leases",
   "lag",
+  "witness",
 ]);
 
 /** Returns a deep copy that shares only constants with the original. */

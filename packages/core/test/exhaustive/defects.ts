@@ -117,7 +117,7 @@ export const defects: readonly Defect[] = [
     name: "bigStep",
     says: "replaces several voters in one step",
     file: "rules/membership.ts",
-    correct: "added.length + removed.length <= 1",
+    correct: "added.length + removed.length <= maxDirectChanges",
     wrong: "added.length + removed.length <= 9",
     scope: "joint consensus",
     breaks: "Configuration overlap",

@@ -29,7 +29,7 @@ export const readMutants: readonly ReadMutant[] = [
     },
   },
   {
-    name: "needs no witnesses among the outgoing voters",
+    name: "needs no confirmations among the outgoing voters",
     edits: [
       {
         file,

@@ -46,7 +46,7 @@ export const codeMistakes: readonly CodeMistake[] = [
   {
     name: "a change of several voters skips the joint configuration",
     file: `${CORE}/rules/membership.ts`,
-    correct: "added.length + removed.length <= 1",
+    correct: "added.length + removed.length <= maxDirectChanges",
     wrong: "true",
     differs: "configuration",
   },
