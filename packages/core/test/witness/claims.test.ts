@@ -79,6 +79,15 @@ describe("a leader", () => {
     expect(claimAfterResponse(server, 999)).toBeUndefined();
   });
 
+  test("does not count the wait before the ticket, even after an earlier win", () => {
+    const server = leaderOf(twoVoters);
+    server.raft.reportTicketWon("t0", server.now);
+    write(server);
+    server.raft.offerTicket({ partner: "n2", ticket: "t1" });
+    expect(claimAfterResponse(server, 1000)).toBeUndefined();
+    expect(claimAfterResponse(server, 1000)).toBe("t1");
+  });
+
   test("that wins keeps its term and its learners, even during a transfer", () => {
     const server = leaderOf({ ...pair, learners: ["n3"] });
     server.raft.transferLeadership("n2");

@@ -8,3 +8,7 @@
   mutants:
     - "server.configurations.rebase({ index: 0, configuration }, ⟦{ keepsTail: false } → {}⟧);"
     - "server.configurations.rebase({ index: 0, configuration }, { keepsTail: ⟦false → true⟧ });"
+- reason: >-
+    The early return only saves work. Without a ticket, both later results are undefined.
+  mutants:
+    - "if (⟦ticket === undefined → false⟧) return undefined;"
