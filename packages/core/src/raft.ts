@@ -429,7 +429,7 @@ export class Raft {
     });
   }
 
-  /** For a leader: the second of two voters, or the learner that waits for a ticket to become it. */
+  /** For a leader: the second of two voters, or the learner that waits to become it. */
   get partner(): NodeId | undefined {
     return this.#server.witness.partner(this.#server);
   }
