@@ -40,6 +40,9 @@ type PeerView = {
   silentSince(server: ServerView): number;
 };
 
+/** A longer silence is a failure, and must not delay the next failover. */
+const MAX_STALL_MS = 1000;
+
 /** What one server knows about tickets. None of it needs to survive a restart. */
 export class Witness {
   /** The ticket that this process has won. */
@@ -151,6 +154,16 @@ export class Witness {
     this.#newcomer = undefined;
     return offer?.partner === partner ? offer?.ticket : undefined;
   }
+}
+
+/**
+ * Returns for how long a peer that responds now has stalled, or 0. A winner waits for no majority,
+ * so its timeouts would never adapt, and a busy partner would lose its vote at each stall.
+ */
+export function stallOfPartner(server: ServerView, peer: PeerView): number {
+  if (!server.options.witness || server.configuration.voters.length > 1) return 0;
+  const silentMs = server.now - peer.silentSince(server);
+  return peer.isDisconnected || silentMs > MAX_STALL_MS ? 0 : silentMs;
 }
 
 /** Rules 1 and 3. True if even a change of one voter needs a joint configuration. */

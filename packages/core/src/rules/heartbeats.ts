@@ -8,6 +8,7 @@
 // leader steps down without them (CheckQuorum, at the end of this file).
 
 import { hasLostEntries, isReplaced } from "../additions/incarnations.ts";
+import { stallOfPartner } from "../additions/witness.ts";
 import type { HeartbeatRequest, HeartbeatResponse } from "../data/message.ts";
 import { reachedByMajority } from "../data/quorum.ts";
 import type { IgnoredReason } from "../data/ready.ts";
@@ -174,6 +175,7 @@ function quorumDeadline(server: Server, leader: Leader): number {
 export function onPeerContact(server: Server, leader: Leader, progress: Progress): void {
   if (progress.silence.isAwaited) {
     server.adaptive.onDelay(server, server.now - quorumSilentSince(server, leader));
+    server.adaptive.onDelay(server, stallOfPartner(server, progress));
   }
   progress.onContact(server.now);
 }

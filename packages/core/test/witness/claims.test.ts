@@ -192,3 +192,27 @@ describe("a snapshot", () => {
     expect(claimAfter(server, 450)).toBe("t2");
   });
 });
+
+test.each([
+  { silentMs: 1000, adapts: true },
+  { silentMs: 1001, adapts: false },
+  { silentMs: 1000, disconnects: true, adapts: false },
+  { silentMs: 1000, witness: false, adapts: false },
+  { silentMs: 1000, voters: ["n1", "n3"], adapts: false },
+])("a leader that runs alone adapts its timeouts to its partner's stalls: %j", (given) => {
+  const { silentMs, disconnects = false, witness = true, voters = ["n1"], adapts } = given;
+  const server = leaderOf({ voters, learners: ["n2"] }, { witness, timing: { adaptive: true } });
+  const { raft } = server;
+  const respond = (from: string) =>
+    server.tell({ type: "heartbeatResponse", from, term: raft.term, round: 1 });
+  respond("n2");
+  for (const _ of ["first stall", "second stall"]) {
+    raft.checkPeers(server.now);
+    tickAfter(server, 0);
+    respond("n3");
+    if (disconnects) raft.reportDisconnect("n2", server.now);
+    server.now += silentMs;
+    respond("n2");
+  }
+  expect(raft.status().contactTimeoutMs > 2000).toBe(adapts);
+});

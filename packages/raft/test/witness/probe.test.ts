@@ -15,7 +15,9 @@ function cachingGateway(objects: Map<string, Uint8Array>): Archive {
       cache.get(key.slice(0, key.lastIndexOf("/") + 1))?.push({ key, sizeBytes: 0 });
     },
     async *list(folder, options) {
-      const listed = cache.get(folder) ?? (await Array.fromAsync(archive.list(folder, options)));
+      const current: ArchiveObject[] = [];
+      for await (const object of archive.list(folder, options)) current.push(object);
+      const listed = cache.get(folder) ?? current;
       if (folder.startsWith("witness/")) cache.set(folder, listed);
       yield* listed;
     },
