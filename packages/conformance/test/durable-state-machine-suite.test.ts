@@ -36,6 +36,7 @@ test.each<[Mistake, string]>([
     "streams its current state",
     "an open snapshot keeps its state while the machine applies and persists",
   ],
+  ["forgets the ticket", "persist stores the state at its call, whatever is applied meanwhile"],
   ["switches when it receives", "a received snapshot changes nothing unless it is installed"],
   [
     "keeps its journal in install",

@@ -17,6 +17,7 @@ import {
 
 export type Mistake =
   | "none"
+  | "forgets the ticket"
   | "counts batches"
   | "keeps its journal behind the marker"
   | "writes the marker before it syncs"
@@ -87,7 +88,9 @@ export class JournalMachine implements DurableStateMachine<number, number, numbe
     const counts = this.#countsOf(extent);
     this.#persisting.set(position.index, extent);
     // The writer only computes size and checksum: the draft stores no copy.
-    const writer = await this.snapshots.create(position);
+    const configuration = { ...position.configuration };
+    if (this.#mistake === "forgets the ticket") delete configuration.ticket;
+    const writer = await this.snapshots.create({ ...position, configuration });
     await writer.write(counts);
     return writer.commit();
   }

@@ -23,6 +23,7 @@ type Mistake =
   | "shows what is not committed"
   | "forgets the latest on restart"
   | "forgets the outgoing voters"
+  | "forgets the ticket"
   | "loses the last byte"
   | "computes another checksum"
   | "takes whatever was expected"
@@ -139,11 +140,9 @@ class ArraySnapshotStore implements SnapshotStore {
 
   #describe(position: SnapshotPosition, content: number[]): StoredSnapshot {
     if (this.#mistake === "loses the last byte") content.pop();
-    const { voters, learners } = position.configuration;
-    const configuration =
-      this.#mistake === "forgets the outgoing voters"
-        ? { voters, learners }
-        : position.configuration;
+    const configuration = { ...position.configuration };
+    if (this.#mistake === "forgets the outgoing voters") delete configuration.outgoing;
+    if (this.#mistake === "forgets the ticket") delete configuration.ticket;
     const checksum =
       this.#mistake === "computes another checksum"
         ? content.length
@@ -172,6 +171,10 @@ describe("the snapshot suite", () => {
     { mistake: "forgets the latest on restart", law: "replaces the previous snapshot" },
     {
       mistake: "forgets the outgoing voters",
+      law: "is found again as it was written, in chunks of 1000 bytes",
+    },
+    {
+      mistake: "forgets the ticket",
       law: "is found again as it was written, in chunks of 1000 bytes",
     },
     { mistake: "loses the last byte", law: "may have 1 bytes" },

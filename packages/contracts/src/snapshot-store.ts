@@ -15,6 +15,7 @@ export type SnapshotPosition = {
   /** At least 1. */
   readonly index: number;
   readonly term: number;
+  /** Store it whole, such as in JSON. The loss of a field such as `ticket` allows two leaders. */
   readonly configuration: Configuration;
 };
 

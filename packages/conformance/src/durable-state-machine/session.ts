@@ -72,10 +72,16 @@ const STAGE_INDEXES = 20;
 
 /**
  * Returns the position at the end of a stage. As can happen in a real log, the entry at that
- * position is not a command.
+ * position is not a command. Its configuration uses every field.
  */
 export function positionOf(stage: number): SnapshotPosition {
-  const configuration = { voters: ["a"], learners: [] };
+  const configuration = {
+    voters: ["a", "b"],
+    learners: ["c"],
+    outgoing: ["a"],
+    ticket: `${stage}-ticket`,
+    records: [{ id: "c", promotes: true }],
+  };
   return { clusterId: "cluster", index: stage * STAGE_INDEXES, term: stage, configuration };
 }
 

@@ -42,6 +42,7 @@ export function snapshotAt(index: number, sizeBytes: number): SnapshotToWrite {
     voters: ["n1", "n2", `ñ-${index}`],
     learners: ["n4"],
     outgoing: ["n1", "n5"],
+    ticket: `3-ticket-${index}`,
     records,
   };
   const content = new Uint8Array(sizeBytes).map(
