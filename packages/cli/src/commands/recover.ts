@@ -5,7 +5,7 @@ import { resolve } from "node:path";
 import type { InitialVoter } from "@quorate/raft";
 import type { Adapters } from "../adapters.ts";
 import { loadRaw } from "../config/load.ts";
-import type { Origin } from "../offline/new-cluster.ts";
+import type { StoppedNode } from "../offline/new-cluster.ts";
 import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import {
@@ -72,7 +72,7 @@ async function placesOf(cli: Cli, adapters: Adapters, flags: RecoverFlags) {
   };
 }
 
-function describeRisks(from: Origin, { cluster, id }: InitialVoter): string {
+function describeRisks(from: StoppedNode, { cluster, id }: InitialVoter): string {
   const lines = [
     `DANGER: this creates a new cluster ${cluster} with ${id} as its only member, ` +
       `from the data of ${from.node} of cluster ${from.cluster}.`,
@@ -81,8 +81,7 @@ function describeRisks(from: Origin, { cluster, id }: InitialVoter): string {
     "Writes that the old cluster acknowledged and this node never received ARE LOST. " +
       "They cannot be identified.",
     "Writes that this node received and the old cluster never acknowledged TAKE EFFECT.",
-    `If a majority of ${from.members.join(", ")} can still be started, start it instead: ` +
-      "no data is lost then.",
+    ...describeAlternatives(from),
   ];
   const others = from.members.filter((member) => member !== from.node);
   if (others.length === 0) {
@@ -95,4 +94,18 @@ function describeRisks(from: Origin, { cluster, id }: InitialVoter): string {
     );
   }
   return `${lines.join("\n  ")}\n`;
+}
+
+function describeAlternatives({ members, hasTicket }: StoppedNode): readonly string[] {
+  if (hasTicket) {
+    return [
+      "This node is one of a pair. Start it with its witness instead: it may continue alone.",
+      "If the other node has continued alone, this node lacks ALL writes since then. " +
+        "Start that node, or use quorate restore, which loses only what the archive lacks.",
+    ];
+  }
+  return [
+    `If a majority of ${members.join(", ")} can still be started, start it instead: ` +
+      "no data is lost then.",
+  ];
 }

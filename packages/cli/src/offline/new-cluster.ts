@@ -40,7 +40,11 @@ export type Origin = Readonly<{
   timeMs?: number;
 }>;
 
-type NamedOrigin = Origin & { readonly names: readonly { id: string; name: string }[] };
+export type StoppedNode = Origin & {
+  readonly names: readonly { id: string; name: string }[];
+  /** True for one of two voters with a witness. */
+  readonly hasTicket: boolean;
+};
 
 export type NewCluster = NewDirectory & {
   /** Undefined for a SQLite file, which does not record its cluster. */
@@ -52,12 +56,16 @@ export type NewCluster = NewDirectory & {
 };
 
 /** Describes the data of a stopped node. Rejects with `QUORATE_DATA_LOCKED` if the node runs. */
-export function readOrigin(old: Place, into: string): Promise<NamedOrigin> {
+export function readOrigin(old: Place, into: string): Promise<StoppedNode> {
   return withOldData(old, into, async (clusterData) => {
     const origin = originOf(clusterData);
     const names = new DisplayNames();
     names.follow(clusterData.configuration);
-    return { ...origin, names: origin.members.map((id) => ({ id, name: names.of(id) })) };
+    return {
+      ...origin,
+      names: origin.members.map((id) => ({ id, name: names.of(id) })),
+      hasTicket: clusterData.configuration.ticket !== undefined,
+    };
   });
 }
 
