@@ -9,7 +9,12 @@ import { type ProcessSettings, PROTOCOL_VERSION, type ReplicationVariables } fro
 const startDirectory = process.cwd();
 
 const NODE_VARIABLES = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_PEERS", "QUORATE_ARCHIVE"];
-const REPLICATION_VARIABLES = ["QUORATE_PEERS", "QUORATE_LISTEN", "QUORATE_ARCHIVE"];
+const REPLICATION_VARIABLES = [
+  "QUORATE_PEERS",
+  "QUORATE_LISTEN",
+  "QUORATE_ARCHIVE",
+  "QUORATE_WITNESS",
+];
 const PATHS = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_OPTIONS_FILE", "QUORATE_ARCHIVE"];
 
 export function configuredFile(): string | undefined {
@@ -39,8 +44,14 @@ export function processSettings(): ProcessSettings {
 }
 
 export function replicationVariables(): ReplicationVariables {
-  const names = REPLICATION_VARIABLES.filter((name) => process.env[name]);
+  const names = REPLICATION_VARIABLES.filter(isSet);
   return Object.fromEntries(names.map((name) => [name, normalizedValueOf(name)]));
+}
+
+/** A flag that is `false` means the same as a missing flag. */
+export function isSet(name: string): boolean {
+  const text = process.env[name] ?? "";
+  return text !== "" && text !== "false";
 }
 
 /** Two spellings of one directory, or of one list of addresses, get the same text. */

@@ -13,6 +13,9 @@ test.each([
   ["QUORATE_PEERS", "a:1,b:1", "a:1,c:1", true],
   ["QUORATE_PEERS", "a:1,b:1", "b:1, a:1", false],
   ["QUORATE_LISTEN", "7101", "7102", true],
+  ["QUORATE_WITNESS", "true", undefined, true],
+  ["QUORATE_WITNESS", "true", "false", true],
+  ["QUORATE_WITNESS", "false", undefined, false],
 ])("%s=%s beside a host with %s differs: %s", (name, ofGuest, ofHost, differs) => {
   vi.stubEnv(name, ofGuest);
   const variables = replicationVariables();

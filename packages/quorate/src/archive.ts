@@ -3,7 +3,9 @@
 
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { directoryArchive } from "@quorate/archive-directory";
 import { type Archive, codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import type { AdapterModule } from "@quorate/node";
 
 type Location =
   | { readonly type: "directory"; readonly path: string }
@@ -20,8 +22,16 @@ export async function archiveAt(text: string): Promise<Archive> {
     const { s3Archive } = await importPeer("@quorate/archive-s3");
     return s3Archive(location.url);
   }
-  const { directoryArchive } = await import("@quorate/archive-directory");
   return directoryArchive(location.path);
+}
+
+/** Returns what the checks of the options can know about an archive without loading a module. */
+export function describeArchive(
+  archive: string | Archive | AdapterModule,
+): Pick<Archive, "name" | "whyNoWitness"> {
+  if (typeof archive !== "string") return "name" in archive ? archive : { name: archive.export };
+  const location = parseLocation(archive);
+  return location.type === "directory" ? directoryArchive(location.path) : { name: location.url };
 }
 
 /** Returns true if a location is meant as a URL. A single letter is a drive of Windows. */

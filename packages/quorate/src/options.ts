@@ -42,7 +42,10 @@ export type OwnOptions = {
    * no port. Default: `QUORATE_PEERS`.
    */
   readonly peers?: string | readonly string[] | undefined;
-  /** The number of nodes that vote. The others follow as learners. Default with `peers`: 3. */
+  /**
+   * The number of nodes that vote. The others follow as learners. Default with `peers`: 3, or 2
+   * with `witness`.
+   */
   readonly voters?: number | undefined;
   /**
    * 32 random bytes as base64 or hex. The secret encrypts the traffic, and every node that has

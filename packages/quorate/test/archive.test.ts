@@ -97,6 +97,18 @@ test("an archive must outlive the data of its node", async () => {
   await expect(start({ state, data: ":memory:", archive: data })).rejects.toThrow("private node");
 });
 
+test("a private node ignores QUORATE_WITNESS, and rejects the option", async () => {
+  vi.stubEnv("QUORATE_WITNESS", "true");
+  vi.stubEnv("QUORATE_DATA", ":memory:");
+  await using byOption = await start({ state, data: ":memory:" });
+  await using byVariable = await start({ state });
+  expect(byOption.raft.currentStatus().witness).toBeUndefined();
+  expect(byVariable.raft.currentStatus().witness).toBeUndefined();
+  await expect(start({ state, witness: true })).rejects.toMatchObject({
+    hint: "remove witness, or move it to QUORATE_WITNESS",
+  });
+});
+
 test("a URL of S3 loads its package", async () => {
   const archive = await archiveAt("s3://shop/production?region=eu-west-1");
   expect(archive.name).toBe("s3://shop/production");

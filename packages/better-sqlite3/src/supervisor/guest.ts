@@ -5,6 +5,7 @@ import { codeOf } from "@quorate/contracts";
 import { rejection } from "../failures.ts";
 import { type LinkEnd, send } from "../link/channel.ts";
 import type { Disconnect } from "../protocol.ts";
+import { isSet } from "../variables.ts";
 import { type NodeAccess, takeover, unreachable } from "./node-access.ts";
 import { connectTo, type Heartbeat, HEARTBEAT_MS, readMessages, writeMessage } from "./socket.ts";
 
@@ -15,7 +16,7 @@ let variablesOfHost: readonly string[] = [];
 
 /** Throws if this process lacks a variable with which the last host has voted or archived. */
 export function checkMayTakeOver(): void {
-  const missing = variablesOfHost.find((name) => !process.env[name]);
+  const missing = variablesOfHost.find((name) => !isSet(name));
   if (missing === undefined) return;
   const message = `the node's process has ended, and this one cannot take over without ${missing}`;
   throw rejection("QUORATE_OPTIONS_INVALID", message, "give it the variables of the server");

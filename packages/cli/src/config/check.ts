@@ -79,14 +79,15 @@ export function checkConfig(
 }
 
 function warnOfRisks(
-  { members = {}, voters, transport }: Settings,
+  { members = {}, voters, witness, transport }: Settings,
   placement: Placement | undefined,
   problems: Problems,
 ): void {
   // The configuration has a mistake, so its warnings are not shown.
   if (placement === undefined) return;
   const size = "voters" in placement ? placement.voters : (voters ?? Object.keys(members).length);
-  if (size % 2 === 0) {
+  const isPair = size === 2 && witness === true;
+  if (size % 2 === 0 && !isPair) {
     const tolerated = size / 2 - 1;
     const failures = `${tolerated} failure${tolerated === 1 ? "" : "s"}`;
     problems.warn(

@@ -349,6 +349,16 @@ test("an even number of nodes is accepted with a warning", () => {
   ]);
 });
 
+test("two nodes with a witness cause no warning, but four do", () => {
+  const witness = { archive: "s3://shop", witness: true };
+  const named = Object.assign({}, withValue(["members", "n3"], undefined), witness);
+  const listen = { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" };
+  const listed = { data: "d", peers: "127.0.0.1:7101,127.0.0.1:7102", listen, ...witness };
+  expect(check(named).warnings).toEqual([]);
+  expect(check(listed).warnings).toEqual([]);
+  expect(check({ ...named, voters: 4 }).warnings).toEqual([expect.stringContaining("odd number")]);
+});
+
 test("TLS is accepted beyond loopback, without a warning about the nodes' network", () => {
   const tls = { ca: "ca.pem", cert: "n1.pem", key: "n1-key.pem" };
   const config = withValue(["members", "n1", "peer"], "10.0.0.1:7101");

@@ -150,6 +150,9 @@ test.each<{ name: string; value: unknown; beside?: Unchecked }>([
   { name: "peers", value: "127.0.0.1:7101", beside: named },
   { name: "id", value: "n1", beside: { peers: undefined } },
   { name: "raft.heartbeatMs", value: 100 },
+  { name: "witness", value: true },
+  { name: "witness", value: true, beside: { archive: "/mnt/share" } },
+  { name: "witness", value: true, beside: { archive: "s3://shop", voters: 1 } },
 ])("$name = $value beside $beside breaks the same rule everywhere", async (mistake) => {
   const others = { ...valid, ...mistake.beside };
   const expected = await errorOfStart(withValue(others, mistake.name.split("."), mistake.value));

@@ -16,6 +16,21 @@ test("old moments expire, and every moment within the retention stays", async ()
   await expect(cluster.restore({ at: 5 })).rejects.toThrow("in no period");
 });
 
+test("the objects of a witness never expire, and are no cluster", async () => {
+  const cluster = await started();
+  await cluster.write("a");
+  const clusterId = cluster.keys("log")[0]?.split("/")[0];
+  const key = `witness/${clusterId}/1-ticket/open`;
+  cluster.objects.set(key, new Uint8Array());
+
+  await cluster.write("bcdefgh");
+  await cluster.clock.run(30_000);
+
+  await expect(cluster.restore({ at: 3 })).rejects.toThrow("in no period");
+  expect(cluster.objects.has(key)).toBe(true);
+  expect(await verifyArchive(cluster.archive)).toHaveLength(1);
+});
+
 test("the latest state of an idle cluster never expires", async () => {
   const cluster = await started();
   await cluster.write("abcdefgh");

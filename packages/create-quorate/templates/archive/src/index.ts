@@ -30,6 +30,8 @@ export function flatArchive(directory: string): Archive {
   };
   const archive: Archive = {
     name: directory,
+    // Remove this if every machine lists an object as soon as another machine has stored it.
+    whyNoWitness: "a directory that two machines share may cache its listings",
     async put(key, chunks, { signal }) {
       const path = pathOf(key);
       // Each step translates its own errors, so that an error of `chunks` stays as it is.
