@@ -17,7 +17,12 @@ type Start = (data: string, options: object) => Promise<unknown>;
 afterEach(() => void vi.unstubAllEnvs());
 
 const state = {};
-const stateMachine = { apply: () => [], query: () => {} };
+const stateMachine = {
+  apply: () => [],
+  query: () => {},
+  snapshot: () => [],
+  restore: async () => {},
+};
 
 const withVariables: Record<string, Start> = {
   start: (data, options) => start({ state, data, ...options }),
@@ -25,8 +30,7 @@ const withVariables: Record<string, Start> = {
 };
 const all: Record<string, Start> = {
   ...withVariables,
-  RaftNode: (data, options) =>
-    RaftNode.start({ stateMachine, storage: files(data).storage, ...options }),
+  RaftNode: (data, options) => RaftNode.start({ stateMachine, storage: files(data), ...options }),
   startNode: (data, options) => startNode({ state, storage: files(data), ...options }),
   "a worker": (data, options) =>
     startNode({ state, storage: files(data), worker: true, ...options }),

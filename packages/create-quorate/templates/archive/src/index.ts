@@ -19,10 +19,7 @@ const REMEDY = "check that the directory exists, is mounted and writable, and ha
 
 /** Returns an archive in a directory that exists. */
 export function flatArchive(directory: string): Archive {
-  const pathOf = (key: string): string => {
-    checkArgument(archiveKey, "key", key);
-    return join(directory, key.replaceAll("/", "+"));
-  };
+  const pathOf = (key: string): string => join(directory, fileNameOf(key));
   const failedTo = (action: ArchiveFailure["action"], key: string) => (cause: unknown) => {
     const reason = reasonOf(action, cause);
     const hint = reason === "denied" ? REMEDY : undefined;
@@ -89,6 +86,11 @@ export function flatArchive(directory: string): Archive {
   // A node that runs in a worker thread repeats this call there.
   const origin = { meta: import.meta, file: "index", export: "flatArchive", options: directory };
   return portable(archive, origin);
+}
+
+function fileNameOf(key: string): string {
+  checkArgument(archiveKey, "key", key);
+  return key.replaceAll("/", "+");
 }
 
 /** An object may be deleted while its directory is listed. */
