@@ -86,6 +86,7 @@ function describeRisks(from: StoppedNode, { cluster, id }: InitialVoter): string
   ];
   if (from.partner !== undefined) {
     lines.push(
+      "If this node is one of a pair, first start it with its witness: it may continue alone.",
       `In a pair, ${from.partner} may have run alone: ALL WRITES OF THAT TIME ARE LOST. ` +
         "If quorate archive list ends at a higher index, quorate restore loses fewer.",
     );
