@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { initTls } from "@quorate/cli/tls/internal";
 import type { FaultCounts } from "@quorate/memory";
 import { NatsServer } from "@quorate/transport-nats/test-server";
+import { type Bucket, startBucket } from "./bucket.ts";
 import type { NetworkOrder } from "./network.ts";
 import { describeExit, NodeProcess, type ServerCommand } from "./node-process.ts";
 import { findFreePorts } from "./ports.ts";
@@ -59,6 +60,7 @@ export class Cluster {
   /** All processes that were started, the latest last. */
   readonly #processes: NodeProcess[] = [];
   readonly #expectedExits = new WeakSet<NodeProcess>();
+  #bucket: Bucket | undefined;
   #network: NetworkOrder | undefined;
   readonly #removeDirectory = (): void =>
     rmSync(this.#directory, { recursive: true, force: true, maxRetries: 3 });
@@ -164,6 +166,14 @@ export class Cluster {
     writeFileSync(configFile, JSON.stringify({ ...config, ...changes }, undefined, 2));
   }
 
+  /** Starts a bucket, makes it the witness of the nodes that start later, and returns its URL. */
+  async startWitness(): Promise<string> {
+    this.#bucket = await startBucket(join(this.#directory, "buckets"));
+    const archive = this.#bucket.url;
+    for (const id of this.ids) this.configure(id, { archive, witness: true });
+    return archive;
+  }
+
   /** Starts all nodes and resolves when all are ready. */
   async startAll(): Promise<void> {
     await Promise.all(this.ids.map((id) => this.start(id)));
@@ -187,7 +197,8 @@ export class Cluster {
 
   /** Starts a node, and returns without waiting until it is ready. */
   launch(id: string): NodeProcess {
-    const node = new NodeProcess(id, this.#options.command, this.member(id).configFile);
+    const { configFile } = this.member(id);
+    const node = new NodeProcess(id, this.#options.command, configFile, this.#bucket?.variables);
     this.#processes.push(node);
     void this.#watch(node);
     if (this.#network !== undefined) void node.tell(this.#network);
@@ -243,6 +254,7 @@ export class Cluster {
   /** Kills every process and removes the temporary directory. Idempotent. */
   async close(): Promise<void> {
     await Promise.all(this.ids.map((id) => this.kill(id)));
+    await this.#bucket?.close();
     this.#removeDirectory();
     process.off("exit", this.#removeDirectory);
     await this.broker?.close();

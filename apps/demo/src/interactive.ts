@@ -2,7 +2,7 @@
 
 import { setTimeout as delay } from "node:timers/promises";
 import { actionsOf, keysHelp } from "./actions.ts";
-import type { DemoOptions } from "./options.ts";
+import { type DemoOptions, describeCluster } from "./options.ts";
 import type { Verdict } from "./proof.ts";
 import { draw } from "./screen.ts";
 import type { Session } from "./session.ts";
@@ -26,9 +26,8 @@ export async function runInteractive(options: {
   };
   process.stdin.setRawMode(true).on("data", onKeys).resume();
   session.startLoad();
-  const title =
-    `quorate demo  ${demo.nodes} nodes, ${demo.transport}, ` +
-    `${demo.storage} storage in a temporary directory, ${demo.network} network`;
+  const setUp = `${describeCluster(demo)} in a temporary directory`;
+  const title = `quorate demo  ${setUp}, ${demo.network} network`;
   let drawnLines = 0;
   while (!signal.aborted && !session.ending.signal.aborted) {
     const picture = {

@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { constants } from "node:os";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { runInteractive } from "./interactive.ts";
-import { type DemoOptions, parseOptions, usage } from "./options.ts";
+import { type DemoOptions, describeCluster, parseOptions, usage } from "./options.ts";
 import { type OpenPage, openPage } from "./page.ts";
 import { describeVerdict } from "./proof.ts";
 import { shownEvents } from "./screen.ts";
@@ -66,8 +66,7 @@ async function run(demo: DemoOptions): Promise<number> {
   };
   const show = demo.once ? print : keep;
   const log = { write: (line: string) => show(withTime(line)) };
-  const nodes = `${demo.nodes} ${demo.nodes === 1 ? "node" : "nodes"}`;
-  const title = `${nodes}, ${demo.transport}, ${demo.storage} storage`;
+  const title = describeCluster(demo);
   print(withTime(`starting ${title} in a temporary directory`));
   const onFailure = (message: string): void => stopped.abort(new Error(message));
   const session = await orStopped(Session.start({ demo, log, signal, onFailure }));

@@ -33,14 +33,18 @@ export class NodeProcess {
    */
   readonly #awaiting: ((counts: FaultCounts) => void)[] = [];
 
-  constructor(id: string, [program, ...args]: ServerCommand, configFile: string) {
+  constructor(
+    id: string,
+    [program, ...args]: ServerCommand,
+    configFile: string,
+    variables: NodeJS.ProcessEnv = {},
+  ) {
+    // Variables meant for a real node, such as QUORATE_DATA, would override the demo's
+    // configuration file.
+    const inherited = Object.entries(process.env).filter(([key]) => !key.startsWith("QUORATE_"));
     const child = spawn(program, [...args, "start", "--config", configFile], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
-      // Variables meant for a real node, such as QUORATE_DATA, would override the demo's
-      // configuration file.
-      env: Object.fromEntries(
-        Object.entries(process.env).filter(([key]) => !key.startsWith("QUORATE_")),
-      ),
+      env: { ...Object.fromEntries(inherited), ...variables },
     });
     killWithParent(child);
     const ready = Promise.withResolvers<void>();

@@ -41,7 +41,8 @@ was lost or applied twice.
                      database, which accepts only --once, --kills and --seconds
   --once             run unattended, and exit with 0 only if the proof held
                      (default without a terminal)
-  --nodes N          number of server processes, 1 to 9 (default 3)
+  --nodes N          number of server processes, 1 to 9 (default 3);
+                     2 runs a pair with a witness (needs the program rclone)
   --transport NAME   tcp (default), tcp+tls, or nats (needs the program nats-server)
   --storage NAME     file (default) or sqlite
   --network NAME     good (default), or bad: messages between the nodes are lost,
@@ -115,6 +116,17 @@ export function parseOptions(
     kills: integer("--kills", values.kills, 0, 100),
     serve: values.serve ? serveOptions(values) : undefined,
   };
+}
+
+/** True if the nodes get a witness. Without it, two nodes would tolerate no failure. */
+export function isPair({ nodes }: DemoOptions): boolean {
+  return nodes === 2;
+}
+
+export function describeCluster(demo: DemoOptions): string {
+  const nodes = demo.nodes === 1 ? "1 node" : `${demo.nodes} nodes`;
+  const witness = isPair(demo) ? " and a witness" : "";
+  return `${nodes}${witness}, ${demo.transport}, ${demo.storage} storage`;
 }
 
 function serveOptions({ port, data }: Record<"port" | "data", string>): ServeOptions {

@@ -1,6 +1,7 @@
 // Records what happens during a run. It combines the statuses of all nodes, the injected faults and
 // the ledger into the `Picture` for the page, and logs an explanation of each election.
 
+import type { NodeStatus } from "@quorate/counter";
 import {
   describeElection,
   type Election,
@@ -14,6 +15,7 @@ import {
 import type { Ledger } from "./ledger.ts";
 import { faultOf, type NetworkPlan } from "./network.ts";
 import { leaderOf, type Statuses } from "./observer.ts";
+import { isAboutWitness, isWhole } from "./pair.ts";
 
 /** Receives each event of the demo as one line, for the terminal. */
 export type EventLog = { write(line: string): void };
@@ -43,6 +45,8 @@ export class Recorder {
   readonly #log: EventLog;
   #incidents: readonly Incident[] = [];
   #members: readonly Member[] = [];
+  #pairConditions: NodeStatus["conditions"] = [];
+  #wasWhole = false;
 
   constructor(ledger: Ledger, log: EventLog) {
     this.#ledger = ledger;
@@ -76,6 +80,20 @@ export class Recorder {
     this.#history.sample(Date.now(), this.#members, this.#ledger.acknowledged);
   }
 
+  /** Records the state of a pair according to the latest sample, and logs its changes. */
+  samplePair(): void {
+    const reports = [...this.statuses.values()];
+    const previous = this.#pairConditions;
+    this.#pairConditions = reports.flatMap(({ conditions }) => conditions.filter(isAboutWitness));
+    for (const { code, reason, detail } of this.#pairConditions) {
+      const isKnown = previous.some((each) => each.code === code && each.reason === reason);
+      if (!isKnown) this.#log.write(detail);
+    }
+    const isWholeNow = reports.some(isWhole);
+    if (isWholeNow && !this.#wasWhole) this.#log.write("the pair is whole: either node may fail");
+    this.#wasWhole = isWholeNow;
+  }
+
   picture(network: NetworkPlan): Omit<Picture, "title" | "tolerates"> {
     const { elections, lanes, bars } = this.#history;
     const links = network.links.flatMap(({ from, to, ...settings }): Link[] => {
@@ -93,7 +111,7 @@ export class Recorder {
       timeMs: Date.now(),
       members: this.#members,
       links,
-      conditions: [],
+      conditions: this.#pairConditions,
       elections,
       lanes,
       bars,

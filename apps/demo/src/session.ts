@@ -6,7 +6,8 @@ import { Cluster } from "./cluster.ts";
 import { largestGapMs, Ledger } from "./ledger.ts";
 import { NetworkPlan, type NetworkQuality } from "./network.ts";
 import { Observer } from "./observer.ts";
-import type { DemoOptions } from "./options.ts";
+import { type DemoOptions, isPair } from "./options.ts";
+import { runsAlone, spareNodesOfPair } from "./pair.ts";
 import type { Verdict } from "./proof.ts";
 import { type Condition, Recorder, type EventLog } from "./recorder.ts";
 import { proveReplicas } from "./replicas.ts";
@@ -50,6 +51,7 @@ export class Session {
   readonly ending: AbortController = new AbortController();
   verdict: Verdict | undefined;
   readonly #signal: AbortSignal;
+  readonly #isPair: boolean;
   #workload: Workload | undefined;
   #isClosed = false;
 
@@ -60,6 +62,7 @@ export class Session {
     this.log = log;
     this.recorder = new Recorder(this.ledger, log);
     this.#signal = signal;
+    this.#isPair = isPair(demo);
   }
 
   /** Starts the processes, and resolves when they have bootstrapped the cluster. */
@@ -69,6 +72,7 @@ export class Session {
     if (cluster.broker !== undefined) log.write(`broker  nats-server at ${cluster.broker.url}`);
     const session = new Session(options, cluster);
     try {
+      if (isPair(demo)) log.write(`witness  rclone at ${await cluster.startWitness()}`);
       if (demo.network === "bad") await session.setQuality("bad");
       await cluster.startAll();
       await session.observer.leader(0, signal);
@@ -77,6 +81,7 @@ export class Session {
       await session.observer.applied(1, cluster.ids, signal);
       for (const { id, url } of cluster.members) log.write(`${id}  ${url}`);
       await session.#sample();
+      await session.#waitUntilWhole();
       void session.#keepSampling();
       return session;
     } catch (error) {
@@ -118,7 +123,8 @@ export class Session {
 
   cutOff(id: string): Promise<void> {
     this.network.isolate(id);
-    return this.changeNetwork(`${id} cut off`, true, " from the others");
+    const detail = this.#isPair ? " from the other node, not from the witness" : " from the others";
+    return this.changeNetwork(`${id} cut off`, true, detail);
   }
 
   heal(): Promise<void> {
@@ -143,14 +149,18 @@ export class Session {
 
   /**
    * Kills the leader, waits until a new leader acknowledges writes, and returns the id of the
-   * killed node. If no majority would be left, it restarts that node at once.
+   * killed node. If the others cannot continue, it restarts that node at once.
    */
   async killLeader(): Promise<string> {
+    await this.#waitUntilWhole();
     const { id, term } = await this.observer.leader(0, this.#signal);
     const fromMs = performance.now();
     await this.kill(id);
+    // The leader of a pair may have begun to run alone just before the kill.
+    await this.#until("a new leader", () => this.ledger.lastTerm > term || this.spareNodes < 0);
     if (this.spareNodes < 0) {
-      this.recorder.incident(`${id} restarted`, false, " at once: no majority is left");
+      const cause = this.#isPair ? "the other node cannot continue" : "no majority is left";
+      this.recorder.incident(`${id} restarted`, false, ` at once: ${cause}`);
       await this.cluster.start(id);
     }
     await this.#waitForNewLeader(term);
@@ -160,12 +170,14 @@ export class Session {
   }
 
   /**
-   * Cuts the leader off from the other nodes, and returns its id. If a majority is left, it first
-   * waits until a new leader acknowledges writes.
+   * Cuts the leader off from the other nodes, and returns the id of the node that misses writes.
+   * If the cluster can continue, it first waits until writes are acknowledged again.
    */
   async cutOffLeader(): Promise<string> {
+    await this.#waitUntilWhole();
     const { id, term } = await this.observer.leader(0, this.#signal);
     await this.cutOff(id);
+    if (this.#isPair) return this.#waitForLoser();
     if (this.spareNodes < 0) this.log.write("no majority is left: writes wait");
     else await this.#waitForNewLeader(term);
     return id;
@@ -177,7 +189,7 @@ export class Session {
     this.recorder.incident(`${id} restarted`, false);
     if (!this.cluster.isRunning(id)) await this.cluster.start(id);
     if (this.network.isCutOff(id)) this.log.write(`${id} is back, and still cut off`);
-    else if (this.spareNodes >= 0) await this.catchUp(id, startedMs);
+    else if (this.#nodesBeyondMajority >= 0) await this.catchUp(id, startedMs);
   }
 
   /** Waits until a node has applied everything that is acknowledged by now. */
@@ -216,11 +228,21 @@ export class Session {
     await this.cluster.close();
   }
 
+  /** How many more nodes may fail before writes wait for a repair, or -1 if they wait now. */
+  get spareNodes(): number {
+    if (!this.#isPair) return this.#nodesBeyondMajority;
+    const { cluster, recorder } = this;
+    const awakeIds = cluster.ids.filter((id) => cluster.isAwake(id));
+    // A node that is too busy to respond may still continue.
+    const reports = awakeIds.map((id) => recorder.statuses.get(id) ?? { conditions: [] });
+    return spareNodesOfPair(reports, this.#nodesBeyondMajority === 0);
+  }
+
   /**
    * How many more nodes may fail before no connected majority is left, or -1 if there is no such
    * majority now. A node counts as failed if it is down, paused or cut off.
    */
-  get spareNodes(): number {
+  get #nodesBeyondMajority(): number {
     const isAwake = (id: string): boolean => this.cluster.isAwake(id);
     const groups = this.cluster.ids
       .filter(isAwake)
@@ -240,19 +262,41 @@ export class Session {
     const statuses = await this.observer.statuses();
     const conditions = new Map(this.cluster.ids.map((id) => [id, this.conditionOf(id)]));
     this.recorder.sample(statuses, conditions);
+    if (this.#isPair) this.recorder.samplePair();
+  }
+
+  /** Waits until a pair tolerates a failure, unless a fault from the page prevents that. */
+  async #waitUntilWhole(): Promise<void> {
+    if (!this.#isPair) return;
+    await this.#until("the pair to be whole", async () => {
+      await this.#sample();
+      return this.spareNodes === 1 || this.#nodesBeyondMajority < 0;
+    });
+  }
+
+  /**
+   * Waits until one node of a pair acknowledges writes alone, and returns the id of the other node.
+   * Both reach the witness, so a leader that is cut off may win, and keep its term.
+   */
+  async #waitForLoser(): Promise<string> {
+    const { cluster, recorder, ledger } = this;
+    const winner = await this.#until("a node to run alone", () =>
+      [...recorder.statuses.values()].find(runsAlone),
+    );
+    await this.#until(`a write on ${winner.id} alone`, () => ledger.lastIndex > winner.commitIndex);
+    return cluster.ids.find((id) => id !== winner.id) ?? winner.id;
   }
 
   /** Waits until a leader of a later term has acknowledged a write, and its election was logged. */
   async #waitForNewLeader(term: number): Promise<void> {
-    const wait = {
-      what: "a write acknowledged by a new leader",
-      withinMs: 2 * settleWithinMs,
-      signal: this.#signal,
-    };
-    await until(wait, () => {
-      const isDone = this.ledger.lastTerm > term && this.recorder.loggedTerm > term;
-      return isDone ? true : undefined;
-    });
+    const isDone = () => this.ledger.lastTerm > term && this.recorder.loggedTerm > term;
+    await this.#until("a write acknowledged by a new leader", isDone);
+  }
+
+  /** Resolves with the first result of `probe` that is neither false nor undefined. */
+  #until<Value>(what: string, probe: () => Promise<Value> | Value | undefined): Promise<Value> {
+    const wait = { what, withinMs: 2 * settleWithinMs, signal: this.#signal };
+    return until<Value>(wait, async () => (await probe()) || undefined);
   }
 
   #applyNetwork(): Promise<void> {

@@ -43,10 +43,10 @@ export async function runUnattended(session: Session, demo: DemoOptions): Promis
 }
 
 async function cutOffAndHeal(session: Session): Promise<void> {
-  const oldLeaderId = await session.cutOffLeader();
+  const behindId = await session.cutOffLeader();
   await delay(downMs);
   await session.heal();
-  await session.catchUp(oldLeaderId);
+  await session.catchUp(behindId);
 }
 
 async function killAndRestart(session: Session): Promise<void> {

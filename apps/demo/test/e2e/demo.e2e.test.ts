@@ -1,7 +1,9 @@
 // Runs the demo as users do. Checks its exit codes and its last line, and that no process is left.
 import { spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { getProgram } from "@quorate/testkit/programs";
+import { skipWithoutS3Server } from "@quorate/testkit/s3-server";
+import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { until } from "../../src/wait.ts";
 
 const program = fileURLToPath(new URL("../../src/main.ts", import.meta.url));
@@ -174,6 +176,15 @@ describe("the demo", () => {
     expect(said.stderr).toMatch(/The program \/nowhere cannot be started: .+ Install nats-server/);
   });
 
+  test.each([
+    ["is missing", "/nowhere"],
+    ["cannot serve S3", "false"],
+  ])("explains how to install rclone if it %s", async (_, RCLONE) => {
+    const { said, ended } = startDemoIn({ ...process.env, RCLONE }, "--nodes", "2");
+    expect(await ended).toBe(1);
+    expect(said.stderr).toMatch(/Two nodes need rclone .+ Install rclone/);
+  });
+
   test("ends its nodes when it is interrupted", async () => {
     const { child, said, ended, untilSaid } = startDemo("--once", "--seconds", "60");
     await untilSaid(/acknowledged/);
@@ -215,5 +226,34 @@ describe("the demo", () => {
     expect(await ended).toBe(2);
     expect(said.stdout).toBe("");
     expect(said.stderr).toMatch(/^demo: /);
+  });
+});
+
+describe("the demo of a pair", () => {
+  beforeEach(skipWithoutS3Server);
+
+  async function startPair(...args: readonly string[]) {
+    const { path } = await getProgram("rclone");
+    const usersOwn = { AWS_PROFILE: "production", RCLONE_LOG_LEVEL: "ERROR" };
+    return startDemoIn({ ...process.env, ...usersOwn, RCLONE: path }, "--nodes", "2", ...args);
+  }
+
+  test("proves that one node continues after a cut and after a kill, and loses no write", async () => {
+    const { said, ended } = await startPair("--seconds", "1", "--partitions", "1");
+    expect({ code: await ended, said }).toMatchObject({ code: 0 });
+    expect(JSON.parse(said.stdout)).toMatchObject({ ok: true, nodes: 2, lost: 0, duplicated: 0 });
+    expect(said.stderr).toMatch(/is whole[^]*cut off[^]*on one disk[^]*healed/);
+    expect(said.stderr).toMatch(/healed[^]*is whole[^]*killed[^]*LEADER[^]*restarted/);
+    expect(await Promise.all(urlsIn(said.stderr).map(responds))).toEqual([false, false, false]);
+  });
+
+  test.each(["SIGINT", "SIGKILL"] as const)("ends rclone at %s", async (signal) => {
+    const { child, said, ended, untilSaid } = await startPair();
+    await untilSaid(/rclone at .+\n/);
+    const [rclone = ""] = urlsIn(said.stderr);
+    expect(await responds(rclone)).toBe(true);
+    child.kill(signal);
+    await ended;
+    await expect.poll(() => responds(rclone), { timeout: 60_000 }).toBe(false);
   });
 });

@@ -41,6 +41,8 @@ QUORATE_CURSOR_EXPIRED: >-
 QUORATE_DATA_LOCKED: The directory /var/lib/quorate is in use by process 4711.
 QUORATE_DECODE_FAILED: The input was not written by the plain codec.
 QUORATE_DEMO_NODE_ENDED: n2 ended (SIGKILL) before it was ready.
+QUORATE_DEMO_NO_WITNESS: >-
+  Two nodes need rclone to serve their witness, but it did not start: spawn rclone ENOENT.
 QUORATE_DEMO_TIMEOUT: Timed out after 20000 ms while waiting for a leader of a later term than 1.
 QUORATE_DUPLICATE_ID: two processes run with the node id n2
 QUORATE_FORBIDDEN: Pages of this origin are rejected.
