@@ -11,11 +11,11 @@ import {
 import { step } from "../../src/deploy-files/steps.ts";
 import { Writer } from "../../src/deploy-files/writer.ts";
 
+const guide = "docs/deploy/compose.md";
 const inTurn = (nodes: string[]) => nodes.flatMap((node) => [`${node} stop`, `${node} healthy`]);
 const allArchived = /index \d+ +lag 0 ms/;
 
 test("the service loses no write in a rolling restart, with lost volumes, or in a restore", async () => {
-  const guide = "docs/deploy/compose.md";
   const nodes = ["n1", "n2", "n3"];
   const deploy = await copyProject("service");
   const image = await buildImage(deploy, "service");
@@ -47,6 +47,41 @@ test("the service loses no write in a rolling restart, with lost volumes, or in 
   expect(await writer.lost()).toEqual([]);
 
   await expect.poll(() => shell.run("docker compose run --rm cli status")).toMatch(allArchived);
+  await shell.run(step(guide, "n1 restore"));
+  await writer.progress();
+  expect(await writer.lost()).toEqual([]);
+});
+
+test("a pair continues without either node, and loses no write with lost volumes or in a restore", async () => {
+  const nodes = ["n1", "n2"];
+  const deploy = await copyProject("service");
+  const image = await buildImage(deploy, "service");
+  const bucket = await startBucket(deploy);
+  allowFirstStart(deploy, "compose/config/cluster.json");
+  await deploy.run(step(guide, "tls init"));
+  const shell = isolateCompose(deploy.in("compose"));
+  shell.write("archive.env", bucket.envFile);
+  await shell.run(step(guide, "pair.yaml"));
+  expect(await shell.run("docker compose ps --services | sort")).toBe("backup\nn1\nn2\n");
+  const writer = new Writer(shell, {
+    kind: "service",
+    node: nodeBeside(image),
+    urls: nodes.map((node) => `https://${node}:8101`),
+    token: shell.read("operator.token"),
+    ca: shell.read("tls/ca.pem"),
+  });
+  const status = () => shell.run("docker compose run --rm cli status");
+  await writer.progress();
+
+  for (const node of nodes) {
+    await expect.poll(status).toContain("tolerates 1 more failure");
+    await shell.run(`docker rm --force $(docker compose ps --quiet ${node}); rm -r data/${node}`);
+    await writer.progress();
+    await shell.run(`docker compose up --wait ${node}`);
+  }
+  expect(await writer.lost()).toEqual([]);
+
+  await expect.poll(status).toMatch(allArchived);
   await shell.run(step(guide, "n1 restore"));
   await writer.progress();
   expect(await writer.lost()).toEqual([]);
