@@ -7,6 +7,8 @@ import type { NodeReport } from "./node-reports.ts";
 
 const ADVISING_NEW_CLUSTER = new Set([
   "QUORATE_NO_LEADER/disksReplaced",
+  "QUORATE_NO_LEADER/partnerRanAlone",
+  "QUORATE_NO_LEADER/witnessUnusable",
   "QUORATE_NOT_BOOTSTRAPPED/onlyInArchive",
 ]);
 /** Only a running process causes these errors, at its HTTP port or at its peer port. */
