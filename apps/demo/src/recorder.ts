@@ -10,6 +10,7 @@ import {
   type Link,
   type Member,
   memberFromStatus,
+  pairTroubleOf,
   type Picture,
 } from "@quorate/dashboard/internal";
 import type { Ledger } from "./ledger.ts";
@@ -46,6 +47,7 @@ export class Recorder {
   #incidents: readonly Incident[] = [];
   #members: readonly Member[] = [];
   #pairConditions: NodeStatus["conditions"] = [];
+  #pairTrouble: Picture["pairTrouble"];
   #wasWhole = false;
 
   constructor(ledger: Ledger, log: EventLog) {
@@ -83,6 +85,8 @@ export class Recorder {
   /** Records the state of a pair according to the latest sample, and logs its changes. */
   samplePair(): void {
     const reports = [...this.statuses.values()];
+    const reporter = leaderOf(this.statuses) ?? reports[0];
+    this.#pairTrouble = reporter && pairTroubleOf(reporter);
     const previous = this.#pairConditions;
     this.#pairConditions = reports.flatMap(({ conditions }) => conditions.filter(isAboutWitness));
     for (const { code, reason, detail } of this.#pairConditions) {
@@ -112,6 +116,7 @@ export class Recorder {
       members: this.#members,
       links,
       conditions: this.#pairConditions,
+      pairTrouble: this.#pairTrouble,
       elections,
       lanes,
       bars,

@@ -90,10 +90,12 @@ function columns(...cells: readonly (string | number)[]): string {
   return `  ${id.padEnd(5)} ${role.padEnd(12)} ${numbers}   ${address}`;
 }
 
-/** Breaks a long event after a semicolon, and indents the rest past the timestamp. */
+/** Breaks a long event after a clause, and indents the rest past the timestamp. */
 function wrap(line: string, width: number): readonly string[] {
-  const end = line.length < width ? 0 : line.lastIndexOf("; ", width - 2) + 1;
-  return end === 0
+  if (line.length < width) return [line];
+  const ends = ["; ", ". ", ": "].map((mark) => line.lastIndexOf(mark, width - 2) + 1);
+  const end = ends.find((each) => each > 0);
+  return end === undefined
     ? [line]
     : [line.slice(0, end), ...wrap(" ".repeat(18) + line.slice(end), width)];
 }

@@ -42,6 +42,15 @@ test("breaks the explanation of an election on a narrow terminal", () => {
   ]);
 });
 
+test.each([
+  ["n2 runs alone:", "an acknowledged write is on one disk"],
+  ["n1 has no leader.", "It waits for n2, which ran alone"],
+])("breaks a long event after %j", (first, second) => {
+  const time = "12:34:56.789  ";
+  const lines = linesOf({ ...picture, events: [`${time}${first} ${second}`] }, 60);
+  expect(lines.slice(-8, -6).map((line) => line.trim())).toEqual([time + first, second]);
+});
+
 test("has the same height with few and with many events, and shows the latest", () => {
   const many = { ...picture, events: Array.from({ length: 50 }, (_, each) => `event ${each}`) };
   expect(linesOf(many)).toHaveLength(linesOf(picture).length);

@@ -5,4 +5,5 @@ export { demoPageResponse } from "./document.ts";
 export { describeElection } from "./explain.ts";
 export { History } from "./history.ts";
 export { memberFromStatus } from "./node-picture.ts";
+export { pairTroubleOf } from "./pair.ts";
 export type { Action, Election, Incident, Link, Member, Picture } from "./picture.ts";
