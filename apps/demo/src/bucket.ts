@@ -88,6 +88,6 @@ function endpointOf(rclone: ChildProcessWithoutNullStreams): Promise<string> {
   return promise;
 }
 
-function noWitness(message: string, hint: string): QuorateError<string> {
+function noWitness(message: string, hint: string): QuorateError {
   return new QuorateError<string>({ code: "QUORATE_DEMO_NO_WITNESS", message, hint });
 }

@@ -249,7 +249,7 @@ describe("the demo of a pair", () => {
 
   test.each(["SIGINT", "SIGKILL"] as const)("ends rclone at %s", async (signal) => {
     const { child, said, ended, untilSaid } = await startPair();
-    await untilSaid(/rclone at .+\n/);
+    await untilSaid(THREE_URLS);
     const [rclone = ""] = urlsIn(said.stderr);
     expect(await responds(rclone)).toBe(true);
     child.kill(signal);
