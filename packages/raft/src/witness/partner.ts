@@ -12,6 +12,8 @@ import { type Objects, REQUEST_LIMIT_MS } from "./objects.ts";
 const CALL_TYPE = 0x86;
 /** Longer than the partner's own limit, so that the leader learns of an archive that hangs. */
 const CALL_LIMIT_MS = REQUEST_LIMIT_MS + 1000;
+/** A probe needs many calls. If each lost message restarted it, a lossy link would rarely pass. */
+const MAX_ATTEMPTS = 3;
 
 type Request = { readonly action: keyof Objects | "probePassed"; readonly path: string };
 type Response = { readonly names: readonly string[]; readonly failure?: string };
@@ -35,10 +37,10 @@ export class PartnerError extends Error {
 /** Every method rejects with a `PartnerError`. */
 export class Partner implements Objects {
   readonly id: NodeId;
-  readonly #peerCalls: PeerCalls;
+  readonly #peerCalls: Pick<PeerCalls, "call">;
   readonly #signal: AbortSignal;
 
-  constructor(id: NodeId, peerCalls: PeerCalls, signal: AbortSignal) {
+  constructor(id: NodeId, peerCalls: Pick<PeerCalls, "call">, signal: AbortSignal) {
     this.id = id;
     this.#peerCalls = peerCalls;
     this.#signal = signal;
@@ -61,16 +63,21 @@ export class Partner implements Objects {
   }
 
   async #call(request: Request): Promise<readonly string[]> {
-    if (this.#signal.aborted) throw new PartnerError("silent");
-    const call = Uint8Array.of(CALL_TYPE, ...encodeJson(request));
-    const options = { timeoutMs: CALL_LIMIT_MS, signal: this.#signal };
-    const bytes = await this.#peerCalls.call(this.id, call, options).catch(() => undefined);
-    if (bytes === undefined) throw new PartnerError("silent");
+    const bytes = await this.#send(Uint8Array.of(CALL_TYPE, ...encodeJson(request)));
     // `decodeJson` has checked the value against the schema.
     const response = decodeJson(bytes, responseSchema) as Response | undefined;
     if (response === undefined) throw new PartnerError("optionMissing");
     if (response.failure !== undefined) throw new PartnerError("unreachable", response.failure);
     return response.names;
+  }
+
+  async #send(call: Uint8Array): Promise<Uint8Array> {
+    const options = { timeoutMs: CALL_LIMIT_MS, signal: this.#signal };
+    for (let attempt = 0; attempt < MAX_ATTEMPTS && !this.#signal.aborted; attempt += 1) {
+      const bytes = await this.#peerCalls.call(this.id, call, options).catch(() => undefined);
+      if (bytes !== undefined) return bytes;
+    }
+    throw new PartnerError("silent");
   }
 }
 
