@@ -19,10 +19,7 @@ const REMEDY = "check that the directory exists, is mounted and writable, and ha
 
 /** Returns an archive in a directory that exists. */
 export function flatArchive(directory: string): Archive {
-  const pathOf = (key: string): string => {
-    checkArgument(archiveKey, "key", key);
-    return join(directory, key.replaceAll("/", "+"));
-  };
+  const pathOf = (key: string): string => join(directory, fileNameOf(key));
   const failedTo = (action: ArchiveFailure["action"], key: string) => (cause: unknown) => {
     const reason = reasonOf(action, cause);
     const hint = reason === "denied" ? REMEDY : undefined;
@@ -30,6 +27,8 @@ export function flatArchive(directory: string): Archive {
   };
   const archive: Archive = {
     name: directory,
+    // Remove this if every machine lists an object as soon as another machine has stored it.
+    whyNoWitness: "a directory that two machines share may cache its listings",
     async put(key, chunks, { signal }) {
       const path = pathOf(key);
       // Each step translates its own errors, so that an error of `chunks` stays as it is.
@@ -87,6 +86,11 @@ export function flatArchive(directory: string): Archive {
   // A node that runs in a worker thread repeats this call there.
   const origin = { meta: import.meta, file: "index", export: "flatArchive", options: directory };
   return portable(archive, origin);
+}
+
+function fileNameOf(key: string): string {
+  checkArgument(archiveKey, "key", key);
+  return key.replaceAll("/", "+");
 }
 
 /** An object may be deleted while its directory is listed. */
