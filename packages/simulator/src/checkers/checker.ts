@@ -41,6 +41,8 @@ export type ObservedNode = {
   readonly incarnation: string | undefined;
   /** The settings of the latest process; undefined before the first start. */
   readonly settings: NodeSettings | undefined;
+  /** True if the bucket has shown that the current process has won the configuration's ticket. */
+  hasWon(configuration: Configuration): boolean;
 };
 
 /** A committed entry, and the lowest term in which a node reported it as committed. */

@@ -26,14 +26,24 @@ export function isMember(configuration: Configuration, id: NodeId): boolean {
 /**
  * Returns true if the servers that `agree` are a majority of the voters. A joint configuration
  * needs a majority of the old voters and a majority of the new voters. Thesis 4.3.
+ *
+ * The `winner` of the configuration's ticket is a quorum alone.
  */
 export function isQuorum(
-  { voters, outgoing }: Configuration,
+  configuration: Configuration,
   agree: (voter: NodeId) => boolean,
+  winner?: NodeId,
 ): boolean {
+  if (winner !== undefined && mayUseTicket(configuration, winner)) return agree(winner);
+  const { voters, outgoing } = configuration;
   const isMajority = (side: readonly NodeId[]): boolean =>
     side.filter(agree).length * 2 > side.length;
   return isMajority(voters) && (outgoing === undefined || isMajority(outgoing));
+}
+
+/** In a joint configuration, only a voter of both halves may use the ticket. */
+export function mayUseTicket({ ticket, voters, outgoing = voters }: Configuration, id: NodeId): boolean {
+  return ticket !== undefined && voters.includes(id) && outgoing.includes(id);
 }
 
 /** Returns the incarnation that a configuration records for a server. */
@@ -57,11 +67,18 @@ export function quorumsOverlap(before: Configuration, after: Configuration): boo
   const voters = [
     ...new Set([...a.voters, ...(a.outgoing ?? []), ...b.voters, ...(b.outgoing ?? [])]),
   ];
+  // Any voter may win a ticket, but one ticket has one winner.
+  const winners = voters.flatMap((ofA) =>
+    (a.ticket === b.ticket ? [ofA] : voters).map((ofB) => ({ ofA, ofB })),
+  );
   // Try every way to split the voters into two groups. Look for two groups that are both quorums.
   for (let split = 0; split < 2 ** voters.length; split++) {
     const isLeft = (voter: NodeId): boolean =>
       Math.floor(split / 2 ** voters.indexOf(voter)) % 2 === 1;
-    if (isQuorum(a, isLeft) && isQuorum(b, (voter) => !isLeft(voter))) return false;
+    const isRight = (voter: NodeId): boolean => !isLeft(voter);
+    for (const { ofA, ofB } of winners) {
+      if (isQuorum(a, isLeft, ofA) && isQuorum(b, isRight, ofB)) return false;
+    }
   }
   return true;
 }
@@ -75,15 +92,15 @@ function withStores(configuration: Configuration, other: Configuration): Configu
     const own = incarnationIn(configuration, id);
     return own === undefined || isCurrent(other, id, own) ? id : `${id} of ${own}`;
   };
-  const { voters, learners, outgoing } = configuration;
+  const { voters, outgoing } = configuration;
   return {
+    ...configuration,
     voters: voters.map(named),
-    learners,
     ...(outgoing !== undefined && { outgoing: outgoing.map(named) }),
   };
 }
 
-/** Returns true if two configurations have the same servers, roles and incarnations. */
+/** Returns true if two configurations have the same servers, roles, ticket and incarnations. */
 export function isSameConfiguration(a: Configuration, b: Configuration): boolean {
   const stores = ({ records = [] }: Configuration) =>
     list(records.map(({ id, incarnation }) => `${id} ${incarnation ?? ""}`));
@@ -92,11 +109,13 @@ export function isSameConfiguration(a: Configuration, b: Configuration): boolean
 
 /**
  * Formats a configuration as `n1 n2 n3`, followed by `+ n4` for learners and by `(leaving n1 n5)`
- * for the old voters of a joint configuration.
+ * for the old voters of a joint configuration. A ticket comes last.
  */
-export function describeConfiguration({ voters, learners, outgoing }: Configuration): string {
+export function describeConfiguration(configuration: Configuration): string {
+const { voters, learners, outgoing, ticket } = configuration;
   const joint = outgoing === undefined ? "" : ` (leaving ${list(outgoing)})`;
-  return `${list(voters)}${learners.length === 0 ? "" : ` + ${list(learners)}`}${joint}`;
+  const witness = ticket === undefined ? "" : ` with ticket ${ticket}`;
+  return `${list(voters)}${learners.length === 0 ? "" : ` + ${list(learners)}`}${joint}${witness}`;
 }
 
 function list(names: readonly string[]): string {

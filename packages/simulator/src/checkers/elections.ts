@@ -50,6 +50,7 @@ export const electionCheckers: Checkers = {
 
   // A leader has received the votes of a majority in its term. Votes of other terms, of learners or
   // of other incarnations do not count, and each voter counts once. Thesis 3.4.
+  // The winner of a ticket needs only its own vote.
   "elected by a majority": ({ report }) => {
     /** The granted votes, by candidate and term. */
     const votesFor = new Map<
@@ -65,15 +66,17 @@ export const electionCheckers: Checkers = {
         if (message.type !== "voteResponse" || !message.granted) return;
         getOrInsert(votesFor, `${message.to} ${message.term}`, []).push({ id, incarnation });
       },
-      onTurn: ({ id, incarnation, configuration, configurationBefore }, { role, term }) => {
+      onTurn: (node, { role, term }) => {
+const { id, incarnation, configuration, configurationBefore } = node;
         if (role !== "leader" || electedIn.get(id) === term) return;
         electedIn.set(id, term);
         const others = votesFor.get(`${id} ${term}`)?.filter((vote) => vote.id !== id) ?? [];
         const votes = [...others, { id, incarnation }];
-        const isElectedBy = (among: Configuration): boolean =>
-          isQuorum(among, (voter) =>
-            votes.some((vote) => vote.id === voter && isCurrent(among, voter, vote.incarnation)),
-          );
+        const isElectedBy = (among: Configuration): boolean => {
+          const hasVoted = (voter: NodeId): boolean =>
+            votes.some((vote) => vote.id === voter && isCurrent(among, voter, vote.incarnation));
+          return isQuorum(among, hasVoted, node.hasWon(among) ? id : undefined);
+        };
         if (isElectedBy(configuration) || isElectedBy(configurationBefore)) return;
         const voters = [...new Set(votes.map((vote) => vote.id))].join(", ");
         report(

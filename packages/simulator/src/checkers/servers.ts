@@ -8,6 +8,7 @@ import {
   configurationOf,
   describeConfiguration,
   isSameConfiguration,
+  mayUseTicket,
   quorumsOverlap,
 } from "./configurations.ts";
 
@@ -50,10 +51,14 @@ export const serverCheckers: Checkers = {
       },
       onCommit: (_node, { term }) => committedTerms.add(term),
       // Check at the end of the turn, because one turn may commit a change and start the next.
-      onTurn: ({ id }, { role, term }) => {
+      onTurn: (node, { role, term }) => {
+const { id } = node;
         for (const { entry, before, beforeIndex } of begun.get(id) ?? []) {
           if (role !== "leader" || entry.term !== term) continue;
           const after = configurationOf(entry);
+          // The winner of a ticket is a quorum alone already, so this changes no quorum.
+          const isAlone = after.voters.join() === id && after.outgoing === undefined;
+          if (isAlone && node.hasWon(before) && mayUseTicket(before, id)) continue;
           const [from, to] = [before, after].map(describeConfiguration);
           // The first entry only records the incarnations of the initial voters.
           if (entry.index === 1 && from === to) continue;

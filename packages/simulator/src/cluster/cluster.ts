@@ -11,7 +11,9 @@ import {
   countSettings,
 } from "../checkers/coverage.ts";
 import { Inspector, type Report } from "../checkers/inspector.ts";
+import { Tickets } from "../checkers/tickets.ts";
 import type { Settings } from "../options/options.ts";
+import { Bucket } from "../ports/bucket.ts";
 import { Network } from "../ports/network.ts";
 import type { SeededRandom } from "../world/random.ts";
 import { World } from "../world/world.ts";
@@ -33,6 +35,9 @@ export class Cluster implements MachineContext {
   readonly stateMachine: Code["stateMachine"];
   readonly world: World = new World();
   readonly network: Network;
+  /** Undefined without a witness. */
+  readonly bucket: Bucket | undefined;
+  readonly tickets: Tickets;
   readonly forwarding: Forwarding = new Forwarding(this.world.reached);
   readonly rollout: Rollout;
   /** The initial configuration. */
@@ -54,6 +59,8 @@ export class Cluster implements MachineContext {
     this.settings = settings;
     this.stateMachine = code.stateMachine;
     this.network = new Network(world, random.fork(), 10 * maxMs);
+    this.tickets = new Tickets(world.reached, this.report);
+    this.bucket = settings.witness ? new Bucket(world, random.fork(), this.tickets) : undefined;
     this.rollout = new Rollout(code.builds, world.reached);
     this.initialVoters = { voters: ids.slice(0, settings.startsAlone ? 1 : nodes), learners: [] };
     this.machines = ids.map((id) => new Machine(id, this, random));

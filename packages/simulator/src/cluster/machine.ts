@@ -15,8 +15,10 @@ import type { SimulatedNode } from "../builds/build.ts";
 import type { Rollout } from "../builds/rollout.ts";
 import type { ObservedNode } from "../checkers/checker.ts";
 import type { Inspector, Report } from "../checkers/inspector.ts";
+import { folderOf, type Tickets } from "../checkers/tickets.ts";
 import { type NodeSettings, settingsOfNextStart } from "../options/node-settings.ts";
 import type { Settings } from "../options/options.ts";
+import type { Bucket } from "../ports/bucket.ts";
 import { ProcessClock } from "../ports/clock.ts";
 import { Disk } from "../ports/disk.ts";
 import type { DiskOperation, LogImage } from "../ports/log-image.ts";
@@ -50,6 +52,8 @@ export type MachineContext = {
   readonly stateMachine: () => StateMachine<unknown, unknown, unknown>;
   readonly world: World;
   readonly network: Network;
+  readonly bucket: Bucket | undefined;
+  readonly tickets: Tickets;
   readonly forwarding: Forwarding;
   readonly rollout: Rollout;
   readonly initialVoters: Configuration;
@@ -178,6 +182,11 @@ export class Machine implements ObservedNode {
     const state = node?.currentStatus().state;
     const hasEnded = state === "failed" || state === "closed";
     return hasStartFailed || this.disk.failure !== undefined || hasEnded;
+  }
+
+  hasWon({ ticket }: Configuration): boolean {
+    if (ticket === undefined || this.#boot === undefined) return false;
+    return this.#cluster.tickets.isWinner(this.#boot.process, folderOf(this.clusterId, ticket));
   }
 
   /**
@@ -362,7 +371,7 @@ export class Machine implements ObservedNode {
   /** Returns the ports of a process. They report each effect to the inspector before it happens. */
   #nodeOptions(boot: Boot): RaftNodeOptions<unknown, unknown, unknown> {
     const { clusterName, process, clock, stateMachine } = boot;
-    const { network, lists, rollout, settings, inspector } = this.#cluster;
+    const { network, bucket, lists, rollout, settings, inspector } = this.#cluster;
     const { snapshots, maxMessageBytes } = settings;
     const onSubmit = (operation: DiskOperation): void => {
       if (operation.kind === "write") inspector.notify("onWrite", this, operation.write);
@@ -402,6 +411,7 @@ export class Machine implements ObservedNode {
       ...(snapshots !== false && {
         snapshots: { ...tuning, store: simulatedSnapshots(handle) },
       }),
+      ...(bucket && { archive: bucket.archiveOf({ id: this.id, process }), witness: true }),
       random: this.#random.next,
       ...this.#cluster.forwarding.narrow(this.settings, this.#random),
       onEvent: (event) => this.#onEvent(boot, event),

@@ -161,6 +161,12 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
     node: id,
     from: random.pick(["log", "snapshot"]),
   })),
+  bucketOutage: (cluster, random) => {
+    const machines = random.chance(0.5) ? cluster.machines : [victim(cluster, random)];
+    const nodes = machines.map(({ id }) => id);
+    return { fault: "bucketOutage", nodes, forMs: random.heavyTail(1_000, 8_000) };
+  },
+  bucketEmptied: () => ({ fault: "bucketEmptied" }),
 };
 
 /** Chooses the target of a fault: a leader in half of the cases, and otherwise any machine. */

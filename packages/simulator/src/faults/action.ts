@@ -112,6 +112,8 @@ export type Action =
     }>
   /** The node's data begins a new cluster of the same name, while the old nodes still run. */
   | { readonly fault: "recover"; readonly node: string; readonly from: "log" | "snapshot" }
+  | { readonly fault: "bucketOutage"; readonly nodes: readonly string[]; readonly forMs: number }
+  | { readonly fault: "bucketEmptied" }
   /** Restarts the process with the name of another cluster. The start must fail. */
   | { readonly fault: "wrongCluster"; readonly node: string };
 

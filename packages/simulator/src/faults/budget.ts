@@ -6,6 +6,7 @@ import { incarnationIn, isQuorum } from "../checkers/configurations.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 import type { LogImage } from "../ports/log-image.ts";
+import { wholePair } from "./pairs.ts";
 
 /** For this long after a wipe, messages of the lost store may still count as a vote, in ms. */
 const RECENT_MS = 5_000;
@@ -29,6 +30,7 @@ export function isIntact(cluster: Cluster, id: NodeId, configuration: Configurat
 export function mayLose(cluster: Cluster, ...ids: readonly NodeId[]): boolean {
   const { machines, lives, initialVoters } = cluster;
   if (lives.current?.isLost === true) return false;
+  if (leavesWinner(cluster, ids)) return true;
   const unsettled = machines.filter(
     (each) => ids.includes(each.id) || isGone(each) || isRecent(cluster, each),
   );
@@ -39,6 +41,15 @@ export function mayLose(cluster: Cluster, ...ids: readonly NodeId[]): boolean {
     const voters = [...new Set([...configuration.voters, ...unsettled.map((each) => each.id)])];
     return isQuorum(configuration, isThere) && isQuorum({ voters, learners: [] }, isThere);
   });
+}
+
+/** True if one voter of a pair remains. A second fault before its win can lose the cluster. */
+function leavesWinner(cluster: Cluster, lost: readonly NodeId[]): boolean {
+  const { current } = cluster.lives;
+  if (current === undefined || !cluster.settings.mayLoseCluster) return false;
+  const pair = wholePair(cluster);
+  const areIntact = pair.every((id) => isIntact(cluster, id, current.configuration));
+  return areIntact && pair.filter((id) => lost.includes(id)).length === 1;
 }
 
 /**

@@ -10,7 +10,7 @@ export type CounterName = FaultKind | keyof ReachedCounters;
 
 /** One class of faults. */
 export type FaultClass = {
-  readonly area: "network" | "process" | "disk" | "membership" | "client" | "operator";
+  readonly area: "network" | "process" | "disk" | "bucket" | "membership" | "client" | "operator";
   readonly name: string;
   /** The counters that are all above 0 if the class was injected in all its forms. */
   readonly shownBy: readonly CounterName[];
@@ -75,6 +75,13 @@ export const faultClasses: readonly FaultClass[] = [
       "chunksDuplicated",
       "chunksMixed",
     ],
+  }),
+  ...classesOf("bucket", {
+    "calls are slow, or fail and still take effect": ["bucketDelay", "bucketLostResponse", "bucketLateEffect"],
+    "the bucket is unreachable, or emptied": ["bucketOutage", "bucketEmptied"],
+    "listings come from a cache": ["bucketCache"],
+    "one voter of a pair claims the ticket, or both do": ["ticketsWon", "ticketsTied"],
+    "one voter of a pair stays down, and the other must serve": ["pairOutages"],
   }),
   ...classesOf("membership", {
     "a leader dies, or is overtaken, in the middle of a change": [

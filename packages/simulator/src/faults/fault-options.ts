@@ -101,6 +101,18 @@ const kinds = {
   slowApply: { usual: 0.2, max: 1 },
   /** Probability that a state machine pauses for up to 3 s while it installs a snapshot. */
   slowInstall: { usual: 0.4, max: 1 },
+  /** Probability that a request to the bucket, or its response, takes up to 8 s. */
+  bucketDelay: { usual: 0.02, max: 1 },
+  /** Probability that a call to the bucket takes effect, and then fails. */
+  bucketLostResponse: { usual: 0.02, max: 1 },
+  /** Probability that a call to the bucket fails, and takes effect up to 8 s later. */
+  bucketLateEffect: { usual: 0.02, max: 1 },
+  /** Times a minute: one node or all nodes cannot reach the bucket. */
+  bucketOutage: { usual: 6, max: 600 },
+  /** Times a minute: the bucket loses all objects. */
+  bucketEmptied: { usual: 2, max: 600 },
+  /** Probability that each node has its own cache of listings, for the whole run. */
+  bucketCache: { usual: 0.1, max: 1 },
 };
 
 /** The name of a fault. */
@@ -129,10 +141,12 @@ export const allFaults: FaultOptions = strengths((kind) => kinds[kind].usual);
 export type FaultChoice = "swarm" | "all" | "none" | Partial<FaultOptions>;
 
 /** Returns the strengths of all faults. Throws `QUORATE_OPTIONS_INVALID` on invalid values. */
-export function expandFaults(choice: FaultChoice, random: SeededRandom): FaultOptions {
+export function expandFaults(choice: FaultChoice, random: SeededRandom, hasBucket = false): FaultOptions {
+  const possible = (choose: (kind: FaultKind) => number) =>
+    strengths((kind) => (hasBucket || !kind.startsWith("bucket") ? choose(kind) : 0));
   if (choice === "none") return noFaults;
-  if (choice === "all") return allFaults;
-  if (choice === "swarm") return drawSwarm(random);
+  if (choice === "all") return possible((kind) => allFaults[kind]);
+  if (choice === "swarm") return possible(drawSwarm(random));
   if (
     typeof choice !== "object" ||
     Object.keys(choice).some((kind) => !Object.hasOwn(kinds, kind))
@@ -145,23 +159,23 @@ export function expandFaults(choice: FaultChoice, random: SeededRandom): FaultOp
   for (const kind of faultKinds) {
     checkOption(`faults.${kind}`, choice[kind] ?? 0, [0, kinds[kind].max]);
   }
-  return { ...noFaults, ...choice };
+  return possible((kind) => choice[kind] ?? 0);
 }
 
 /**
  * Chooses a random subset of the kinds, with random strengths. This is swarm testing: faults can
  * hide each other's effects, so many different subsets find more defects than all faults at once.
  */
-function drawSwarm(random: SeededRandom): FaultOptions {
+function drawSwarm(random: SeededRandom): (kind: FaultKind) => number {
   // Some situations need several faults within one election.
   const storm = random.chance(0.3) ? random.between(2, 8) : 1;
-  return strengths((kind) => {
+  return (kind) => {
     const isOn = random.chance(0.45);
     const strength = random.between(0.3, 2.5) * (isRate(kind) ? storm : 1);
     if (!isOn) return 0;
     const bounded = Math.min(kinds[kind].max, allFaults[kind] * strength);
     return Math.round(bounded * 1000) / 1000;
-  });
+  };
 }
 
 /** Returns true if the strength is in times a minute. Only these faults appear in scripts. */

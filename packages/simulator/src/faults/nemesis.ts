@@ -59,6 +59,7 @@ export class Nemesis {
     this.#cluster.world.faults = noFaults;
     this.#cluster.nextLeaderEffects = undefined;
     this.#cluster.network.heal();
+    this.#cluster.bucket?.heal();
     for (const machine of this.#cluster.machines) {
       machine.inspect();
       machine.heal();
@@ -103,7 +104,7 @@ export class Nemesis {
 
   /** Returns false if the fault has no effect now. */
   #perform(action: Action): boolean {
-    const { network } = this.#cluster;
+    const { network, bucket } = this.#cluster;
     switch (action.fault) {
       case "partition":
       case "isolate":
@@ -124,6 +125,12 @@ export class Nemesis {
       case "crashAll":
         this.#crashAll(action.downMs);
         return true;
+      case "bucketOutage":
+        if (bucket !== undefined) this.#later(action.forMs, bucket.cut(action.nodes));
+        return bucket !== undefined;
+      case "bucketEmptied":
+        bucket?.empty();
+        return bucket !== undefined;
       default: {
         if (action.fault === "crashMidTurn" && action.node === "next leader") {
           this.#cluster.nextLeaderEffects = action.effects;

@@ -10,6 +10,7 @@ import type { SeededRandom } from "../world/random.ts";
 import type { ActionOf } from "./action.ts";
 import { decidesAlone, isIntact, mayForget, mayLose, mayPutBack } from "./budget.ts";
 import { storeOfNamesake } from "./namesake.ts";
+import { hasSpoiledTicket } from "./pairs.ts";
 import { recoverStore } from "./recover.ts";
 
 /** Schedules work that is dropped when the faults end. */
@@ -127,7 +128,8 @@ export class Operator {
    */
   applyRemedies(): void {
     const { lives, machines } = this.#cluster;
-    if (lives.current?.isLost === true || this.#isLostBeforeFirstCommit()) this.#bootstrapAgain();
+    const isLost = lives.current?.isLost === true || this.#isLostBeforeFirstCommit();
+if (isLost || this.#isPairLost()) this.#bootstrapAgain();
     for (const machine of machines) {
       if (machine.isRetired) continue;
       const isForeign = lives.isForeign(machine);
@@ -165,6 +167,19 @@ export class Operator {
     );
   }
 
+  /** True if a pair has lost a disk, and also its ticket before the other voter could use it. */
+  #isPairLost(): boolean {
+    const cluster = this.#cluster;
+    const { current } = cluster.lives;
+    if (current?.configuration.ticket === undefined) return false;
+    const { configuration } = current;
+    const [survivor, other] = cluster.machines.filter(
+      ({ id }) => configuration.voters.includes(id) && isIntact(cluster, id, configuration),
+    );
+    const isAlone = other === undefined && configuration.outgoing === undefined;
+    return survivor !== undefined && isAlone && hasSpoiledTicket(cluster, survivor);
+  }
+
   #startRestored(machine: Machine, store: LogImage): void {
     const { lives, inspector, machines, world } = this.#cluster;
     const { current } = lives;
@@ -189,6 +204,8 @@ export class Operator {
   #bootstrapAgain(): void {
     const { machines, initialVoters, world } = this.#cluster;
     this.#abandonAll();
+    // Empty nodes do not bootstrap beside the archive of an earlier cluster.
+    this.#cluster.bucket?.replace();
     this.#toAdd = firstVotersOf(this.#cluster);
     for (const machine of machines) {
       machine.replaceDisk();

@@ -5,13 +5,15 @@ import { isCurrent, isMember, isQuorum } from "../checkers/configurations.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 import { SeededRandom } from "../world/random.ts";
+import { isPairRecovering, wholePair } from "./pairs.ts";
 
 /**
  * True if every member counts for a majority, and follows the leader in a committed configuration.
  * Until then, a member that is recovering already uses up the failures that the cluster tolerates.
  */
-export function isReadyForOutage({ leader, machines }: Cluster): boolean {
-  if (leader?.status === undefined) return false;
+export function isReadyForOutage(cluster: Cluster): boolean {
+  const { leader, machines } = cluster;
+  if (leader?.status === undefined || isPairRecovering(cluster)) return false;
   const { term, configuration, configurationIndex } = leader.status;
   const members = machines.filter(({ id, isLost }) => isMember(configuration, id) && !isLost);
   return members.every(
@@ -23,15 +25,19 @@ export function isReadyForOutage({ leader, machines }: Cluster): boolean {
 }
 
 /** Crashes as many voters as the cluster tolerates, whatever their role, and returns them. */
-export function beginOutage({ leader, machines, settings, world }: Cluster): readonly Machine[] {
+export function beginOutage(cluster: Cluster): readonly Machine[] {
+const { leader, machines, settings, world } = cluster;
   if (leader === undefined) return [];
   const { configuration } = leader;
   const voters = machines.filter(({ id, running }) => running && configuration.voters.includes(id));
   const first = new SeededRandom(settings.seed).integer(voters.length);
+  const winner = wholePair(cluster).find((id) => id !== voters[first]?.id);
+  if (winner !== undefined) world.reached.pairOutages += 1;
   const victims: Machine[] = [];
   for (const victim of [...voters.slice(first), ...voters.slice(0, first)]) {
     const survivors = machines.filter((machine) => machine.running && machine !== victim);
-    if (!isQuorum(configuration, (voter) => survivors.some(({ id }) => id === voter))) continue;
+    const survives = (voter: string) => survivors.some(({ id }) => id === voter);
+    if (!isQuorum(configuration, survives, winner)) continue;
     world.reached[victim === leader ? "leaderOutages" : "followerOutages"] += 1;
     victim.crash();
     victims.push(victim);

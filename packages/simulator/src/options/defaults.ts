@@ -21,17 +21,19 @@ export function expandOptions(
   const faultSource = random.fork();
   const tuningSource = random.fork();
   const snapshotSource = random.fork();
-  const faults = expandFaults(options.faults ?? "swarm", faultSource);
+  const { witness = false } = options;
+  if (typeof witness !== "boolean") throw invalidOption("witness is not a boolean");
+  const faults = expandFaults(options.faults ?? "swarm", faultSource, witness);
   const leaseReaders = options.leaseReaders ?? drawLeaseReaders(options, faultSource);
   const drawnRaft = drawTuning(tuningSource, { faults, leaseReaders });
   const drawnSpares = faults.membership > 0 ? tuningSource.integer(3) : 0;
   const drawnSnapshots = drawSnapshots(snapshotSource);
   const {
     seed,
-    nodes = 3,
+    nodes = witness ? 2 : 3,
     spares = drawnSpares,
     durationMs = 10_000,
-    recoveryMs = 10_000,
+    recoveryMs = witness ? 60_000 : 10_000,
     raft = drawnRaft,
     snapshots = drawnSnapshots.snapshots,
     clients = 4,
@@ -57,6 +59,7 @@ export function expandOptions(
     thinkMs,
     maxMessageBytes,
   };
+  if (witness) settings = { ...settings, witness };
   if (stretch !== undefined) settings = { ...settings, stretch };
   if (script !== undefined) settings = { ...settings, script };
   checkSettings(settings);

@@ -13,8 +13,10 @@ import type { LastingDelay } from "./lasting-delay.ts";
 export type SimulationOptions<Query, QueryResult, Result> = {
   /** Seed of all random choices. A safe integer. */
   readonly seed: number;
-  /** How many voters the cluster has at first, 1 to 9. Default 3. */
+  /** How many voters the cluster has at first, 1 to 9. Default 3, or 2 with `witness`. */
   readonly nodes?: number;
+  /** Gives the nodes a simulated bucket as `archive`, and the option `witness`. Default false. */
+  readonly witness?: boolean;
   /**
    * One node bootstraps the cluster and lists only itself. The operator then adds the other
    * `nodes`. Default: the seed chooses if `faults` is `swarm`, else false.
@@ -24,7 +26,10 @@ export type SimulationOptions<Query, QueryResult, Result> = {
   readonly spares?: number;
   /** How long faults are injected, in ms of virtual time. Default 10 000. */
   readonly durationMs?: number;
-  /** The time after the last fault in which the cluster must serve again, in ms. Default 10 000. */
+  /**
+   * The time after the last fault in which the cluster must serve again, in ms. Default 10 000, or
+   * 60 000 with `witness`, because a leader checks its ticket only every 30 s.
+   */
   readonly recoveryMs?: number;
   /**
    * The faults to inject. Default `swarm`.
@@ -141,4 +146,4 @@ export type Settings = Required<
     | Bootstrap
   >
 > &
-  Pick<AnyOptions, "stretch" | "script"> & { readonly faults: FaultOptions };
+  Pick<AnyOptions, "witness" | "stretch" | "script"> & { readonly faults: FaultOptions };

@@ -149,6 +149,12 @@ export const nothingReached = {
   clustersRestored: 0,
   /** A client met another cluster id, and ended its session. */
   callersOutlived: 0,
+  /** A process won the ticket of a pair. Only with `witness`. */
+  ticketsWon: 0,
+  /** A process saw its own mark and that of another, before either had won. */
+  ticketsTied: 0,
+  /** One voter of a pair stayed down until the other had served its clients. */
+  pairOutages: 0,
 };
 
 /** How often each rare situation occurred. */

@@ -16,6 +16,7 @@ export class FakeNode implements ObservedNode {
   readonly log: LogImage = new LogImage();
   readonly durable: LogImage = new LogImage();
   status: NodeStatus | undefined;
+  wonTicket: string | undefined;
 
   get configuration(): Configuration {
     return this.log.configuration?.configuration ?? initialVoters;
@@ -31,6 +32,10 @@ export class FakeNode implements ObservedNode {
 
   constructor(id: string) {
     this.id = id;
+  }
+
+  hasWon({ ticket }: Configuration): boolean {
+    return ticket !== undefined && ticket === this.wonTicket;
   }
 
   /** Writes and flushes. */

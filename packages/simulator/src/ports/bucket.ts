@@ -1,0 +1,154 @@
+// The bucket of a run with a witness. A request and its response travel separately, so the calls of
+// two nodes interleave, and a request takes effect even if its process has crashed meanwhile.
+
+import type { Archive, NodeId } from "@quorate/contracts";
+import { archiveFailed, concatBytes } from "@quorate/contracts/adapter-kit";
+import { getOrInsert } from "../world/get-or-insert.ts";
+import type { SeededRandom } from "../world/random.ts";
+import type { World } from "../world/world.ts";
+import type { Process } from "./process.ts";
+
+const NAME = "simulated:";
+/** Longer than a node waits for the witness. */
+const MAX_DELAY_MS = 8000;
+/** The microtask rounds after a response, which passes through several generators. */
+const RESPONSE_HOPS = 200;
+
+export type Caller = { readonly id: NodeId; readonly process: Process };
+
+/** Sees each change when a process requests it, and each listing when a process receives it. */
+export type BucketObserver = {
+  onPut(caller: Caller, key: string): void;
+  onDelete(caller: Caller, key: string): void;
+  onList(caller: Caller, keys: readonly string[]): void;
+};
+
+export class Bucket {
+  /** True if each node has a gateway whose listings miss the later changes of other nodes. */
+  readonly hasCache: boolean;
+  /** The virtual time by which every delayed request has taken effect. */
+  quietAtMs = 0;
+  readonly #world: World;
+  readonly #random: SeededRandom;
+  readonly #observer: BucketObserver;
+  readonly #maxLatencyMs: number;
+  readonly #outages = new Set<readonly NodeId[]>();
+  /** The cached keys, by node and folder. */
+  #caches = new Map<NodeId, Map<string, Set<string>>>();
+  #objects = new Map<string, Uint8Array>();
+
+  constructor(world: World, random: SeededRandom, observer: BucketObserver) {
+    this.#world = world;
+    this.#random = random;
+    this.#observer = observer;
+    this.#maxLatencyMs = random.pick([2, 2, 20, 80]);
+    this.hasCache = world.strikes("bucketCache", random);
+    world.settleAfterEveryEvent();
+  }
+
+  keysIn(folder: string): readonly string[] {
+    return [...this.#objects.keys()].filter((key) => key.startsWith(folder));
+  }
+
+  /** Fails the calls of these nodes. Returns the function that ends the outage. */
+  cut(nodes: readonly NodeId[]): () => void {
+    this.#outages.add(nodes);
+    return () => this.#outages.delete(nodes);
+  }
+
+  heal(): void {
+    this.#outages.clear();
+  }
+
+  empty(): void {
+    this.#objects.clear();
+  }
+
+  /** Gives later processes a new bucket, which no request of an earlier process can reach. */
+  replace(): void {
+    this.#objects = new Map();
+    this.#caches = new Map();
+  }
+
+  archiveOf(caller: Caller): Archive {
+    const objects = this.#objects;
+    const observer = this.#observer;
+    const cache = getOrInsert(this.#caches, caller.id, new Map<string, Set<string>>());
+    const call = <T>(action: string, effect: () => T) => this.#call(caller, action, effect);
+    const listing = (folder: string): readonly string[] => {
+      const keys = this.keysIn(folder);
+      return this.hasCache ? [...getOrInsert(cache, folder, new Set(keys))] : keys;
+    };
+    return {
+      name: NAME,
+      async put(key, chunks) {
+        const parts: Uint8Array[] = [];
+        for await (const chunk of chunks) parts.push(chunk);
+        observer.onPut(caller, key);
+        await call(`put ${key}`, () => {
+          objects.set(key, concatBytes(parts));
+          for (const [folder, keys] of cache) if (key.startsWith(folder)) keys.add(key);
+        });
+      },
+      async *get(key) {
+        const content = await call(`get ${key}`, () => objects.get(key));
+        if (!content) throw archiveFailed({ archive: NAME, action: "get", key, reason: "missing" });
+        yield content;
+      },
+      async *list(folder, { after = "" } = {}) {
+        const all = await call(`list ${folder}`, () => listing(folder));
+        const keys = all.filter((key) => key > after).toSorted();
+        observer.onList(caller, keys);
+        yield* keys.map((key) => ({ key, sizeBytes: objects.get(key)?.length ?? 0 }));
+      },
+      async delete(key) {
+        observer.onDelete(caller, key);
+        await call(`delete ${key}`, () => {
+          objects.delete(key);
+          for (const keys of cache.values()) keys.delete(key);
+        });
+      },
+    };
+  }
+
+  #call<T>({ id, process }: Caller, action: string, effect: () => T): Promise<T> {
+    const world = this.#world;
+    const perform = (): T => {
+      world.trace.note("bucket", id, 0, action);
+      return effect();
+    };
+    const respond = (settle: () => void): void => {
+      process.post(this.#latencyMs(), () => {
+        settle();
+        world.promisesSettled(RESPONSE_HOPS);
+      });
+    };
+    return new Promise((resolve, reject) => {
+      const fail = () => respond(() => reject(new Error("connection reset")));
+      if (!process.isAlive) return;
+      if ([...this.#outages].some((nodes) => nodes.includes(id))) {
+        fail();
+      } else if (world.strikes("bucketLateEffect", this.#random)) {
+        world.after(this.#longDelayMs(), perform);
+        fail();
+      } else {
+        world.after(this.#latencyMs(), () => {
+          const result = perform();
+          if (world.strikes("bucketLostResponse", this.#random)) fail();
+          else respond(() => resolve(result));
+        });
+      }
+    });
+  }
+
+  #latencyMs(): number {
+    const isSlow = this.#world.strikes("bucketDelay", this.#random);
+    return isSlow ? this.#longDelayMs() : this.#random.between(0.5, this.#maxLatencyMs);
+  }
+
+  #longDelayMs(): number {
+    const delayMs = this.#random.heavyTail(400, MAX_DELAY_MS);
+    this.quietAtMs = Math.max(this.quietAtMs, this.#world.nowMs + delayMs);
+    return delayMs;
+  }
+}
