@@ -26,6 +26,7 @@ Simulates clusters of registers under faults and checks every property.
   --seeds N          number of seeds (default 1000)
   --first N          the first seed (default 1)
   --nodes N          nodes of each cluster, 1 to 9 (default: 3, 5 and 7 in turn)
+  --witness          give the nodes a bucket as their witness; --nodes is then 2 by default
   --duration-ms N    how long each run injects faults, in ms (default 10000)
   --think-ms N       a client's longest pause between operations, in ms (default 200)
   --faults NAME      swarm, all, none, or strengths such as loss=0.1,crash=20 (default swarm)
@@ -45,6 +46,7 @@ const PROGRESS_MS = 2_000;
 
 const onlyForRegisters = [
   "nodes",
+  "witness",
   "duration-ms",
   "think-ms",
   "faults",
@@ -57,6 +59,7 @@ const flags = {
   seeds: { type: "string", default: "1000" },
   first: { type: "string", default: "1" },
   nodes: { type: "string" },
+  witness: { type: "boolean", default: false },
   "duration-ms": { type: "string", default: "10000" },
   "think-ms": { type: "string", default: "200" },
   faults: { type: "string", default: "swarm" },
@@ -128,7 +131,7 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
   const wallMs = Math.round(performance.now() - startedMs);
   console.log(options.output === "json" ? JSON.stringify({ ...totals, wallMs }) : line());
   if (goals > 0) console.error(describeClasses({ ...totals.faults, ...totals.reached }).join("\n"));
-  const missed = missedGoals(totals, { least: goals, hasBuilds: task.builds !== undefined });
+  const missed = missedGoals(totals, { least: goals, hasBuilds: task.builds !== undefined, hasWitness: task.witness });
   if (missed.length > 0) {
     console.error(`These counters missed the goal of ${goals}: ${missed.join(", ")}`);
   }
@@ -150,6 +153,7 @@ function readOptions() {
     const task: CliTask = {
       deploys: values.deploys,
       nodes: values.nodes === undefined ? undefined : whole("nodes", 1),
+      witness: values.witness,
       durationMs: whole("duration-ms", 0),
       thinkMs: whole("think-ms", 0),
       rerunEvery: whole("rerun", 0),

@@ -38,6 +38,7 @@ describe("every property holds, and the cluster recovers", () => {
     { nodes: 5, first: 4_000, count: 100, faults: "swarm", thinkMs: 200 },
     { nodes: 7, first: 5_000, count: 20, faults: "swarm", thinkMs: 200 },
     { nodes: 3, first: 7_000, count: 30, faults: "all", thinkMs: 20 },
+    { nodes: 2, first: 8_000, count: 40, faults: "swarm", thinkMs: 200, witness: true },
   ] as const)(
     "$nodes nodes, $faults faults, seeds from $first",
     async ({ first, count, ...options }) => {
@@ -103,6 +104,12 @@ describe("every property holds, and the cluster recovers", () => {
         changingLists: seed > 4,
       };
       everything.push(await simulate({ seed, ...growing, faults, clients: 1, ...registers() }));
+    }
+    // Both voters of a pair claim at the same time mainly if the bucket is slow.
+    for (const seed of seedsOf(1, 6)) {
+      const faults = { isolate: 20, bucketDelay: 0.2, bucketEmptied: 2, bucketCache: seed === 1 ? 1 : 0 };
+      const options = { seed, witness: true, faults, durationMs: 60_000, clients: 0 };
+      everything.push(await simulate({ ...options, ...registers() }));
     }
     const names = [...new Set(everything.flatMap((result) => Object.keys(countsOf(result))))];
     const counts = Object.fromEntries(

@@ -142,7 +142,8 @@ const { id, incarnation, configuration, configurationBefore } = node;
   // A server that has responded to a heartbeat does not vote for the minimum election timeout after
   // the heartbeat arrived, whatever its role and term are by then. Thesis 4.2.3.
   //
-  // A restart ends this promise. Votes in a leadership transfer are exempt.
+  // A restart ends this promise. Votes in a leadership transfer are exempt, and so is the winner
+  // of a ticket, which elects itself at once.
   "leader lease": ({ nowMs, fastestClockRate, report }) => {
     /** The arrival times of the latest term's heartbeats, by server and round. */
     const heartbeats = new Map<
@@ -186,7 +187,10 @@ const { id, incarnation, configuration, configurationBefore } = node;
           transfers.add(`${id} ${message.term}`);
         }
         const candidate = candidateOf(id, message);
-        if (candidate !== undefined) vote(id, candidate, message.term);
+        if (candidate === undefined) return;
+        const hasWon = node.hasWon(node.configuration) || node.hasWon(node.configurationBefore);
+        if (candidate === id && hasWon) return;
+        vote(id, candidate, message.term);
       },
     };
   },

@@ -33,11 +33,6 @@ export class Tickets implements BucketObserver {
     return this.#winners.get(folder)?.process === process;
   }
 
-  /** True if a process has sent a mark, which may not have arrived yet. */
-  isClaimed(folder: string): boolean {
-    return [...this.#marks.values()].some((mark) => mark.folder === folder && !mark.isWithdrawn);
-  }
-
   /** True for the mark of a crashed process. No other process deletes it. */
   isOrphan(key: string): boolean {
     return this.#marks.get(key)?.process.isAlive === false;

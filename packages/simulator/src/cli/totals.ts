@@ -1,5 +1,7 @@
 // Adds up the results of many runs for `quorate-simulate`, and formats its summary line.
 
+import { faultClasses } from "../faults/fault-classes.ts";
+
 type Counts = Readonly<Record<string, number>>;
 
 export type CliTotals = {
@@ -63,12 +65,14 @@ const onlyWithBuilds: readonly string[] = [
   "mixedCommits",
 ];
 
+const onlyWithWitness = faultClasses.flatMap(({ area, shownBy }) => (area === "bucket" ? shownBy : []));
+
 /** Returns the faults and situations that occurred less than `least` times, with their counts. */
 export function missedGoals(
   totals: CliTotals,
-  { least, hasBuilds }: { least: number; hasBuilds: boolean },
+  { least, hasBuilds, hasWitness }: { least: number; hasBuilds: boolean; hasWitness?: boolean },
 ): string[] {
-  const impossible = new Set([...notWithRegisters, ...(hasBuilds ? [] : onlyWithBuilds)]);
+  const impossible = new Set([...notWithRegisters, ...(hasBuilds ? [] : onlyWithBuilds), ...(hasWitness ? [] : onlyWithWitness)]);
   return Object.entries({ ...totals.faults, ...totals.reached })
     .filter(([name, count]) => count < least && !impossible.has(name))
     .map(([name, count]) => `${name} ${count}`);

@@ -14,7 +14,8 @@ import { type CliTotals, emptyTotals } from "./totals.ts";
 export type CliTask = {
   /** True for `simulateDeploys`, which takes only the seed. */
   readonly deploys: boolean;
-  /** Default: 3, 5 and 7 in turn. */
+  readonly witness: boolean;
+  /** Default: 2 with a witness, and otherwise 3, 5 and 7 in turn. */
   readonly nodes: number | undefined;
   readonly durationMs: number;
   readonly thinkMs: number;
@@ -53,7 +54,8 @@ async function runSeed(seed: number, task: CliTask): Promise<SeedReport> {
 async function runRegisters(seed: number, task: CliTask): Promise<Run> {
   const result = await simulate({
     seed,
-    nodes: task.nodes ?? 3 + 2 * (seed % 3),
+    nodes: task.nodes ?? (task.witness ? 2 : 3 + 2 * (seed % 3)),
+witness: task.witness,
     durationMs: task.durationMs,
     thinkMs: task.thinkMs,
     faults: task.faults,

@@ -6,7 +6,7 @@ import { incarnationIn, isQuorum } from "../checkers/configurations.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 import type { LogImage } from "../ports/log-image.ts";
-import { wholePair } from "./pairs.ts";
+import { hasOpenTicket, wholePair } from "./pairs.ts";
 
 /** For this long after a wipe, messages of the lost store may still count as a vote, in ms. */
 const RECENT_MS = 5_000;
@@ -60,7 +60,7 @@ function leavesWinner(cluster: Cluster, lost: readonly NodeId[]): boolean {
  */
 export function mayPutBack(cluster: Cluster, machine: Machine, copy: LogImage): boolean {
   if (copy.identity === undefined || decidesAlone(machine, copy)) return false;
-  if (cluster.lives.isForeign(machine)) return false;
+  if (cluster.lives.isForeign(machine) || hasOpenTicket(cluster, copy)) return false;
   return mayLose(cluster, machine.id) && mayForget(cluster, machine.id, copy);
 }
 

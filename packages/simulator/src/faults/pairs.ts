@@ -1,20 +1,22 @@
 // What two voters with a witness must survive, and what they need not survive.
 
 import type { NodeId } from "@quorate/contracts";
+import { isSameConfiguration } from "../checkers/configurations.ts";
 import { folderOf } from "../checkers/tickets.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
+import type { LogImage } from "../ports/log-image.ts";
 
 /** Returns the two voters if either could win their committed ticket now, and otherwise none. */
-export function wholePair({ bucket, tickets, lives, machines }: Cluster): readonly NodeId[] {
+export function wholePair({ bucket, lives, machines }: Cluster): readonly NodeId[] {
   if (bucket === undefined || lives.current === undefined) return [];
-  const { clusterId, configuration, configurationIndex } = lives.current;
+  const { clusterId, configuration } = lives.current;
   const { ticket, voters, outgoing } = configuration;
   if (ticket === undefined || outgoing !== undefined) return [];
   const folder = folderOf(clusterId, ticket);
-  const isFree = bucket.keysIn(folder).join() === `${folder}open` && !tickets.isClaimed(folder);
+  const isFree = bucket.keysIn(folder).join() === `${folder}open` && !bucket.awaitsPutIn(folder);
   const pair = machines.filter(({ id }) => voters.includes(id));
-  const isSettled = pair.every(({ log }) => log.configuration?.index === configurationIndex);
+  const isSettled = pair.every((each) => isSameConfiguration(each.configuration, configuration));
   return isFree && isSettled ? voters : [];
 }
 
@@ -23,10 +25,20 @@ export function isPairRecovering(cluster: Cluster): boolean {
   const { bucket, leader, world } = cluster;
   if (bucket === undefined || leader === undefined) return false;
   const { voters, outgoing, records = [] } = leader.configuration;
-  if (outgoing !== undefined || records.some(({ promotes }) => promotes)) return true;
+  if (outgoing !== undefined) return true;
+  const isPromotionBlocked = leader.running?.node?.explain().includes("No learner is promoted");
+  if (records.some(({ promotes }) => promotes) && !isPromotionBlocked) return true;
   if (voters.length !== 2 || bucket.hasCache) return false;
   const isReady = leader.status?.witness?.isReady === true && world.nowMs > bucket.quietAtMs;
   return !isReady || wholePair(cluster).length === 0;
+}
+
+/** True if a node on this store could win its ticket before it meets the other voter. */
+export function hasOpenTicket({ bucket }: Cluster, store: LogImage): boolean {
+  const ticket = store.configuration?.configuration.ticket;
+  if (bucket === undefined || ticket === undefined) return false;
+  const folder = folderOf(store.clusterId, ticket);
+  return bucket.keysIn(folder).includes(`${folder}open`);
 }
 
 /**

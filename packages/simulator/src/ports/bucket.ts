@@ -33,6 +33,7 @@ export class Bucket {
   readonly #observer: BucketObserver;
   readonly #maxLatencyMs: number;
   readonly #outages = new Set<readonly NodeId[]>();
+  readonly #pendingPuts = new Set<string>();
   /** The cached keys, by node and folder. */
   #caches = new Map<NodeId, Map<string, Set<string>>>();
   #objects = new Map<string, Uint8Array>();
@@ -48,6 +49,10 @@ export class Bucket {
 
   keysIn(folder: string): readonly string[] {
     return [...this.#objects.keys()].filter((key) => key.startsWith(folder));
+  }
+
+  awaitsPutIn(folder: string): boolean {
+    return [...this.#pendingPuts].some((key) => key.startsWith(folder));
   }
 
   /** Fails the calls of these nodes. Returns the function that ends the outage. */
@@ -81,11 +86,13 @@ export class Bucket {
     };
     return {
       name: NAME,
-      async put(key, chunks) {
+      put: async (key, chunks) => {
         const parts: Uint8Array[] = [];
         for await (const chunk of chunks) parts.push(chunk);
         observer.onPut(caller, key);
+if (caller.process.isAlive && !this.#isCut(caller.id)) this.#pendingPuts.add(key);
         await call(`put ${key}`, () => {
+this.#pendingPuts.delete(key);
           objects.set(key, concatBytes(parts));
           for (const [folder, keys] of cache) if (key.startsWith(folder)) keys.add(key);
         });
@@ -126,7 +133,7 @@ export class Bucket {
     return new Promise((resolve, reject) => {
       const fail = () => respond(() => reject(new Error("connection reset")));
       if (!process.isAlive) return;
-      if ([...this.#outages].some((nodes) => nodes.includes(id))) {
+      if (this.#isCut(id)) {
         fail();
       } else if (world.strikes("bucketLateEffect", this.#random)) {
         world.after(this.#longDelayMs(), perform);
@@ -139,6 +146,10 @@ export class Bucket {
         });
       }
     });
+  }
+
+  #isCut(id: NodeId): boolean {
+    return [...this.#outages].some((nodes) => nodes.includes(id));
   }
 
   #latencyMs(): number {

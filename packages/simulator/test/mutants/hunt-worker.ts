@@ -19,9 +19,9 @@ async function run(seed: number): Promise<void> {
     await simulateDeploys({ ...deploys, seed });
     return;
   }
-  const nodes = seed % 2 === 0 ? 3 : 5;
+  const cluster = workload === "pair" ? { witness: true } : { nodes: seed % 2 === 0 ? 3 : 5 };
   const forwardsProposals = workload === "forwarding";
-  const options = { seed, nodes, forwardsProposals, leaseReaders, shrinkRuns: 0 };
+  const options = { seed, ...cluster, forwardsProposals, leaseReaders, shrinkRuns: 0 };
   await simulate({ ...options, faults, ...registers() });
 }
 

@@ -9,10 +9,10 @@ export type Mutant = {
   /** True if so few seeds detect the mistake that every test run can include it. */
   readonly isFast?: boolean;
   /**
-   * The application in `test/ledger`, `simulateDeploys`, or registers with forwarded proposals.
-   * Default: registers.
+   * The application in `test/ledger`, `simulateDeploys`, registers with forwarded proposals, or
+   * registers on two voters with a witness. Default: registers.
    */
-  readonly workload?: "ledger" | "deploys" | "forwarding";
+  readonly workload?: "ledger" | "deploys" | "forwarding" | "pair";
   /** Narrows the deploys that the seeds choose. */
   readonly deploys?: Omit<DeployOptions, "seed">;
   /** The faults to inject, if those that the seeds choose would need too many runs. */

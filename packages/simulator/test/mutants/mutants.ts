@@ -9,6 +9,7 @@ import { membershipMutants } from "./membership-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 import { stateMutants } from "./state-mutants.ts";
 import { timingMutants } from "./timing-mutants.ts";
+import { witnessMutants } from "./witness-mutants.ts";
 
 export const mutants: readonly Mutant[] = [
   ...coreMutants,
@@ -20,4 +21,5 @@ export const mutants: readonly Mutant[] = [
   ...stateMutants,
   ...forwardingMutants,
   ...callMutants,
+  ...witnessMutants,
 ];

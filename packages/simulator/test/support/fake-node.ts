@@ -16,7 +16,6 @@ export class FakeNode implements ObservedNode {
   readonly log: LogImage = new LogImage();
   readonly durable: LogImage = new LogImage();
   status: NodeStatus | undefined;
-  wonTicket: string | undefined;
 
   get configuration(): Configuration {
     return this.log.configuration?.configuration ?? initialVoters;
@@ -34,8 +33,8 @@ export class FakeNode implements ObservedNode {
     this.id = id;
   }
 
-  hasWon({ ticket }: Configuration): boolean {
-    return ticket !== undefined && ticket === this.wonTicket;
+  hasWon(): boolean {
+    return false;
   }
 
   /** Writes and flushes. */

@@ -1,0 +1,36 @@
+// Two voters and a witness, under the faults that threaten them most. A run without a failover
+// would pass without testing anything, so each case counts the won tickets.
+import { byDepth } from "@quorate/repo/depth";
+import { expect, test } from "vitest";
+import { registers, type SimulationResult, simulate } from "../src/index.ts";
+import { verdictsOf } from "./support/linearizable.ts";
+import { sumOf } from "./support/sums.ts";
+
+const seeds = byDepth({ normal: 2, deep: 12 });
+const pair = { witness: true, clients: 2, ...registers() };
+const faultyCalls = { bucketDelay: 0.03, bucketLateEffect: 0.03, bucketLostResponse: 0.03 };
+
+test.each([
+  { name: "calls to the bucket fail", faults: { isolate: 30, ...faultyCalls } },
+  { name: "the bucket fails", faults: { pause: 30, bucketOutage: 20, bucketEmptied: 10 } },
+  { name: "disks are lost", faults: { wipe: 30, crash: 10, diskStall: 10 } },
+  { name: "members change", faults: { membership: 60, isolate: 30, crashMidTurn: 10 } },
+])("a pair keeps every property while $name", async ({ faults }) => {
+  const results: SimulationResult[] = [];
+  for (let seed = 1; seed <= seeds; seed++) {
+    results.push(await simulate({ seed, ...pair, faults, leaseReaders: 1 }));
+  }
+  const verdicts = new Set(results.flatMap((result) => verdictsOf(result)));
+  expect(verdicts).toEqual(new Set(["linearizable"]));
+  expect(sumOf(results, ({ reached }) => reached.ticketsWon)).toBeGreaterThan(0);
+});
+
+test("no node continues alone if listings come from a cache", async () => {
+  const { reached } = await simulate({ seed: 1, ...pair, faults: { bucketCache: 1, isolate: 30 } });
+  expect(reached.ticketsWon).toBe(0);
+});
+
+test("the script of a pair repeats its run", async () => {
+  const { settings, script, traceHash } = await simulate({ seed: 1, ...pair, faults: "all" });
+  expect(await simulate({ ...settings, script, ...registers() })).toMatchObject({ traceHash });
+});
