@@ -28,6 +28,8 @@ type Failure = { readonly ticket: string; readonly obstacle: Obstacle; readonly 
 
 /** A new process may run on an older copy of its disk. Only its partner can detect that. */
 export const START_WAIT_MS = 10_000;
+/** A smaller step of the wall clock is taken for a correction of the time. */
+const SUSPENSION_MS = 1000;
 const FIRST_PAUSE_MS = 25;
 const MAX_PAUSE_MS = 1000;
 
@@ -42,6 +44,8 @@ export class Claims {
   /** Names the process and not its store, so that a copy of a disk inherits no win. */
   readonly #ownPrefix: string;
   #startedAtMs: number | undefined;
+  /** Wall time minus monotonic time in the latest turn. */
+  #clockOffsetMs = Number.POSITIVE_INFINITY;
   #isClaiming = false;
   #failure: Failure | undefined;
 
@@ -55,6 +59,7 @@ export class Claims {
   /** Called in each turn. */
   claimIfDue(nowMs: number): void {
     this.#startedAtMs ??= nowMs;
+    this.#detectSuspension(nowMs);
     const ticket = this.#access.loop.raft.ticketToClaim();
     if (ticket !== undefined && !this.#isClaiming && !this.#isStarting) void this.#claim(ticket);
   }
@@ -67,6 +72,21 @@ export class Claims {
   get #isStarting(): boolean {
     const nowMs = this.#access.loop.clock.now();
     return !this.hasMetPartner && nowMs - (this.#startedAtMs ?? nowMs) < START_WAIT_MS;
+  }
+
+  /**
+   * A machine that was set back with its memory is an older copy too, and would lose writes if it
+   * won. Its monotonic clock has missed the time since the snapshot, so that counts as a start.
+   */
+  #detectSuspension(nowMs: number): void {
+    const { clock } = this.#access.loop;
+    const wallMs = clock.wallTime();
+    // A new reading, so that a slow turn does not count as missed time.
+    const missedMs = wallMs - clock.now() - this.#clockOffsetMs;
+    this.#clockOffsetMs = wallMs - nowMs;
+    if (missedMs < SUSPENSION_MS) return;
+    this.hasMetPartner = false;
+    this.#startedAtMs = nowMs;
   }
 
   async #claim(ticket: string): Promise<void> {

@@ -32,3 +32,12 @@ test("nobody wins in a bucket that was emptied", async () => {
   pair.partition([1], [2]);
   expect(await pair.writing(both)).toEqual([]);
 });
+
+test("a machine that may be set back with its memory does not claim at once", async () => {
+  const pair = new Pair();
+  await pair.form();
+  pair.clock.moveWallTime(60_000);
+  pair.partition([1], [2]);
+  await pair.run(1000);
+  expect(pair.kinds).toEqual(["open"]);
+});
