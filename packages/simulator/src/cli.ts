@@ -131,7 +131,11 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
   const wallMs = Math.round(performance.now() - startedMs);
   console.log(options.output === "json" ? JSON.stringify({ ...totals, wallMs }) : line());
   if (goals > 0) console.error(describeClasses({ ...totals.faults, ...totals.reached }).join("\n"));
-  const missed = missedGoals(totals, { least: goals, hasBuilds: task.builds !== undefined, hasWitness: task.witness });
+  const missed = missedGoals(totals, {
+    least: goals,
+    hasBuilds: task.builds !== undefined,
+    hasWitness: task.witness,
+  });
   if (missed.length > 0) {
     console.error(`These counters missed the goal of ${goals}: ${missed.join(", ")}`);
   }

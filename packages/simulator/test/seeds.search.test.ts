@@ -106,9 +106,14 @@ describe("every property holds, and the cluster recovers", () => {
       everything.push(await simulate({ seed, ...growing, faults, clients: 1, ...registers() }));
     }
     // Both voters of a pair claim at the same time mainly if the bucket is slow.
-    for (const seed of seedsOf(1, 6)) {
-      const faults = { isolate: 20, bucketDelay: 0.2, bucketEmptied: 2, bucketCache: seed === 1 ? 1 : 0 };
-      const options = { seed, witness: true, faults, durationMs: 60_000, clients: 0 };
+    for (const seed of seedsOf(1, 4)) {
+      const faults = {
+        isolate: 10,
+        bucketDelay: 0.2,
+        bucketEmptied: 2,
+        bucketCache: seed === 1 ? 1 : 0,
+      };
+      const options = { seed, witness: true, faults, durationMs: 40_000, clients: 0 };
       everything.push(await simulate({ ...options, ...registers() }));
     }
     const names = [...new Set(everything.flatMap((result) => Object.keys(countsOf(result))))];

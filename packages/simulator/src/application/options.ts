@@ -66,7 +66,14 @@ export type Settling<S extends State, Release extends number = number> = {
 /** The options that both forms of `simulateApplication` have. */
 type CommonOptions = Omit<
   SimulationOptions<never, unknown, unknown>,
-  "stateMachine" | "workload" | "builds" | "clients" | "thinkMs" | "shrinkRuns" | "faults" | "witness"
+  | "stateMachine"
+  | "workload"
+  | "builds"
+  | "clients"
+  | "thinkMs"
+  | "shrinkRuns"
+  | "faults"
+  | "witness"
 > & {
   /** As in `simulate`, with the additional kinds of `ApplicationFaults`. */
   readonly faults?: ApplicationFaultChoice;

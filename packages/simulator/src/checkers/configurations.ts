@@ -42,7 +42,10 @@ export function isQuorum(
 }
 
 /** In a joint configuration, only a voter of both halves may use the ticket. */
-export function mayUseTicket({ ticket, voters, outgoing = voters }: Configuration, id: NodeId): boolean {
+export function mayUseTicket(
+  { ticket, voters, outgoing = voters }: Configuration,
+  id: NodeId,
+): boolean {
   return ticket !== undefined && voters.includes(id) && outgoing.includes(id);
 }
 
@@ -112,7 +115,7 @@ export function isSameConfiguration(a: Configuration, b: Configuration): boolean
  * for the old voters of a joint configuration. A ticket comes last.
  */
 export function describeConfiguration(configuration: Configuration): string {
-const { voters, learners, outgoing, ticket } = configuration;
+  const { voters, learners, outgoing, ticket } = configuration;
   const joint = outgoing === undefined ? "" : ` (leaving ${list(outgoing)})`;
   const witness = ticket === undefined ? "" : ` with ticket ${ticket}`;
   return `${list(voters)}${learners.length === 0 ? "" : ` + ${list(learners)}`}${joint}${witness}`;

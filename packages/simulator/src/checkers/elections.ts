@@ -67,7 +67,7 @@ export const electionCheckers: Checkers = {
         getOrInsert(votesFor, `${message.to} ${message.term}`, []).push({ id, incarnation });
       },
       onTurn: (node, { role, term }) => {
-const { id, incarnation, configuration, configurationBefore } = node;
+        const { id, incarnation, configuration, configurationBefore } = node;
         if (role !== "leader" || electedIn.get(id) === term) return;
         electedIn.set(id, term);
         const others = votesFor.get(`${id} ${term}`)?.filter((vote) => vote.id !== id) ?? [];

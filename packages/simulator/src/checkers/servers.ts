@@ -52,7 +52,7 @@ export const serverCheckers: Checkers = {
       onCommit: (_node, { term }) => committedTerms.add(term),
       // Check at the end of the turn, because one turn may commit a change and start the next.
       onTurn: (node, { role, term }) => {
-const { id } = node;
+        const { id } = node;
         for (const { entry, before, beforeIndex } of begun.get(id) ?? []) {
           if (role !== "leader" || entry.term !== term) continue;
           const after = configurationOf(entry);

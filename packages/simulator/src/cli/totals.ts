@@ -65,14 +65,20 @@ const onlyWithBuilds: readonly string[] = [
   "mixedCommits",
 ];
 
-const onlyWithWitness = faultClasses.flatMap(({ area, shownBy }) => (area === "bucket" ? shownBy : []));
+const onlyWithWitness = faultClasses.flatMap(({ area, shownBy }) =>
+  area === "bucket" ? shownBy : [],
+);
 
 /** Returns the faults and situations that occurred less than `least` times, with their counts. */
 export function missedGoals(
   totals: CliTotals,
   { least, hasBuilds, hasWitness }: { least: number; hasBuilds: boolean; hasWitness?: boolean },
 ): string[] {
-  const impossible = new Set([...notWithRegisters, ...(hasBuilds ? [] : onlyWithBuilds), ...(hasWitness ? [] : onlyWithWitness)]);
+  const impossible = new Set([
+    ...notWithRegisters,
+    ...(hasBuilds ? [] : onlyWithBuilds),
+    ...(hasWitness ? [] : onlyWithWitness),
+  ]);
   return Object.entries({ ...totals.faults, ...totals.reached })
     .filter(([name, count]) => count < least && !impossible.has(name))
     .map(([name, count]) => `${name} ${count}`);

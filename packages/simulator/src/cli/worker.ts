@@ -55,7 +55,7 @@ async function runRegisters(seed: number, task: CliTask): Promise<Run> {
   const result = await simulate({
     seed,
     nodes: task.nodes ?? (task.witness ? 2 : 3 + 2 * (seed % 3)),
-witness: task.witness,
+    witness: task.witness,
     durationMs: task.durationMs,
     thinkMs: task.thinkMs,
     faults: task.faults,

@@ -77,7 +77,11 @@ export const faultClasses: readonly FaultClass[] = [
     ],
   }),
   ...classesOf("bucket", {
-    "calls are slow, or fail and still take effect": ["bucketDelay", "bucketLostResponse", "bucketLateEffect"],
+    "calls are slow, or fail and still take effect": [
+      "bucketDelay",
+      "bucketLostResponse",
+      "bucketLateEffect",
+    ],
     "the bucket is unreachable, or emptied": ["bucketOutage", "bucketEmptied"],
     "listings come from a cache": ["bucketCache"],
     "one voter of a pair claims the ticket, or both do": ["ticketsWon", "ticketsTied"],

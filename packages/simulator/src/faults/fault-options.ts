@@ -141,7 +141,11 @@ export const allFaults: FaultOptions = strengths((kind) => kinds[kind].usual);
 export type FaultChoice = "swarm" | "all" | "none" | Partial<FaultOptions>;
 
 /** Returns the strengths of all faults. Throws `QUORATE_OPTIONS_INVALID` on invalid values. */
-export function expandFaults(choice: FaultChoice, random: SeededRandom, hasBucket = false): FaultOptions {
+export function expandFaults(
+  choice: FaultChoice,
+  random: SeededRandom,
+  hasBucket = false,
+): FaultOptions {
   const possible = (choose: (kind: FaultKind) => number) =>
     strengths((kind) => (hasBucket || !kind.startsWith("bucket") ? choose(kind) : 0));
   if (choice === "none") return noFaults;

@@ -129,7 +129,7 @@ export class Operator {
   applyRemedies(): void {
     const { lives, machines } = this.#cluster;
     const isLost = lives.current?.isLost === true || this.#isLostBeforeFirstCommit();
-if (isLost || this.#isPairLost()) this.#bootstrapAgain();
+    if (isLost || this.#isPairLost()) this.#bootstrapAgain();
     for (const machine of machines) {
       if (machine.isRetired) continue;
       const isForeign = lives.isForeign(machine);

@@ -26,7 +26,7 @@ export function isReadyForOutage(cluster: Cluster): boolean {
 
 /** Crashes as many voters as the cluster tolerates, whatever their role, and returns them. */
 export function beginOutage(cluster: Cluster): readonly Machine[] {
-const { leader, machines, settings, world } = cluster;
+  const { leader, machines, settings, world } = cluster;
   if (leader === undefined) return [];
   const { configuration } = leader;
   const voters = machines.filter(({ id, running }) => running && configuration.voters.includes(id));

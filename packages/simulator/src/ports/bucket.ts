@@ -90,9 +90,9 @@ export class Bucket {
         const parts: Uint8Array[] = [];
         for await (const chunk of chunks) parts.push(chunk);
         observer.onPut(caller, key);
-if (caller.process.isAlive && !this.#isCut(caller.id)) this.#pendingPuts.add(key);
+        if (caller.process.isAlive && !this.#isCut(caller.id)) this.#pendingPuts.add(key);
         await call(`put ${key}`, () => {
-this.#pendingPuts.delete(key);
+          this.#pendingPuts.delete(key);
           objects.set(key, concatBytes(parts));
           for (const [folder, keys] of cache) if (key.startsWith(folder)) keys.add(key);
         });

@@ -45,7 +45,12 @@ const mistakes: readonly Mutant[] = [
     name: "creates a ticket although the probe has found cached listings",
     faults: { bucketCache: 1, isolate: 30 },
     edits: [
-      { package: "raft", file: "witness/probe.ts", find: 'names.includes("probe-2")', replace: "true" },
+      {
+        package: "raft",
+        file: "witness/probe.ts",
+        find: 'names.includes("probe-2")',
+        replace: "true",
+      },
     ],
   },
 ];
