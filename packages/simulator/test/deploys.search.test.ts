@@ -20,6 +20,13 @@ test("deploys keep one cluster and all writes, and end with the wanted voters", 
   expect(new Set(runs.flatMap((run) => run.steps))).toEqual(new Set(Object.keys(steps)));
 });
 
+test("deploys of a pair keep one cluster and all writes", async () => {
+  for (let seed = 1; seed <= byDepth({ normal: 1, deep: 6 }); seed += 1) {
+    const { acknowledgedWrites } = await simulateDeploys({ seed, voters: 2 });
+    expect(acknowledgedWrites).toBeGreaterThan(0);
+  }
+});
+
 test("a seed repeats its run", async () => {
   const options = { seed: 3, steps: ["restartAll"] } as const;
   expect(await simulateDeploys(options)).toEqual(await simulateDeploys(options));

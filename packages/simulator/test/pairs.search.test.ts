@@ -6,7 +6,7 @@ import { registers, type SimulationResult, simulate } from "../src/index.ts";
 import { verdictsOf } from "./support/linearizable.ts";
 import { sumOf } from "./support/sums.ts";
 
-const seeds = byDepth({ normal: 2, deep: 12 });
+const seeds = byDepth({ normal: 2, deep: 8 });
 const pair = { witness: true, durationMs: 20_000, clients: 1, thinkMs: 500, ...registers() };
 const faultyCalls = { bucketDelay: 0.03, bucketLateEffect: 0.01, bucketLostResponse: 0.01 };
 

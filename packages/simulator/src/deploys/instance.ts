@@ -3,6 +3,7 @@
 import { codeOf } from "@quorate/contracts";
 import { startNode, type StateNode } from "@quorate/node";
 import type { NodeEvent } from "@quorate/raft";
+import type { Bucket } from "../ports/bucket.ts";
 import { ProcessClock } from "../ports/clock.ts";
 import type { Disk } from "../ports/disk.ts";
 import { Process } from "../ports/process.ts";
@@ -27,6 +28,7 @@ export type Platform = {
   readonly dns: Dns;
   readonly network: AddressNetwork | BrokerNetwork;
   readonly broker: BrokerNetwork | undefined;
+  readonly bucket: Bucket | undefined;
   readonly writes: Writes;
   readonly bootstrapUntil: string;
   wallTime(): number;
@@ -128,16 +130,18 @@ export class Instance {
 
   #startNode(): Promise<StateNode<DeployState>> {
     const site = this.#site;
-    const { voters, disk, mistake } = this.options;
+    const { name, voters, disk, mistake } = this.options;
     const { process } = this.#host;
     const originMs = this.#random.integer(1_000_000);
     const isAlone = mistake === "noPeers";
+    const archive = isAlone ? undefined : site.bucket?.archiveOf({ id: name, process });
     disk.open();
     const store = simulatedSnapshots({ process, disk });
     return startNode({
       cluster: "deploys",
       peers: isAlone || site.broker !== undefined ? undefined : "app.internal:7100",
       voters,
+      ...(archive && { archive, witness: true }),
       state,
       transport: isAlone ? undefined : site.network.transport(this.#host),
       clock: new ProcessClock(process, { originMs, rate: 1 }),

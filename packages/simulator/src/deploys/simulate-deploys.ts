@@ -12,8 +12,8 @@ export type DeployOptions = {
   readonly seed: number;
   /** True for instances that find each other through a broker instead of DNS. */
   readonly broker?: boolean;
-  /** The option `voters` at the first start. */
-  readonly voters?: 1 | 3 | 5;
+  /** The option `voters` at the first start. 2 adds a witness; no seed chooses that. */
+  readonly voters?: 1 | 2 | 3 | 5;
   /** The steps from which the seed chooses three. Steps that do not fit the cluster are skipped. */
   readonly steps?: readonly StepName[];
 };
@@ -53,7 +53,7 @@ export async function simulateDeploys(options: DeployOptions): Promise<DeployRes
   checkOptions(options);
   const random = new SeededRandom(options.seed);
   const usesBroker = options.broker ?? options.seed % 3 === 0;
-  const site = new Site(random, { usesBroker });
+  const site = new Site(random, { usesBroker, hasWitness: options.voters === 2 });
   const drawnVoters = random.pick([1, 3, 3, 3, 5]);
   site.voters = options.voters ?? drawnVoters;
   const { world, writes } = site;
@@ -143,7 +143,9 @@ function checkOptions(options: unknown): void {
   const { seed, broker = false, voters = 3, steps: names = [] } = given;
   if (!Number.isSafeInteger(seed)) throw invalidOption("seed is not a safe integer: give one");
   if (typeof broker !== "boolean") throw invalidOption("broker is not true or false");
-  if (voters !== 1 && voters !== 3 && voters !== 5) throw invalidOption("voters is not 1, 3 or 5");
+  if (![1, 2, 3, 5].some((count) => count === voters)) {
+    throw invalidOption("voters is not 1, 2, 3 or 5");
+  }
   if (!Array.isArray(names) || names.some((name) => !allSteps.includes(name))) {
     throw invalidOption(`steps is not a list of these names: ${allSteps.join(", ")}`);
   }

@@ -2,6 +2,8 @@
 // real platform, it has no knowledge of Raft. It waits only for readiness probes and for processes
 // to exit.
 
+import { Tickets } from "../checkers/tickets.ts";
+import { Bucket } from "../ports/bucket.ts";
 import { EPOCH_MS } from "../ports/clock.ts";
 import { Disk } from "../ports/disk.ts";
 import type { SeededRandom } from "../world/random.ts";
@@ -21,7 +23,7 @@ const POLL_MS = 20;
 
 export type Violation = { readonly property: string; readonly finding: string };
 
-type SiteOptions = { readonly usesBroker: boolean };
+type SiteOptions = { readonly usesBroker: boolean; readonly hasWitness: boolean };
 
 export class Site implements Platform {
   readonly world: World = new World();
@@ -30,6 +32,8 @@ export class Site implements Platform {
   readonly network: AddressNetwork | BrokerNetwork;
   /** The network, if the instances find each other through a broker instead of DNS. */
   readonly broker: BrokerNetwork | undefined;
+  /** The archive and witness of a cluster that begins as a pair. */
+  readonly bucket: Bucket | undefined;
   readonly writes: Writes;
   readonly bootstrapUntil: string = new Date(EPOCH_MS + 2 * HOUR_MS).toISOString();
   /** The option `voters` of the instances that start from now on. */
@@ -39,12 +43,15 @@ export class Site implements Platform {
   readonly #instances: Instance[] = [];
   #wallAheadMs = 0;
 
-  constructor(random: SeededRandom, { usesBroker }: SiteOptions) {
+  constructor(random: SeededRandom, { usesBroker, hasWitness }: SiteOptions) {
     this.random = random;
     this.dns = new Dns(this.world, random.fork());
     if (usesBroker) this.broker = new BrokerNetwork(random.fork(), () => this.dns.omission);
     this.network = this.broker ?? new AddressNetwork(random.fork());
-    this.writes = new Writes(this.world, (property, finding) => this.report(property, finding));
+    const report = this.report.bind(this);
+    this.writes = new Writes(this.world, report);
+    const tickets = new Tickets(this.world.reached, report);
+    if (hasWitness) this.bucket = new Bucket(this.world, random.fork(), tickets);
     this.world.settleAfterEveryEvent();
   }
 

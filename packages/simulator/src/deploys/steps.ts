@@ -29,16 +29,17 @@ export type StepName =
   | "missingVolumes";
 
 const hasSpareVoter = (site: Site): boolean => site.voters >= 3;
+const survivesOneLoss = (site: Site): boolean => site.voters >= 2;
 const hasBroker = (site: Site): boolean => site.broker !== undefined;
 
 export const steps: Readonly<Record<StepName, Step>> = {
   surge: { run: surge },
-  stopFirst: { run: stopFirst, isPossible: hasSpareVoter },
+  stopFirst: { run: stopFirst, isPossible: survivesOneLoss },
   blueGreen: { run: blueGreen },
   changeVoters: { run: changeVoters },
   scaleOutAndIn: { run: scaleOutAndIn },
-  crashes: { run: crashes, isPossible: hasSpareVoter },
-  lateReturn: { run: lateReturn, isPossible: hasSpareVoter },
+  crashes: { run: crashes, isPossible: survivesOneLoss },
+  lateReturn: { run: lateReturn, isPossible: survivesOneLoss },
   restartAll: { run: restartAll },
   partition: { run: partition, isPossible: (site) => !hasBroker(site) },
   splitBroker: { run: splitBroker, isPossible: hasBroker },
@@ -122,11 +123,12 @@ async function blueGreen(site: Site): Promise<void> {
 
 /**
  * Changes `voters` from 1 to 3, from 3 to 5 or 1, or from 5 to 3. Spare instances stop only after
- * all instances have the new value.
+ * all instances have the new value. A pair becomes three voters, and a pair again.
  */
 async function changeVoters(site: Site): Promise<void> {
   const old = site.wanted;
-  site.voters = site.voters === 3 ? site.random.pick([5, 5, 1]) : 3;
+  const afterThree = site.bucket === undefined ? [5, 5, 1] : [2];
+  site.voters = site.voters === 3 ? site.random.pick(afterThree) : 3;
   await site.untilReady(site.startMany(Math.max(0, site.voters - old.length)));
   await surge(site, old);
   await site.untilExited();
@@ -287,6 +289,9 @@ export function untilAllWrite(
 }
 
 async function replaceCrashed(site: Site): Promise<Instance | undefined> {
+  // Until a pair has a ticket, each of its voters needs the other.
+  const hasTicket = ({ node }: Instance) => node?.raft.currentStatus().witness?.isReady === true;
+  if (site.voters === 2) await site.until("a ticket", () => site.wanted.some(hasTicket));
   const [instance] = site.pick(1);
   instance?.crash();
   await site.sleep(site.random.between(0, 1000));
