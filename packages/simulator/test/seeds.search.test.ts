@@ -105,16 +105,13 @@ describe("every property holds, and the cluster recovers", () => {
       };
       everything.push(await simulate({ seed, ...growing, faults, clients: 1, ...registers() }));
     }
+    const pair = { witness: true, clients: 0, ...registers() };
+    everything.push(await simulate({ seed: 1, ...pair, faults: { bucketCache: 1 } }));
     // Both voters of a pair claim at the same time mainly if the bucket is slow.
-    for (const seed of seedsOf(1, 4)) {
-      const faults = {
-        isolate: 10,
-        bucketDelay: 0.2,
-        bucketEmptied: 2,
-        bucketCache: seed === 1 ? 1 : 0,
-      };
-      const options = { seed, witness: true, faults, durationMs: 40_000, clients: 0 };
-      everything.push(await simulate({ ...options, ...registers() }));
+    for (const seed of seedsOf(1, 30)) {
+      if (everything.some(({ reached }) => reached.ticketsTied > 0)) break;
+      const faults = { isolate: 10, bucketDelay: 0.2 };
+      everything.push(await simulate({ seed, ...pair, faults, durationMs: 40_000 }));
     }
     const names = [...new Set(everything.flatMap((result) => Object.keys(countsOf(result))))];
     const counts = Object.fromEntries(
