@@ -1,0 +1,35 @@
+// The page's words for a pair: two voters, of which a witness lets one continue alone.
+
+import { translated } from "./language.ts";
+import type { NodeStatus, PairTrouble } from "./picture.ts";
+
+const texts = translated<Record<PairTrouble, string>>(
+  {
+    onOneDisk: "Acknowledged writes are on one disk.",
+    witnessUnusable: "The witness is unusable: if one node fails, writes may wait.",
+    waitsForPartner: "Writes need the other node: it may have run alone.",
+    waitsForEither: "Writes need the other node, or the witness.",
+  },
+  {
+    onOneDisk: "已确认的写入只在一块磁盘上。",
+    witnessUnusable: "见证者不可用：只要有一个节点故障，写入就可能等待。",
+    waitsForPartner: "写入需要另一个节点：它可能单独运行过。",
+    waitsForEither: "写入需要另一个节点，或者见证者。",
+  },
+);
+
+export function describePairTrouble(trouble: PairTrouble): string {
+  return texts()[trouble];
+}
+
+/** Returns undefined for a whole pair, and for any other cluster. */
+export function pairTroubleOf({
+  conditions,
+}: Pick<NodeStatus, "conditions">): PairTrouble | undefined {
+  const has = (name: string) =>
+    conditions.some(({ code, reason }) => code === name || reason === name);
+  if (has("partnerRanAlone")) return "waitsForPartner";
+  if (has("witnessUnusable") || has("witnessPending")) return "waitsForEither";
+  if (has("QUORATE_ON_ONE_DISK")) return "onOneDisk";
+  return has("QUORATE_WITNESS_UNUSABLE") ? "witnessUnusable" : undefined;
+}
