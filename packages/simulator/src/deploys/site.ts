@@ -23,7 +23,7 @@ const POLL_MS = 20;
 
 export type Violation = { readonly property: string; readonly finding: string };
 
-type SiteOptions = { readonly usesBroker: boolean; readonly hasWitness: boolean };
+type SiteOptions = { readonly usesBroker: boolean; readonly hasWitness?: boolean };
 
 export class Site implements Platform {
   readonly world: World = new World();
