@@ -33,9 +33,10 @@ export class Tickets implements BucketObserver {
     return this.#winners.get(folder)?.process === process;
   }
 
-  /** True for the mark of a crashed process. No other process deletes it. */
-  isOrphan(key: string): boolean {
-    return this.#marks.get(key)?.process.isAlive === false;
+  /** True for the mark of a process that has ended. No other process deletes it. */
+  isOrphan(key: string, running: readonly Process[]): boolean {
+    const mark = this.#marks.get(key);
+    return mark !== undefined && !running.includes(mark.process);
   }
 
   onPut(caller: Caller, key: string): void {

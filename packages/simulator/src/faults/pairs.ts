@@ -45,12 +45,14 @@ export function hasOpenTicket({ bucket }: Cluster, store: LogImage): boolean {
  * True if this machine can never win its ticket: the bucket was emptied, a process has crashed
  * between its mark and its first write, or a change that needs both voters has dropped the ticket.
  */
-export function hasSpoiledTicket({ bucket, tickets, world }: Cluster, machine: Machine): boolean {
+export function hasSpoiledTicket(cluster: Cluster, machine: Machine): boolean {
+  const { bucket, tickets, world, machines } = cluster;
   const { ticket, voters } = machine.configuration;
   if (bucket === undefined) return false;
   if (ticket === undefined) return voters.length > 1;
   const folder = folderOf(machine.clusterId, ticket);
   const keys = bucket.keysIn(folder);
   const isEmptied = world.injected.bucketEmptied > 0 && !keys.includes(`${folder}open`);
-  return isEmptied || keys.some((key) => tickets.isOrphan(key));
+  const processes = machines.flatMap(({ running }) => running?.process ?? []);
+  return isEmptied || keys.some((key) => tickets.isOrphan(key, processes));
 }
