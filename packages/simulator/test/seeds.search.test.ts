@@ -38,6 +38,7 @@ describe("every property holds, and the cluster recovers", () => {
     { nodes: 5, first: 4_000, count: 100, faults: "swarm", thinkMs: 200 },
     { nodes: 7, first: 5_000, count: 20, faults: "swarm", thinkMs: 200 },
     { nodes: 3, first: 7_000, count: 30, faults: "all", thinkMs: 20 },
+    { nodes: 2, first: 8_000, count: 40, faults: "swarm", thinkMs: 200, witness: true },
   ] as const)(
     "$nodes nodes, $faults faults, seeds from $first",
     async ({ first, count, ...options }) => {
@@ -103,6 +104,14 @@ describe("every property holds, and the cluster recovers", () => {
         changingLists: seed > 4,
       };
       everything.push(await simulate({ seed, ...growing, faults, clients: 1, ...registers() }));
+    }
+    const pair = { witness: true, clients: 0, ...registers() };
+    everything.push(await simulate({ seed: 1, ...pair, faults: { bucketCache: 1 } }));
+    // Both voters of a pair claim at the same time mainly if the bucket is slow.
+    for (const seed of seedsOf(1, 30)) {
+      if (everything.some(({ reached }) => reached.ticketsTied > 0)) break;
+      const faults = { isolate: 10, bucketDelay: 0.2 };
+      everything.push(await simulate({ seed, ...pair, faults, durationMs: 40_000 }));
     }
     const names = [...new Set(everything.flatMap((result) => Object.keys(countsOf(result))))];
     const counts = Object.fromEntries(

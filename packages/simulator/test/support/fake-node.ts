@@ -33,6 +33,10 @@ export class FakeNode implements ObservedNode {
     this.id = id;
   }
 
+  hasWon(): boolean {
+    return false;
+  }
+
   /** Writes and flushes. */
   store(write: LogWrite): void {
     this.log.apply({ kind: "write", write });
