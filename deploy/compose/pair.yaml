@@ -1,8 +1,7 @@
 # Changes compose.yaml to two nodes, with the bucket of their archive as the witness.
 # While one node is away, an acknowledged write is on one disk: see docs/deploy/pair.md of Quorate.
 
-x-node: &node
-  # A pair cannot start without its archive.
+x-node: &node # A pair cannot start without its archive.
   env_file: [{ path: archive.env, required: true }]
   environment:
     QUORATE_PEERS: n1:7101,n2:7101
