@@ -60,6 +60,7 @@ const kindOfCode: Readonly<Record<string, Kind>> = {
   QUORATE_MEMBER_BEHIND: "symptom",
   QUORATE_PEER_UNREACHABLE: "symptom",
   QUORATE_ON_ONE_DISK: "symptom",
+  "QUORATE_WITNESS_UNUSABLE/noTicket": "symptom",
   QUORATE_ARCHIVE_FAILED: "archive",
   QUORATE_ARCHIVE_BEHIND: "archiveLag",
   QUORATE_CERTIFICATE_EXPIRING: "minor",

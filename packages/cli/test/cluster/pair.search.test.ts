@@ -80,7 +80,7 @@ test("a restore is advised only when the node that ran alone is gone, and with i
 
   await cluster.kill("n1");
   expect((await ask("n2", "doctor")).stdout).toMatch(
-    /^Cause: .*n1, which may have run alone.*start n1 with its data.*restore, which loses/,
+    /^Cause: .*n1, which may have run alone.*start n1 with its data.*restore.*Both lose/,
   );
   expect(await logOf("n2")).toContain("QUORATE_NO_LEADER/partnerRanAlone");
 });

@@ -66,8 +66,8 @@ export class Claims {
   }
 
   obstacleTo(ticket: string): Obstacle | undefined {
-    if (this.#isStarting) return { type: "starting" };
-    return this.#failure?.ticket === ticket ? this.#failure.obstacle : undefined;
+    if (this.#failure?.ticket === ticket) return this.#failure.obstacle;
+    return this.hasMetPartner ? undefined : { type: "starting" };
   }
 
   get #isStarting(): boolean {

@@ -36,11 +36,8 @@ export type WaitCause = Obstacle | { readonly type: "noVote" | "noTicket" };
 export function adviceFor(cause: WaitCause, partner: NodeId): Advice {
   const start = `start ${partner} with its data, or repair the connection to it`;
   const afterLoss =
-    "If its disk is lost, stop all nodes and run quorate restore, which loses the writes that " +
-    `the archive lacks. quorate recover would lose all writes that only ${partner} has stored`;
-  const inDoubt =
-    `${start}. If its disk is lost, run quorate recover on this node, or quorate restore if the ` +
-    `archive has a later index. Both lose any writes that only ${partner} has stored`;
+    "If its disk is lost, use the copy with the higher index: this disk (quorate recover) or the " +
+    `archive (quorate archive list, quorate restore). Both lose writes that only ${partner} had`;
   const advice = (reason: string, detail: string, hint = `${start}. ${afterLoss}`) => ({
     reason,
     detail,
@@ -53,9 +50,9 @@ export function adviceFor(cause: WaitCause, partner: NodeId): Advice {
     case "archiveAhead":
       return advice("partnerRanAlone", "The archive has entries that this disk lacks");
     case "missing":
-      return advice("witnessUnusable", "Its ticket is not in the archive", inDoubt);
+      return advice("witnessUnusable", "Its ticket is not in the archive");
     case "noTicket":
-      return advice("witnessUnusable", "The pair has no ticket of the witness", inDoubt);
+      return advice("witnessUnusable", "The pair has no ticket of the witness");
     case "unreachable": {
       const detail = `It cannot use the witness: ${printable(cause.cause)}`;
       return advice("witnessUnusable", detail, `repair the access to the archive, or ${start}`);

@@ -99,3 +99,13 @@ test("the node that replaces a leaving leader may crash at once", async () => {
   await pair.crash(learners);
   expect(await pair.writing(pair.instances)).toHaveLength(1);
 });
+
+test("a node that has left the pair still reports that its partner ran alone", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  await pair.settle(follower.raft.leave("cluster"));
+  await pair.until(() => follower.raft.currentStatus().isRemoved);
+  await pair.crash([leader]);
+  await pair.run(6000);
+  expect(codesOf(follower)).toEqual(["QUORATE_NO_LEADER/partnerRanAlone"]);
+});

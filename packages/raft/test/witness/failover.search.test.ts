@@ -109,7 +109,7 @@ test("the node that missed writes waits for the one that ran alone, which needs 
   await pair.crash([leader]);
   const outdated = await pair.restart(follower);
   await pair.until(() => codesOf(outdated).includes("QUORATE_NO_LEADER/partnerRanAlone"));
-  expect(reported(outdated).at(-1)).toContain("quorate recover would lose all writes");
+  expect(reported(outdated).at(-1)).toContain("Both lose writes");
   pair.isBucketDown = true;
   await pair.restart(leader);
   expect(await pair.settle(outdated.hits())).toBe(1);
@@ -124,6 +124,8 @@ test("after both have stopped, either continues alone, but only after 10 s", asy
   await pair.run(9000);
   expect(codesOf(restarted)).toEqual(["QUORATE_NO_LEADER/witnessPending"]);
   expect(await pair.settle(restarted.hits())).toBe(1);
+  await pair.run(4000);
+  expect(codesOf(restarted)).toEqual(["QUORATE_ON_ONE_DISK"]);
 });
 
 test("an older copy of a disk does not claim if the archive has more", async () => {

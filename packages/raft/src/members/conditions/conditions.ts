@@ -80,17 +80,20 @@ export class Conditions {
   }
 
   #explainNoLeader(nowMs: number): readonly Condition[] {
-    const { loop, identity, peers, deployment } = this.#dependencies;
+    const { loop, identity, peers, deployment, changes, adviceOfWitness } = this.#dependencies;
     const { id, configuration, isRemoved } = loop.raft.status();
+    const ofWitness = adviceOfWitness();
+    // One of a pair is removed at each planned stop, and only its partner can add it again.
+    const waitsForPartner = ofWitness !== undefined && changes.desiredVoters !== undefined;
     // Other reports name these causes: `QUORATE_NOT_BOOTSTRAPPED`, and the event `removed`.
-    if (!identity.hasData || isRemoved) return [];
+    if (!identity.hasData || (isRemoved && !waitsForPartner)) return [];
     const voters = votersOf(configuration);
     const silent = voters.filter((voter) => voter !== id && !peers.isReplying(voter, nowMs));
     const { discovered, isAlone } = deployment;
     const replaced = voters.filter((voter) => voter !== id && this.#isReplaced(voter, nowMs));
     const { problem, usesBroker } = discovered ?? {};
     const node = { id, voters, silent, replaced, problem, usesBroker, isAlone, peers };
-    return [noLeader({ ...node, ofWitness: this.#dependencies.adviceOfWitness() })];
+    return [noLeader({ ...node, ofWitness })];
   }
 
   /** True if only empty nodes run with the id of a voter, or only other nodes at its address. */
@@ -112,7 +115,11 @@ export class Conditions {
     const { loop, identity, deployment, changes } = this.#dependencies;
     // Without a leader, most voters may have lost their disks, and have new ids. Even a complete
     // `peers` then seems too short, and the hint to restart with a longer list would not help.
-    const mayLackVoters = deployment.peerDiscovery !== undefined && leaderlessMs > 0;
+    // The same holds while one of a pair waits for the return of its vote.
+    const { records = [] } = loop.raft.latestConfiguration.configuration;
+    const isPartnerAway = loop.raft.options.witness && records.some(({ promotes }) => promotes);
+    const isAnyAway = leaderlessMs > 0 || isPartnerAway;
+    const mayLackVoters = deployment.peerDiscovery !== undefined && isAnyAway;
     const ofCore = identity.hasData && !mayLackVoters ? loop.raft.membersThatListTooFew : [];
     const ids = [...new Set([...ofCore, ...changes.listingTooFew])];
     this.#shortListSinceMs = ids.length > 0 ? (this.#shortListSinceMs ?? nowMs) : undefined;
