@@ -120,6 +120,11 @@ export class PeerSpeed {
     this.#timed ??= { round, sentAt: now };
   }
 
+  /** Returns the round trip that this response ends, or 0 if its heartbeat was not timed. */
+  delayOf({ round }: HeartbeatResponse, now: number): number {
+    return round === this.#timed?.round ? now - this.#timed.sentAt : 0;
+  }
+
   onHeartbeatResponse({ round, slowWriteMs }: HeartbeatResponse, now: number): void {
     this.#slowWriteMs = slowWriteMs;
     if (this.#timed === undefined || round < this.#timed.round) return;

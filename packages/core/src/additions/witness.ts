@@ -157,13 +157,12 @@ export class Witness {
 }
 
 /**
- * Returns for how long a peer that responds now has stalled, or 0. A winner waits for no majority,
- * so its timeouts would never adapt, and a busy partner would lose its vote at each stall.
+ * True if the delay of a learner's response should extend the timeouts. A winner waits for no
+ * majority, so they would never adapt, and a busy partner would lose its vote at each stall.
  */
-export function stallOfPartner(server: ServerView, peer: PeerView): number {
-  if (!server.options.witness || server.configuration.voters.length > 1) return 0;
-  const silentMs = server.now - peer.silentSince(server);
-  return peer.isDisconnected || silentMs > MAX_STALL_MS ? 0 : silentMs;
+export function isStallOfPartner(server: ServerView, delayMs: number): boolean {
+  const runsAlone = server.options.witness && server.configuration.voters.length === 1;
+  return runsAlone && delayMs <= MAX_STALL_MS;
 }
 
 /** Rules 1 and 3. True if even a change of one voter needs a joint configuration. */

@@ -8,7 +8,7 @@
 // leader steps down without them (CheckQuorum, at the end of this file).
 
 import { hasLostEntries, isReplaced } from "../additions/incarnations.ts";
-import { stallOfPartner } from "../additions/witness.ts";
+import { isStallOfPartner } from "../additions/witness.ts";
 import type { HeartbeatRequest, HeartbeatResponse } from "../data/message.ts";
 import { reachedByMajority } from "../data/quorum.ts";
 import type { IgnoredReason } from "../data/ready.ts";
@@ -99,6 +99,8 @@ export function onHeartbeatResponse(
   message: HeartbeatResponse,
 ): IgnoredReason | undefined {
   if (message.round > leader.reads.lastRound) return "malformed";
+  const delayMs = progress.speed.delayOf(message, server.now);
+  if (isStallOfPartner(server, delayMs)) server.adaptive.onDelay(server, delayMs);
   const mayProbe = progress.onHeartbeatResponse(message, server.now);
   // Earlier messages may have been lost, so probe again even if the window is full.
   if (mayProbe && progress.matchIndex < server.log.lastIndex) {
@@ -175,7 +177,6 @@ function quorumDeadline(server: Server, leader: Leader): number {
 export function onPeerContact(server: Server, leader: Leader, progress: Progress): void {
   if (progress.silence.isAwaited) {
     server.adaptive.onDelay(server, server.now - quorumSilentSince(server, leader));
-    server.adaptive.onDelay(server, stallOfPartner(server, progress));
   }
   progress.onContact(server.now);
 }

@@ -196,21 +196,26 @@ describe("a snapshot", () => {
 test.each([
   { silentMs: 1000, adapts: true },
   { silentMs: 1001, adapts: false },
-  { silentMs: 1000, disconnects: true, adapts: false },
+  { silentMs: 1000, isLost: true, adapts: false },
   { silentMs: 1000, witness: false, adapts: false },
   { silentMs: 1000, voters: ["n1", "n3"], adapts: false },
 ])("a leader that runs alone adapts its timeouts to its partner's stalls: %j", (given) => {
-  const { silentMs, disconnects = false, witness = true, voters = ["n1"], adapts } = given;
+  const { silentMs, isLost = false, witness = true, voters = ["n1"], adapts } = given;
   const server = leaderOf({ voters, learners: ["n2"] }, { witness, timing: { adaptive: true } });
   const { raft } = server;
+  let round = 1;
   const respond = (from: string) =>
-    server.tell({ type: "heartbeatResponse", from, term: raft.term, round: 1 });
-  respond("n2");
-  for (const _ of ["first stall", "second stall"]) {
+    server.tell({ type: "heartbeatResponse", from, term: raft.term, round });
+  const sendHeartbeats = () => {
     raft.checkPeers(server.now);
     tickAfter(server, 0);
+    round += 1;
     respond("n3");
-    if (disconnects) raft.reportDisconnect("n2", server.now);
+  };
+  respond("n2");
+  for (const _ of ["first stall", "second stall"]) {
+    sendHeartbeats();
+    if (isLost) sendHeartbeats();
     server.now += silentMs;
     respond("n2");
   }
