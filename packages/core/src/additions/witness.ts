@@ -53,7 +53,7 @@ export class Witness {
   /** The learner whose promotion waits for an offer. */
   #newcomer: NodeId | undefined;
   #hasCampaigned = false;
-  #hasLostLeader = false;
+  #hasLostPartner = false;
   /** An entry that this leader has stored and the other voter has not. */
   #unacknowledged: { readonly index: number; readonly since: number } | undefined;
 
@@ -68,13 +68,14 @@ export class Witness {
   ticketToClaim(server: ServerView, leader: LeaderView | undefined): string | undefined {
     const ticket = usableTicket(server);
     if (ticket === undefined || ticket === this.won) return undefined;
-    const isDue = leader === undefined ? this.#hasLostLeader : this.#isPeerFailing(server, leader);
-    return isDue ? ticket : undefined;
+    // A leader keeps this verdict when CheckQuorum deposes it, and so keeps its head start.
+    if (leader !== undefined) this.#hasLostPartner = this.#isPeerFailing(server, leader);
+    return this.#hasLostPartner ? ticket : undefined;
   }
 
   /** One campaign must fail first. In a partition, that lets the leader win, and keep its role. */
   onCampaign({ hasLostConnection }: { readonly hasLostConnection: boolean }): void {
-    this.#hasLostLeader = hasLostConnection || this.#hasCampaigned;
+    this.#hasLostPartner ||= hasLostConnection || this.#hasCampaigned;
     this.#hasCampaigned = true;
   }
 
@@ -82,7 +83,7 @@ export class Witness {
     this.#unacknowledged = undefined;
     if (leaderId === undefined) return;
     this.#hasCampaigned = false;
-    this.#hasLostLeader = false;
+    this.#hasLostPartner = false;
   }
 
   /** True if the other voter is silent, or responds but stores nothing. */

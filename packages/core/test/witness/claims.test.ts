@@ -43,6 +43,14 @@ describe("a leader", () => {
     expect(raft.ticketToClaim()).toBeUndefined();
   });
 
+  test("continues its claim after it has stepped down", () => {
+    const server = leaderOf(pair);
+    expect(claimAfter(server, 200)).toBe("t1");
+    expect(claimAfter(server, 100)).toBe("t1");
+    expect(server.raft.isLeader).toBe(false);
+    expect(claimAfter(server, 225)).toBe("t1");
+  });
+
   test("claims nothing while it is idle", () => {
     const server = leaderOf(pair);
     expect(claimAfterResponse(server, 0)).toBeUndefined();
