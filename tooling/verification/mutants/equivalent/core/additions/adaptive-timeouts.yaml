@@ -19,3 +19,8 @@
     This one serves the compiler.
   mutants:
     - "if (⟦electionDeadline === undefined → false⟧ || electionTimerStarted !== leaderContactAt) return;"
+- reason: >-
+    Only a follower with a leader gets here, and the leader's message has started its timer. So this
+    text is never shown.
+  mutants:
+    - 'const movedTo = required(server.electionDeadline, ⟦"the timeout of a follower" → ""⟧) + changeMs;'

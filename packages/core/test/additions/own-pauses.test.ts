@@ -1,0 +1,19 @@
+// The cases in which the pause that a follower expects of itself must not delay an election.
+import { expect, test } from "vitest";
+import { following } from "../rules/situations.ts";
+
+test("a follower's pause does not count once the connection to its leader has closed", () => {
+  const { raft, now } = following({ timing: { adaptive: true } });
+  raft.reportDisconnect("n2", now);
+  const deadline = raft.nextDeadline();
+  raft.expectPause(5000, now);
+  expect(raft.nextDeadline()).toBe(deadline);
+});
+
+test("a follower that repeats its pause does not move its timeout", () => {
+  const { raft, now } = following();
+  raft.expectPause(5000, now);
+  const deadline = raft.nextDeadline();
+  raft.expectPause(5000, deadline - 1);
+  expect(raft.nextDeadline()).toBe(deadline);
+});
