@@ -5,10 +5,13 @@ import { expect, test } from "vitest";
 import { Site } from "../src/deploys/site.ts";
 import { SeededRandom } from "../src/world/random.ts";
 
+/** Two clusters are expected here, and a report of them would end the run. */
+class TolerantSite extends Site {
+  override report(): void {}
+}
+
 test("the two clusters of a split broker stop their writes when the split ends", async () => {
-  const site = new Site(new SeededRandom(1), { usesBroker: true });
-  // Two clusters are expected here, and a report of them would end the run.
-  site.report = () => {};
+  const site = new TolerantSite(new SeededRandom(1), { usesBroker: true });
   const writesWithin = async (ms: number) => {
     const before = site.writes.acknowledged;
     await site.sleep(ms);
