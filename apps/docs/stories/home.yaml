@@ -7,5 +7,6 @@ scenes:
       - do: x = 4 at s1
         until: s3 has x = 4
         expect: [s1 is leader, s2 has x = 4]
-        en: Three nodes copy x = 4, in slow motion. They run the published core in this page.
-        zh: 这三个节点在本页中运行真正的 Quorate 核心库，速度已放慢。它们复制写入 x = 4。
+        en: >-
+          This is Quorate's Raft core, running in your browser and replicating x = 4 in slow motion.
+        zh: Quorate 的 Raft 核心正在你的浏览器里运行，以慢动作复制 x = 4。

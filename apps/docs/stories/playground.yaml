@@ -7,16 +7,16 @@ scenes:
     steps:
       - do: x = 4 at s1
         until: s5 has x = 4
-        en: The leader s1 commits x = 4. Click a node or a link at any time to take over.
+        en: The leader, s1, commits x = 4. Click a node or a link at any time to take control.
         zh: 领导者 s1 提交了 x = 4。随时点击节点或链路，就可以接手操作。
       - do: stop s1
         until: s3 has committed 3
-        en: s1 stops. The other nodes elect s3, which has the write.
-        zh: s1 宕机。其余节点选出了 s3，它保存着那次写入。
+        en: s1 crashes, and the other nodes elect s3, which already has the write.
+        zh: s1 宕机，其余节点选出了 s3，它已经保存了那次写入。
       - do: [start s1, x = 7 at s3]
         until: s1 has x = 7
-        en: s1 returns and catches up. Now it is your turn.
-        zh: s1 恢复并追上了日志。现在轮到你了。
+        en: s1 restarts and catches up. Now it's your turn.
+        zh: s1 重启并追上了进度。现在轮到你了。
   - title: { en: Three nodes, zh: 三个节点 }
     nodes: 3
     protections: [preVote, leaderLease, checkQuorum]
@@ -24,5 +24,5 @@ scenes:
     steps:
       - until: s1 has committed 1
         expect: s2 is leader
-        en: Three nodes elect s2. Now it is your turn.
-        zh: 三个节点选出了 s2。现在轮到你了。
+        en: The three nodes elect s2 as their leader. Now it's your turn.
+        zh: 三个节点选出 s2 作为领导者。现在轮到你了。

@@ -12,8 +12,8 @@ function onSite(markdown: string, locale: Locale = "en"): string {
 }
 
 test.each([
-  ["use/recipes.md#tables", "en", "/guides/use/recipes/#tables"],
-  ["use/recipes.md#tables", "zh-cn", "/zh-cn/guides/use/recipes/#tables"],
+  ["tables/recipes.md#tables", "en", "/guides/tables/recipes/#tables"],
+  ["tables/recipes.md#tables", "zh-cn", "/zh-cn/guides/tables/recipes/#tables"],
   ["../packages", "en", "/packages/"],
   ["../packages/core", "en", "/packages/core/"],
   ["../README.zh-CN.md", "en", "/zh-cn/overview/"],

@@ -60,14 +60,14 @@ function momentOf(words: string): Moment {
 }
 
 test.for([
-  ["its log would get a gap", ["rejected", "(no match at 2)"]],
-  ["It rejects the entry, and responds with its term", ["rejected", "(old term)", "my term: 2"]],
+  ["leave a gap in its log", ["rejected", "(no match at 2)"]],
+  ["rejects the entry and replies with its own term", ["rejected", "(old term)", "my term: 2"]],
 ] as const)("a rejected AppendEntries names its reason: %j", ([words, lines]) => {
   expect(arrowsOf(momentOf(words)).map((arrow) => arrow.lines)).toContainEqual(lines);
 });
 
 test("a label leaves the arrows visible if the picture has room", () => {
-  const { arrows, labels } = drawingOf(momentOf("the first of Raft's two basic messages"));
+  const { arrows, labels } = drawingOf(momentOf("one of Raft's two basic messages"));
   const points = arrows.flatMap(({ tail, head }) => [tail, between(tail, head, 0.5), head]);
   const covered = points.filter(({ x, y }) =>
     labels.some(({ box }) => {

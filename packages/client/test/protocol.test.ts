@@ -1,4 +1,4 @@
-// The bytes between clients and servers, as docs/extend/client-protocol.md describes them.
+// The bytes between clients and servers, as docs/reference/client-protocol.md describes them.
 import { encodeCall } from "@quorate/state/protocol";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";

@@ -21,27 +21,27 @@ type Template = {
 /** The templates, by their folder in `templates`. */
 export const templates: Readonly<Record<string, Template>> = {
   app: {
-    description: "A service whose state is replicated with Quorate.",
+    description: "A replicated service built with Quorate.",
     isApp: true,
     alsoNeeds: ["@quorate/cli"],
     node: ">=22.13",
   },
   sqlite: {
-    description: "A service with Drizzle on a SQLite database that Quorate replicates.",
+    description: "A service built with Drizzle and Quorate's replicated SQLite.",
     isApp: true,
     basedOn: "app",
     // Drizzle imports @libsql/client even if it gets another client.
     alsoNeeds: ["@libsql/client", "@quorate/cli"],
     node: "^24.16 || >=26.1",
   },
-  storage: { description: "A log storage and a snapshot store for Quorate.", node: ">=22.13" },
+  storage: { description: "A log and snapshot storage adapter for Quorate.", node: ">=22.13" },
   transport: {
-    description: "A transport for Quorate.",
+    description: "A transport adapter for Quorate.",
     // Otherwise a run would never end after a test has found a leaked socket or timer.
     testFlags: ["--test-force-exit"],
   },
-  codec: { description: "A codec for Quorate." },
-  archive: { description: "An archive for the backups of Quorate." },
+  codec: { description: "A message codec for Quorate." },
+  archive: { description: "A backup archive adapter for Quorate." },
 };
 
 export type NewPackage = {

@@ -16,7 +16,7 @@ function membersOf(declarations: string, head: string): string[] {
 /** Returns the names in the first column of the table below a heading. */
 function documentedIn(heading: string): string[] {
   const section =
-    read("../../docs/use/schedulers.md").split(`\n### ${heading}\n`)[1]?.split("\n#")[0] ?? "";
+    read("../../docs/locks/schedulers.md").split(`\n### ${heading}\n`)[1]?.split("\n#")[0] ?? "";
   const cells = Array.from(section.matchAll(/^\|([^|]+)\|/gm), ([, cell]) => cell).join();
   return Array.from(cells.matchAll(/`@?(\w+)`/g), ([, option = ""]) => option.toLowerCase());
 }

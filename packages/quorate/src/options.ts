@@ -133,14 +133,13 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
   ...nodeOptions,
   data: {
     ...row.text("directory"),
-    description: "directory of this node's files",
+    description: "this node's data directory",
     variable: { name: "QUORATE_DATA", unless: ["storage"], rejectsEmpty: true },
   },
   peers: {
     check: (value, path) =>
       nodeOptions.peers.check(typeof value === "string" ? splitList(value) : value, path),
-    description:
-      "instead of id and members: a DNS name with a port, an SRV name, or a list of all nodes",
+    description: "a DNS name and port, an SRV name or a list of all nodes; replaces id and members",
     json: stringOrStrings,
     argument: "name|address,address",
     // Without peers, each node would be a cluster of its own.
@@ -149,7 +148,7 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
   secret: {
     check: checkSecretType,
     description:
-      "protects the traffic between the nodes; prefer QUORATE_SECRET, because ps shows flags",
+      "shared secret for peer traffic; prefer QUORATE_SECRET, since flags are visible in ps",
     json: stringOrStrings,
     argument: "secret,secret",
     variable: { name: "QUORATE_SECRET", unless: ["transport"], rejectsEmpty: true },
@@ -166,7 +165,7 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
   archive: {
     ...row.text("url"),
     check: checkArchive,
-    description: "s3://BUCKET/PREFIX or a shared directory, from which any moment can be restored",
+    description: "where to store continuous backups: s3://BUCKET/PREFIX or a shared directory",
     // Otherwise the missing archive would be noticed only when a restore needs it.
     variable: { name: "QUORATE_ARCHIVE", rejectsEmpty: true },
   },

@@ -191,6 +191,6 @@ test.each([
 
 test("the example of the guide runs", async () => {
   const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
-  expect(read("../../../docs/use/simulate.md")).toContain(read("support/guide-example.ts"));
+  expect(read("../../../docs/tables/simulate.md")).toContain(read("support/guide-example.ts"));
   await import("./support/guide-example.ts");
 });

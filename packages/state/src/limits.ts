@@ -36,14 +36,14 @@ const limit = row.wholeNumber({ from: 1 });
 
 /** The rows have no defaults, because those depend on the memory: see `resolveLimits`. */
 export const stateLimitOptions: OptionTable<keyof StateLimits> = {
-  maxStateBytes: { ...limit, description: "memory of the state in bytes" },
-  maxEffectBytes: { ...limit, description: "bytes of the writes and results of one request" },
-  feedBytes: { ...limit, description: "bytes of the latest writes that the change feed keeps" },
+  maxStateBytes: { ...limit, description: "memory limit for the replicated state" },
+  maxEffectBytes: { ...limit, description: "maximum size of one request's writes and results" },
+  feedBytes: { ...limit, description: "size of the change feed's history" },
   maxResultBytes: {
     ...limit,
-    description: "memory of the results that are kept for retried requests",
+    description: "memory limit for results saved for retries",
   },
-  keyWindowMs: { ...limit, description: "how long an idempotency key is recognized" },
+  keyWindowMs: { ...limit, description: "how long idempotency keys are remembered" },
   sessionTimeoutMs: limit,
   maxSessions: limit,
   maxInFlight: limit,

@@ -24,7 +24,7 @@ interface Setting {
 const publishedFile = join(root, "tooling/bench/published.json");
 const betweenMarks = /(?<=<!-- bench:start -->)[^]*(?=<!-- bench:end -->)/;
 const altText =
-  "Speed and resource use of Quorate beside hashicorp/raft, etcd, Redis and PostgreSQL";
+  "Benchmark results for Quorate compared with hashicorp/raft, etcd, Redis and PostgreSQL";
 
 export function describeResults(results: readonly Result[]): string {
   const rows = results.map(({ name, unit, median, min, max, ratio, ratio_to }) => {
@@ -65,7 +65,7 @@ export function publishReport(
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "benchmarks.svg"), pictureOf(run.figures));
   writeFileSync(file, `# Benchmarks\n\n![${altText}](benchmarks.svg)\n\n${tables}\n`);
-  console.log(`\n${tables}\n\nWith a picture: ${file}`);
+  console.log(`\n${tables}\n\nFull report with chart: ${file}`);
   if (toDocuments) {
     const published: readonly Run[] = JSON.parse(readFileSync(publishedFile, "utf8"));
     writeDocuments(withRun(published, run));
@@ -91,7 +91,8 @@ export function describeRuns(runs: readonly Run[]): string {
   const list = runs.map(
     ({ conditions }, at) => `${at + 1}. ${conditions.replaceAll("\n", "\n   ")}`,
   );
-  return [...tables, "The runs:", list.join("\n")].join("\n\n");
+  const legend = "The numbers in the Run column refer to these benchmark runs:";
+  return [...tables, legend, list.join("\n")].join("\n\n");
 }
 
 /** Sorts the figures of all runs into the sections of the report. */
@@ -110,7 +111,7 @@ function writeDocuments(runs: readonly Run[]): void {
   const figures = tablesOf(runs).flatMap((each) => each.figures);
   writeFileSync(publishedFile, `${JSON.stringify(runs, undefined, 2)}\n`);
   writeFileSync(join(root, "docs/benchmarks.svg"), pictureOf(figures));
-  replaceFigures(join(root, "docs/understand/scaling.md"), describeRuns(runs));
+  replaceFigures(join(root, "docs/explanation/scaling.md"), describeRuns(runs));
 }
 
 /** Replaces the text between the two marks of a document. */
@@ -141,8 +142,8 @@ export function pictureOf(figures: readonly Figure[]): string {
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 880 ${height}" ` +
       'font-family="sans-serif" font-size="12" fill="#1f2328">',
     `<title>${altText}</title><rect width="880" height="${height}" rx="8" fill="#fff"/>`,
-    ...column(16, "More is better", rates),
-    ...column(450, "Less is better", costs),
+    ...column(16, "Higher is better", rates),
+    ...column(450, "Lower is better", costs),
     "</svg>\n",
   ].join("\n");
 }
@@ -186,11 +187,11 @@ function describeConditions({ runs, sampleMs, versions }: Setting): string {
   const cores = `${availableParallelism()} cores (${cpus()[0]?.model})`;
   const loadSeconds = (SAMPLE_LENGTH * sampleMs) / 1000;
   const flag = `\`--sample-ms ${sampleMs}\``;
-  const programs = [`Node ${process.versions.node}`, ...versions];
+  const programs = [`Node.js ${process.versions.node}`, ...versions];
   return [
-    `${date}: medians of ${runs} rounds. Loads last at least ${loadSeconds} s (${flag}).`,
-    `Servers and load share ${cores}.`,
-    `${programs.join(", ")}.`,
+    `${date}: median of ${runs} rounds, each lasting at least ${loadSeconds} s (${flag}).`,
+    `The servers and the load generator shared ${cores}.`,
+    `Software: ${programs.join(", ")}.`,
   ].join("\n");
 }
 

@@ -41,10 +41,10 @@ test("a run replaces only the rows of which it has measured both sides", () => {
   });
 
   expect(describeRuns(runs).split("\n").slice(2)).toEqual([
-    "| Values of 512 KiB, 8 in flight | 3 /s | etcd: 4 | 0.75× | 2 |",
+    "| 512 KiB writes, 8 in flight | 3 /s | etcd: 4 | 0.75× | 2 |",
     "| Linearizable reads, 256 in flight | 8 /s | etcd: 2 | 4× | 1 |",
     "",
-    "The runs:",
+    "The numbers in the Run column refer to these benchmark runs:",
     "",
     "1. May",
     "2. June",

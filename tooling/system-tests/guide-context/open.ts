@@ -1,4 +1,4 @@
-// The module of docs/extend/adapter.md that a later block imports.
+// The module of docs/library/adapters.md that a later block imports.
 import type { LogStorage } from "@quorate/contracts";
 
 export declare const module: string;

@@ -1,4 +1,4 @@
-// Runs the query of a command that reads. docs/use/reads.md explains the options.
+// Runs the query of a command that reads. docs/tables/reads.md explains the options.
 
 import type { ReadFlags, ReadingClient } from "@quorate/cli";
 import type { ClientReadOptions } from "@quorate/client";

@@ -1,5 +1,5 @@
 // One running node. It connects the published core to a clock, a network, a disk and a service.
-// docs/extend/driver.md describes these duties.
+// docs/library/driver.md describes these duties.
 import { type Message, Raft, type RaftEvent, type RaftOptions, type Ready } from "@quorate/core";
 import type { Call } from "./call.ts";
 import type { Disk, Snapshot } from "./disk.ts";

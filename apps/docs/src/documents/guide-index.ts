@@ -19,13 +19,17 @@ export const guideIndex = "docs/README.md";
 export function sectionsOf(locale: Locale): Section[] {
   const file = fileFor(guideIndex, locale);
   const sections: Section[] = [];
-  visit(fromMarkdown(readText(file)), (node) => {
-    if (node.type === "heading" && node.depth === 2) {
-      sections.push({ heading: toString(node), documents: new Map() });
+  for (const block of fromMarkdown(readText(file)).children) {
+    if (block.type === "heading" && block.depth === 2) {
+      sections.push({ heading: toString(block), documents: new Map() });
     }
-    if (node.type !== "link" || !isRelative(node.url)) return;
-    const path = originalOf(targetOf(node.url, file).path);
-    if (isDocument(path)) sections.at(-1)?.documents.set(path, toString(node));
-  });
+    // Skip links in paragraphs, because text such as "its options" makes a poor sidebar label.
+    if (block.type !== "list") continue;
+    visit(block, "link", (link) => {
+      if (!isRelative(link.url)) return;
+      const path = originalOf(targetOf(link.url, file).path);
+      if (isDocument(path)) sections.at(-1)?.documents.set(path, toString(link));
+    });
+  }
   return sections.filter(({ documents }) => documents.size > 0);
 }

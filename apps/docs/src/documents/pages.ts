@@ -21,7 +21,7 @@ export function allDocuments(): string[] {
   return filesIn("").filter(isDocument);
 }
 
-/** Returns the page of an English document, such as `guides/use/state` for `docs/use/state.md`. */
+/** Returns the page of an English document, such as `guides/tables/state` for `docs/tables/state.md`. */
 export function pageOf(document: string): string {
   if (document === chaptersDocument) return "learn";
   if (document === "README.md") return "overview";

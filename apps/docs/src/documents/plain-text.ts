@@ -31,8 +31,8 @@ export function indexText(site: Site): string {
   const everything = absolute(fileAddress("llms-full.txt"), site);
   const reference = absolute(pageAddress("reference"), site);
   const lines = [`# ${title}`, "", `> ${description}`, ""];
-  lines.push(`[One file](${everything}) has all the documents below.`);
-  lines.push(`[The reference](${reference}) lists options, errors, commands and the API.`);
+  lines.push(`All of the documents below are also available as [a single file](${everything}).`);
+  lines.push(`For options, errors, commands and the API, see the [reference](${reference}).`);
   for (const [heading, paths] of documentsByTopic()) {
     lines.push("", `## ${heading}`, "", ...paths.map((path) => indexLine(path, site)));
   }

@@ -23,7 +23,7 @@ export function guidesSidebar(): Group {
     });
     return group(label(heading, twin?.heading), items);
   });
-  const overview = item("README.md", label("What Quorate is", "Quorate 简介"));
+  const overview = item("README.md", label("About Quorate", "Quorate 简介"));
   const all = item(guideIndex, label("All guides", "全部指南"));
   return { ...group(label("Guides", "指南"), [overview, all, ...groups]), collapsed: false };
 }

@@ -10,14 +10,14 @@ const shownTitles = {
   "Linearizable queries, 1 in flight": "线性一致查询，1 并发",
   "Durable writes, 256 in flight on 4 connections": "持久化写入，4 个连接、256 并发",
   "Linearizable reads, 256 in flight": "线性一致读，256 并发",
-  "Failover: busy leader silent": "故障转移：繁忙的领导者失联",
-  "Server CPU for a write, 4 connections": "每次写入的服务端 CPU，4 个连接",
-  "Write p50, cold": "写入延迟 p50，未预热",
-  "Peak memory of a node, 256 in flight": "节点内存峰值，256 并发",
-  "Writes beside Redis, 4 connections": "写入对比 Redis，4 个连接",
-  "Web mix, 48 callers": "Web 混合负载，48 个调用方",
-  "Pages of 30 reads, 1 caller on each node": "每页 30 次读取，每个节点 1 个调用方",
-  "TPC-B interactive, 12 callers": "TPC-B 交互式事务，12 个调用方",
+  "Failover time, busy leader frozen": "故障转移：繁忙的领导者失联",
+  "Server CPU per write, 4 connections": "每次写入的服务端 CPU，4 个连接",
+  "p50 write latency, cold start": "写入延迟 p50，未预热",
+  "Peak memory per node, 256 in flight": "节点内存峰值，256 并发",
+  "Writes vs. Redis, 4 connections": "写入对比 Redis，4 个连接",
+  "Web workload, 48 clients": "Web 混合负载，48 个调用方",
+  "Page loads (30 reads each), 1 client per node": "每页 30 次读取，每个节点 1 个调用方",
+  "Interactive TPC-B, 12 clients": "TPC-B 交互式事务，12 个调用方",
 };
 
 const figureSchema = v.object({

@@ -12,12 +12,15 @@ const heads = {
   en: {
     languages: "English · [简体中文](raft.zh-CN.md)",
     site:
-      "This is the text of twelve chapters. On [the site](../apps/docs/README.md), each chapter " +
-      "has a running cluster whose nodes you can stop and whose links you can cut.",
+      "This page is the text version of a twelve-chapter interactive course. On the " +
+      "[website](../apps/docs/README.md), each chapter comes with a live cluster, so " +
+      "you can stop nodes and cut network links yourself.",
+    altText: (scene: string, step: number) => `The cluster at step ${step} of "${scene}"`,
   },
   "zh-cn": {
     languages: "[English](raft.md) · 简体中文",
-    site: "这是十二章的文字版。在[网站](../apps/docs/README.md)上，每一章都有一个可以动手操作的集群。",
+    site: "本页是十二章交互式教程的文字版。在[文档网站](../apps/docs/README.md)上，每一章都配有运行中的集群，你可以亲手停止节点、切断链路。",
+    altText: (scene: string, step: number) => `“${scene}”第 ${step} 步时的集群`,
   },
 };
 
@@ -49,7 +52,8 @@ function listOf({ title, steps }: Scene, locale: Locale): string {
   const items = steps.map(({ caption, picture }, at) => {
     const item = wrap(`${at + 1}. ${caption}`, "   ");
     if (picture === undefined) return item;
-    return `${item}\n\n   ![${title} (${at + 1})](${picturePath(picture, locale)})\n`;
+    const altText = heads[locale].altText(title, at + 1);
+    return `${item}\n\n   ![${altText}](${picturePath(picture, locale)})\n`;
   });
   return items.join("\n").trimEnd();
 }

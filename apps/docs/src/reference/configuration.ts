@@ -8,7 +8,7 @@ export const keyFlags: ReadonlySet<string> = new Set(configKeys.map((key) => fla
 
 export function keysBySection(): [section: string, keys: Term[]][] {
   const sections = Map.groupBy(configKeys, ({ path: [section = "", ...rest] }) =>
-    rest.length === 0 ? "Top level" : `Section ${section}`,
+    rest.length === 0 ? "Top-level keys" : `The ${section} section`,
   );
   return Array.from(sections, ([section, keys]) => [section, keys.map(keyTerm)]);
 }
@@ -18,7 +18,7 @@ function keyTerm(key: ConfigKey): Term {
   const term = schemaTerm(key.name, key.schema as Schema);
   const names = factsOf({
     Flag: codeList([flagOf(key).flags]),
-    Variable: codeList(variablesOf(key)),
+    "Environment variable": codeList(variablesOf(key)),
   });
   return { ...term, id: key.name, facts: [...(term.facts ?? []), ...names] };
 }

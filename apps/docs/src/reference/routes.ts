@@ -63,7 +63,7 @@ function routeOf(name: string, operation: Operation): Route {
 
 function parameterTerm({ name, in: place, required, description, schema }: Parameter): Term {
   const term = schemaTerm(name, { ...schema, description });
-  const facts = [`In the ${place}`, ...(term.facts ?? [])];
+  const facts = [`Location: ${place}`, ...(term.facts ?? [])];
   return { ...term, name: required ? name : `${name}?`, facts };
 }
 

@@ -16,15 +16,15 @@ export const sections = {
     path: "reference/options",
     title: { en: "Options", "zh-cn": "选项" },
     summary: {
-      en: "The options of start, connect and the other functions, with types and defaults.",
-      "zh-cn": "start、connect 等函数的选项，以及类型和默认值。",
+      en: "Options for start(), connect() and other functions, with their types and defaults.",
+      "zh-cn": "start()、connect() 等函数的选项及其类型和默认值。",
     },
   },
   configuration: {
     path: "reference/configuration",
     title: { en: "Configuration", "zh-cn": "配置项" },
     summary: {
-      en: "Every key of a node, with its flag and its environment variable.",
+      en: "Every node configuration key, with its flag and environment variable.",
       "zh-cn": "节点的全部配置项，以及对应的命令行参数和环境变量。",
     },
   },
@@ -32,15 +32,15 @@ export const sections = {
     path: "reference/commands",
     title: { en: "Commands", "zh-cn": "命令" },
     summary: {
-      en: "Every command of the program quorate, with its arguments and flags.",
-      "zh-cn": "quorate 命令行的全部命令及其参数。",
+      en: "Every CLI command, with its arguments and flags.",
+      "zh-cn": "全部 CLI 命令及其参数和选项。",
     },
   },
   http: {
     path: "reference/http",
     title: { en: "HTTP routes", "zh-cn": "HTTP 接口" },
     summary: {
-      en: "Every route, with its role, its parameters and its responses.",
+      en: "Every HTTP route, with its required role, parameters and responses.",
       "zh-cn": "全部 HTTP 路由，以及所需角色、参数和响应。",
     },
   },
@@ -48,7 +48,7 @@ export const sections = {
     path: "reference/metrics",
     title: { en: "Metrics", "zh-cn": "监控指标" },
     summary: {
-      en: "Every metric for Prometheus, with its type and its labels.",
+      en: "Every Prometheus metric, with its type and labels.",
       "zh-cn": "全部 Prometheus 指标，以及类型和标签。",
     },
   },
@@ -56,7 +56,7 @@ export const sections = {
     path: "errors",
     title: { en: "Errors", "zh-cn": "错误码" },
     summary: {
-      en: "What each code means, whether the call took effect, and what to do.",
+      en: "What each error code means, whether the call took effect, and how to fix it.",
       "zh-cn": "每个错误码的含义、调用是否已生效，以及处理方法。",
     },
   },
@@ -64,7 +64,7 @@ export const sections = {
     path: "reference/api",
     title: { en: "API", "zh-cn": "API" },
     summary: {
-      en: "Every public export of each package, with its signature.",
+      en: "Each package's public exports, with their type signatures.",
       "zh-cn": "每个软件包的全部公开导出及其签名。",
     },
   },

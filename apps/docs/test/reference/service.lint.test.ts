@@ -51,6 +51,9 @@ test("every flag of start is a key of the configuration, except --config", () =>
 test("a key has its flag and its variable", () => {
   const keys = keysBySection().flatMap(([, ofSection]) => ofSection);
   expect(keys.find(({ id }) => id === "raft.heartbeatMs")?.facts).toEqual(
-    expect.arrayContaining(["Unit: milliseconds", "Variable: `QUORATE_RAFT_HEARTBEAT_MS`"]),
+    expect.arrayContaining([
+      "Unit: milliseconds",
+      "Environment variable: `QUORATE_RAFT_HEARTBEAT_MS`",
+    ]),
   );
 });

@@ -54,7 +54,7 @@ test("every link, anchor, picture, script and style of every page exists", () =>
     }
   }
   expect([...broken].map(([link, address]) => `${link} in ${address}`)).toEqual([]);
-  expect(pages.get(`${home.href}guides/`)?.links).toContain(`${home.pathname}guides/use/state/`);
+  expect(pages.get(`${home.href}guides/`)?.links).toContain(`${home.pathname}guides/tables/state/`);
 });
 
 test("no page loads a file from another host", () => {

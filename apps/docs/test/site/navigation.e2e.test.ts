@@ -2,13 +2,13 @@
 import { expect } from "vitest";
 import { browserTest, openPage } from "./browser.ts";
 
-const rotation = "Rotate a secret, a token or certificates";
+const rotation = "Rotate secrets, tokens and certificates";
 const english = ["Back up and restore a cluster", rotation, "Deploy on Kubernetes"];
 const readers = [
   {
     home: "/",
     guides: "Guides",
-    links: ["restore a backup", "rotate a secret", "Deploy on Kubernetes"],
+    links: english,
     titles: english,
   },
   {

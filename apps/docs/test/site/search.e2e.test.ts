@@ -44,9 +44,9 @@ browserTest("it finds Chinese words inside sentences, and guides without transla
     ["恢复备份", "/zh-cn/guides/operate/backup/"],
     ["密钥", "/zh-cn/guides/operate/rotate/"],
     ["脑裂", "/zh-cn/learn/an-old-leader/"],
-    ["分布式锁", "/zh-cn/guides/use/locks/"],
-    ["定时任务", "/zh-cn/guides/use/jobs/"],
-    ["线性一致", "/zh-cn/guides/use/reads/"],
+    ["分布式锁", "/zh-cn/guides/locks/locks/"],
+    ["定时任务", "/zh-cn/guides/locks/jobs/"],
+    ["线性一致", "/zh-cn/guides/tables/reads/"],
     ["kubernetes", "/zh-cn/guides/deploy/kubernetes/"],
     ["EADDRINUSE", "/zh-cn/guides/operate/troubleshoot/"],
   ] as const) {

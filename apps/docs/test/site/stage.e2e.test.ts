@@ -126,7 +126,7 @@ browserTest("every kind of control works by keyboard", async () => {
   await pressByKeyboard(page, "button:text('stale read')");
   expect(await page.locator(".call").last().innerText()).toContain("x is 0");
   await pressByKeyboard(page, ".node[data-role=follower]");
-  await pressByKeyboard(page, "button:text('Fire its timer')");
+  await pressByKeyboard(page, "button:text('Force a timeout')");
   await pressByKeyboard(page, ".node");
   await pressByKeyboard(page, "button:text('Stop this node')");
   await page.keyboard.press("Escape");
@@ -151,7 +151,7 @@ browserTest("a message and a node open with the fields of the paper", async () =
 
 browserTest("the playground opens on a running story", async () => {
   const page = await openPage("/playground/");
-  const caption = page.getByText("The leader s1 commits x = 4.");
+  const caption = page.getByText("The leader, s1, commits x = 4.");
   await expect(caption.waitFor()).resolves.toBeUndefined();
 });
 

@@ -43,7 +43,7 @@ const members = v.pipe(
   jsonObject,
   v.record(v.string(), member),
   v.minEntries(1, "is empty"),
-  v.description("a member, such as n1=127.0.0.1:7101,127.0.0.1:8101; repeat the flag for each"),
+  v.description("a cluster member, such as n1=127.0.0.1:7101,127.0.0.1:8101 (repeatable)"),
   v.metadata({
     argument: "id=peer,http[,client]",
     hint: "List every node of the cluster with its addresses, including this node.",
@@ -51,32 +51,37 @@ const members = v.pipe(
 );
 
 const listen = section({
-  peer: v.optional(described(address, "address to listen on for other nodes")),
-  http: v.optional(described(address, "address to listen on for HTTP")),
-  client: v.optional(described(address, "address to listen on for the binary protocol")),
+  peer: v.optional(described(address, "listen address for peer traffic")),
+  http: v.optional(described(address, "listen address for HTTP")),
+  client: v.optional(described(address, "listen address for the binary protocol")),
 });
 
 const advertise = section({
-  peer: v.optional(described(address, "with peers: address for other nodes (default: detected)")),
-  http: v.optional(
-    described(address, "with peers: address for redirects; {host} is this node's host"),
+  peer: v.optional(
+    described(address, "peer address to advertise when using peers (default: auto-detected)"),
   ),
-  client: v.optional(described(address, "with peers: address for the binary protocol")),
+  http: v.optional(
+    described(
+      address,
+      "HTTP address to advertise when using peers; {host} expands to this node's host",
+    ),
+  ),
+  client: v.optional(described(address, "client port address to advertise when using peers")),
 });
 
 const fileKey = { type: "string", argument: "file" };
 
 /** A transport may have any keys. These are listed only to give them a flag and a variable. */
 const transport = adapterSection({
-  type: v.optional(described(text("type"), "transport between the nodes"), "tcp"),
+  type: v.optional(described(text("type"), "transport for peer traffic"), "tcp"),
   insecure: adapterKey({
     type: "boolean",
-    description: "allow plain TCP beyond loopback addresses",
+    description: "allow unencrypted TCP on non-loopback addresses",
   }),
   tls: adapterKey({
     type: "object",
     properties: {
-      ca: { ...fileKey, description: "authorities of the nodes, or of the broker (PEM)" },
+      ca: { ...fileKey, description: "CA certificates for verifying peers or the broker (PEM)" },
       cert: { ...fileKey, description: "this node's certificate" },
       key: { ...fileKey, description: "this node's private key" },
     },
@@ -85,18 +90,18 @@ const transport = adapterSection({
     type: "array",
     items: { type: "string" },
     argument: "url,url",
-    description: "brokers, such as nats://127.0.0.1:4222; passwords belong in the file",
+    description: "broker URLs, such as nats://127.0.0.1:4222; keep passwords in the config file",
   }),
   subjectPrefix: adapterKey({
     type: "string",
     argument: "prefix",
-    description: "first tokens of every subject at the broker; required beyond loopback",
+    description: "prefix for all broker subjects; required on non-loopback addresses",
   }),
-  credentialsFile: adapterKey({ ...fileKey, description: "file with the login for the broker" }),
+  credentialsFile: adapterKey({ ...fileKey, description: "broker credentials file" }),
 });
 
 const codec = adapterSection({
-  type: v.optional(described(text("type"), "format of messages, the same on all nodes"), "msgpack"),
+  type: v.optional(described(text("type"), "message encoding; must match on all nodes"), "msgpack"),
 });
 
 const rateLimits = section({
@@ -124,7 +129,7 @@ const accessRules = section({
 
 const access = v.pipe(
   v.union([v.literal("open"), accessRules], 'must be "open" or an object'),
-  v.description("tokens and certificates of clients, or open; required beyond loopback addresses"),
+  v.description("client tokens and certificates, or open; required on non-loopback addresses"),
   // A wrong value may be a token in the wrong place.
   v.metadata({ argument: "open", hint: 'See the guide "Control access".', isSecret: true }),
 );
@@ -132,10 +137,13 @@ const access = v.pipe(
 const client = section({
   tls: v.optional(
     section({
-      cert: described(file, "certificate of the client port, for the host that clients use (PEM)"),
-      key: described(file, "private key of the client port"),
+      cert: described(file, "server certificate for the client port (PEM)"),
+      key: described(file, "private key for the client port"),
       ca: v.exactOptional(
-        described(file, "authorities of client certificates; with open access, clients need one"),
+        described(
+          file,
+          "CAs for verifying client certificates, which become mandatory with open access",
+        ),
       ),
     }),
   ),
@@ -145,38 +153,43 @@ const client = section({
 const http = section({
   tls: v.optional(
     section({
-      cert: described(file, "certificate for HTTPS, for the host that clients use (PEM)"),
+      cert: described(file, "server certificate for HTTPS (PEM)"),
       key: described(file, "private key for HTTPS"),
-      ca: v.exactOptional(described(file, "authorities of client certificates")),
+      ca: v.exactOptional(described(file, "CAs for verifying client certificates")),
     }),
   ),
   hosts: v.optional(
-    described(hostNames, "host names of proxies, and of pages that may change the state"),
+    described(hostNames, "trusted host names for proxies and for web pages that send writes"),
     [],
   ),
   ...entriesOf(httpLimitOptions),
 });
 
 const storage = adapterSection({
-  type: v.optional(described(text("type"), "storage of the log and the snapshots"), "file"),
+  type: v.optional(described(text("type"), "storage adapter for the log and snapshots"), "file"),
 });
 
 const log = section({
   level: v.optional(
-    described(v.picklist(["debug", "info", "warn", "error"]), "lowest level that is logged"),
+    described(v.picklist(["debug", "info", "warn", "error"]), "minimum log level"),
     "info",
   ),
   format: v.optional(
-    described(v.picklist(["auto", "json", "pretty"]), "auto: pretty in a terminal, otherwise JSON"),
+    described(
+      v.picklist(["auto", "json", "pretty"]),
+      "log format; auto uses pretty in a terminal and JSON otherwise",
+    ),
     "auto",
   ),
 });
 
 export const configSchema = section({
-  id: v.optional(described(text("id"), "this node's id among the members")),
+  id: v.optional(described(text("id"), "this node's ID, as listed in members")),
   members: v.optional(members),
   ...entriesOf(startOptions),
-  secretFile: v.optional(described(file, "file with the secret, or several during a rotation")),
+  secretFile: v.optional(
+    described(file, "file containing the secret (or secrets, during a rotation)"),
+  ),
   listen: v.optional(listen, {}),
   advertise: v.optional(advertise, {}),
   transport: v.optional(transport, {}),

@@ -1,5 +1,5 @@
 // `quorate lock NAME -- COMMAND…` waits for a lock, runs a program and releases the lock. It
-// replaces flock(1) for several machines. docs/use/shell-lock.md lists the differences.
+// replaces flock(1) for several machines. docs/locks/shell-lock.md lists the differences.
 
 import { once } from "node:events";
 import { constants } from "node:os";

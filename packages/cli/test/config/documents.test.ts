@@ -10,19 +10,19 @@ const introduction = `# Configuration keys
 
 <!-- Generated from the schema by packages/cli/test/config/documents.test.ts. -->
 
-This page lists every key of a node's configuration. A dot separates a section from its key:
-\`raft.heartbeatMs\` is \`{"raft": {"heartbeatMs": 50}}\` in the file.
+This page lists the keys you can use to [configure a node](../deploy/configuration.md). Dots indicate
+nesting, so \`raft.heartbeatMs\` is written as \`{"raft": {"heartbeatMs": 50}}\` in the config file. You
+can also set each key with a flag, such as \`--raft-heartbeat-ms\`, or with the matching environment
+variable, such as \`QUORATE_RAFT_HEARTBEAT_MS\`.
 
-Each key is also a flag and a variable: \`--raft-heartbeat-ms\` and \`QUORATE_RAFT_HEARTBEAT_MS\`.
-[Configure nodes](configuration.md) explains how to combine them.
-
-The keys of \`snapshots\`, \`limits\` and \`stateLimits\` have the defaults of
-[\`@quorate/node\`](../../packages/node#options), or those in
-[Set the limits of a node](limits.md#state-and-log).
+The defaults for \`snapshots\` and \`limits\` are listed in [RaftNode options](raft-options.md), with
+two exceptions: \`limits.maxCommandBytes\` is [higher in a service](limits.md#state-and-log), and
+\`limits.maxUncommittedBytes\` is [lower when memory is limited](../../packages/node#options). For the
+\`stateLimits\` defaults, see [Limits](limits.md#state-and-log).
 `;
 
 function tableOf([section, keys = []]: [string, ConfigKey[] | undefined]): string {
-  const head = "| Key | Flag | Default | Meaning |\n| --- | --- | --- | --- |\n";
+  const head = "| Key | Flag | Default | Description |\n| --- | --- | --- | --- |\n";
   return `\n## ${section}\n\n${head}${keys.map(rowOf).join("")}`;
 }
 
@@ -38,10 +38,13 @@ test("the table lists every key with its flag, its default and its description",
     path.length === 1 ? "Top level" : `\`${path[0]}\``,
   );
   const document = introduction + Object.entries(sections).map(tableOf).join("");
-  await expect(document).toMatchFileSnapshot("../../../../docs/deploy/configuration-keys.md");
+  await expect(document).toMatchFileSnapshot("../../../../docs/reference/configuration-keys.md");
 });
 
-const limits = readFileSync(new URL("../../../../docs/deploy/limits.md", import.meta.url), "utf8");
+const limits = readFileSync(
+  new URL("../../../../docs/reference/limits.md", import.meta.url),
+  "utf8",
+);
 const rows = Array.from(limits.matchAll(/^\| `(\w+\.\w+)` \| (.*?) \|/gm), ([, name, shown]) => ({
   name,
   shown,

@@ -105,6 +105,6 @@ function snapshotSlow(id: string, ms: number): Condition {
       "Only a machine with zeroCopy can write its state in pieces",
     hint:
       "Let snapshot make small chunks on demand, for which the machine needs the property " +
-      'zeroCopy. First read the rules under "A large state" in the guide on state machines',
+      'zeroCopy. First read the rules under "Handle a large state" in the state machine guide',
   };
 }

@@ -126,7 +126,7 @@ function snapshotsDiffer(index: number, groups: ReadonlyMap<string, readonly Nod
     hint:
       "Let apply use no clock, random numbers or other input besides its commands, and let " +
       "snapshot and restore cover the whole state. Without a snapshot store, the machine must " +
-      'start empty. Before any restart, read "When the states differ" in the guide on state ' +
-      "machines. If only the bytes differ, sort them, or set compareSnapshots to false",
+      'start empty. Before any restart, read "Fix nodes whose states differ" in the state ' +
+      "machine guide. If only the bytes differ, sort them, or set compareSnapshots to false",
   };
 }

@@ -78,58 +78,55 @@ const count: Kind = row.wholeNumber({ from: 1 });
 const { timing, protection, reads, membership, limits } = optionRules;
 
 export const tuningOptions: OptionTable<keyof RaftTuning> = {
-  electionTimeoutMs: rowOf(timing.electionTimeoutMs, range, "bounds of the election timeout"),
-  heartbeatMs: rowOf(timing.heartbeatMs, milliseconds, "a leader's heartbeat interval"),
+  electionTimeoutMs: rowOf(timing.electionTimeoutMs, range, "election timeout range"),
+  heartbeatMs: rowOf(timing.heartbeatMs, milliseconds, "interval between leader heartbeats"),
   adaptive: rowOf(
     { ...timing.adaptive, default: undefined },
     onOrOff,
-    "extend timeouts under overload, and send fewer heartbeats when idle " +
-      "(default: true, unless the election timeout or the heartbeat interval is set)",
+    "extend timeouts when overloaded and send fewer heartbeats when idle " +
+      "(default: true, unless you set the election timeout or heartbeat interval)",
   ),
   preVote: rowOf(
     protection.preVote,
     onOrOff,
-    "before an election, check that a majority would vote for this node",
+    "check for majority support before starting an election",
   ),
   leaderLease: rowOf(
     protection.leaderLease,
     onOrOff,
-    "refuse to vote while the leader is in contact",
+    "refuse to vote while in contact with a leader",
   ),
   checkQuorum: rowOf(
     protection.checkQuorum,
     onOrOff,
-    "a leader without contact to a majority steps down",
+    "step down as leader after losing contact with a majority",
   ),
   maxClockDrift: rowOf(
     reads.maxClockDrift,
     share,
-    "largest difference in clock speed, as a share of elapsed time",
+    "maximum clock drift between nodes, as a fraction of elapsed time",
   ),
   diskStallMs: rowOf(
     timing.diskStallMs,
     milliseconds,
-    "a node whose disk completes no write for this long does not lead",
+    "stop a node from leading if its disk writes stall for this long",
   ),
   readmission: rowOf(
     membership.readmission,
     { json: { type: "string", enum: ["automatic", "manual"] } },
-    "readmission of a member that lost its disk; manual: by the command members readmit",
+    "how to readmit a member that lost its data; manual requires running members readmit",
   ),
 };
 
 export const limitOptions: OptionTable<keyof NodeLimits> = {
-  maxCommandBytes: limitOf("maxCommandBytes", "largest call, and largest entry of the log"),
-  maxUncommittedBytes: limitOf("maxUncommittedBytes", "bytes of writes that are not committed yet"),
-  maxPendingReads: limitOf("maxPendingReads", "reads that wait for the confirmation of a majority"),
-  maxInflightMessages: limitOf("maxInflightMessages", "messages to one node without a response"),
-  maxInflightBytes: limitOf(
-    "maxInflightBytes",
-    "bytes of entries sent to one node without a response",
-  ),
+  maxCommandBytes: limitOf("maxCommandBytes", "maximum size of a call or log entry"),
+  maxUncommittedBytes: limitOf("maxUncommittedBytes", "maximum total size of uncommitted writes"),
+  maxPendingReads: limitOf("maxPendingReads", "maximum reads waiting for quorum confirmation"),
+  maxInflightMessages: limitOf("maxInflightMessages", "maximum unacknowledged messages per peer"),
+  maxInflightBytes: limitOf("maxInflightBytes", "maximum unacknowledged log bytes per peer"),
   maxPromotionLag: limitOf(
     "maxPromotionLag",
-    "entries that a learner may be missing when it becomes a voter",
+    "how many entries a learner can be behind and still be promoted",
   ),
 };
 

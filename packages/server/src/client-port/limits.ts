@@ -45,25 +45,19 @@ export type ClientLimits = {
 const MiB = 1024 * 1024;
 
 export const clientLimitOptions: OptionTable<keyof ClientLimits> = {
-  maxConnections: limit(1024, "open connections of the client port"),
-  maxInFlight: limit(1024, "requests of one connection that are processed at the same time"),
-  maxWatches: limit(1024, "open watches on one connection"),
+  maxConnections: limit(1024, "maximum client port connections"),
+  maxInFlight: limit(1024, "maximum concurrent requests per connection"),
+  maxWatches: limit(1024, "maximum watches per connection"),
   maxRequestBytes: {
     ...row.wholeNumber({ from: 1, to: maxContentBytes }),
     default: MiB + 64 * 1024,
   },
-  maxUnreadBytes: limit(64 * MiB, "bytes of responses that one client has not read"),
-  maxUnreadBytesTotal: limit(
-    128 * MiB,
-    "bytes of responses that all clients together have not read",
-  ),
-  readingMs: limit(
-    30_000,
-    "time after which a client that does not read its responses is disconnected",
-  ),
-  handshakeMs: limit(5000, "time limit for the handshake of a client"),
-  frameMs: limit(30_000, "time limit for receiving a frame"),
-  silenceMs: limit(30_000, "time after which a silent connection of the client port is closed"),
+  maxUnreadBytes: limit(64 * MiB, "maximum unread response bytes per connection"),
+  maxUnreadBytesTotal: limit(128 * MiB, "maximum unread response bytes across all connections"),
+  readingMs: limit(30_000, "timeout for a client to read its responses"),
+  handshakeMs: limit(5000, "client handshake timeout"),
+  frameMs: limit(30_000, "timeout for receiving a frame"),
+  silenceMs: limit(30_000, "timeout for silent connections"),
 };
 
 /** The default limits of a client port. */

@@ -1,6 +1,6 @@
 // The snapshot store of a node with a database. It keeps the pages in an ordinary SQLite file, so
 // that a snapshot costs only the pages that have changed. All else goes to a wrapped store, whose
-// commit is the commit point. docs/understand/sqlite-format.md has the order of writes.
+// commit is the commit point. docs/reference/sqlite-format.md has the order of writes.
 //
 // This file has the order of calls and the handling of failures.
 

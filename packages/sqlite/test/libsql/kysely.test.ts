@@ -28,7 +28,7 @@ const migrations: Record<string, Migration> = {
 };
 const provider = { getMigrations: async () => migrations };
 
-/** The two classes of docs/use/sqlite-tools.md. */
+/** The two classes of docs/sqlite/tools.md. */
 class ClusterAdapter extends SqliteAdapter {
   override get supportsTransactionalDdl() {
     return true;

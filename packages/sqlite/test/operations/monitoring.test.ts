@@ -51,7 +51,7 @@ describe("the status of a database", () => {
 
   it("has only metrics that the guide describes", async () => {
     const { leader } = await VirtualCluster.start();
-    const guide = readFileSync(new URL("../../../../docs/operate/sqlite.md", import.meta.url));
+    const guide = readFileSync(new URL("../../../../docs/sqlite/operations.md", import.meta.url));
 
     const names = metricsOf(leader.node).flatMap(
       ({ name }) => name.match(/^quorate_database.*/) ?? [],

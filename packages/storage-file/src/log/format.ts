@@ -1,5 +1,5 @@
 // Encodes and decodes segment headers, batches and records, as
-// docs/understand/log-format.md describes them. This file does no IO. All numbers are
+// docs/reference/log-format.md describes them. This file does no IO. All numbers are
 // little-endian.
 //
 // The checksum of each record continues the checksum before it. So a record is valid only at its

@@ -1,4 +1,4 @@
-// Encodes and reads snapshot files (docs/understand/log-format.md): a header, then the content in
+// Encodes and reads snapshot files (docs/reference/log-format.md): a header, then the content in
 // blocks.
 //
 // Each block has its own checksum, so a read verifies its bytes without reading the whole file.

@@ -10,7 +10,7 @@ const remedy =
   "The comparison needs Go 1.23 and hashicorp/raft 1.5, or later versions. On Debian 13:\n" +
   "  apt install golang-go golang-github-hashicorp-raft-dev " +
   "golang-github-hashicorp-raft-boltdb-dev\n" +
-  "For other systems, see docs/understand/scaling.md#measure-the-speed-yourself";
+  "For other systems, see docs/explanation/scaling.md#run-the-benchmarks";
 
 /** Rejects with the remedy if Go or the library is missing or too old. */
 export async function buildHashicorpMember(env = process.env): Promise<Program> {

@@ -10,14 +10,16 @@ import { ours, select } from "./selection.ts";
 import { VENDOR, vendor } from "./vendor.ts";
 
 const readmeSection = `
-## Add or update a package of Quorate
+## Add or update Quorate packages
 
-The packages in \`${VENDOR}\` come from a clone of Quorate. Commit them. Instead of
-\`npm install @quorate/NAME\`, run \`pnpm pack-all THIS_FOLDER @quorate/NAME\` in a clone, and then
-\`npm install\` here. That also updates the other packages to the state of the clone.
+The packages in \`${VENDOR}\` were built from a clone of Quorate, and you should commit them
+with your project. To add another one, don't use \`npm install @quorate/NAME\`. Instead, run
+\`pnpm pack-all THIS_FOLDER @quorate/NAME\` in the clone, and then \`npm install\` here. This also
+updates your other Quorate packages to match the clone.
 
-Keep \`--save-dev\` where a guide has it, or the users of your package must install those packages
-too: \`pnpm pack-all THIS_FOLDER --save-dev @quorate/cli @quorate/counter\`.
+If a guide installs a package with \`--save-dev\`, pass the same flag to \`pack-all\`. Otherwise,
+everyone who uses your package will have to install that dependency too. For example, run
+\`pnpm pack-all THIS_FOLDER --save-dev @quorate/cli @quorate/counter\`.
 `;
 
 await runCommand(create).catch(reportError);

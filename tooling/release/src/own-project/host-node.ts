@@ -47,8 +47,8 @@ export function hasOwnNode({ optionalDependencies, devDependencies }: Project): 
 /** Adds Node to a new project, and says so. It is optional, so other platforms can install too. */
 export function withOwnNode(folder: string, project: Project): Project {
   console.log(
-    `Your Node is too old for these packages, so the project gets its own: ${nodePackage.name}.\n` +
-      "Its scripts and `npx node FILE` use that Node. Ignore npm's warnings EBADENGINE.",
+    `Your Node.js is too old for these packages, so the project gets its own: ${nodePackage.name}.\n` +
+      "To use it, add node_modules/.bin to your PATH. You can ignore npm's EBADENGINE warnings.",
   );
   const optionalDependencies = { [nodePackage.name]: nodePackage.range };
   if (!isAdapter(project)) return { ...project, optionalDependencies };

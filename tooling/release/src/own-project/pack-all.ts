@@ -44,8 +44,8 @@ async function main(): Promise<void> {
   if (needsNode && existing !== undefined) {
     const flag = isAdapter(existing) ? "--save-dev" : "--save-optional";
     console.log(
-      "\nYour Node is too old for these packages. Update it, or give the project its own,\n" +
-        "which its scripts and `npx node FILE` then use:\n\n" +
+      "\nYour Node.js is too old for these packages. Upgrade it, or give the project its own\n" +
+        "copy with this command and add node_modules/.bin to your PATH:\n\n" +
         `  npm install ${flag} "${nodePackage.name}@${nodePackage.range}"`,
     );
   }

@@ -1,5 +1,5 @@
 // The folders that users deploy: a copy of `deploy`, and the generated applications. They get the
-// packages of the working tree, as docs/own-project.md describes.
+// packages of the working tree, as docs/install.md describes.
 import { cpSync, existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { root } from "@quorate/repo/workspace";

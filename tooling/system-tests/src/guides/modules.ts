@@ -4,7 +4,7 @@
 // of these places that has it:
 //
 // 1. an earlier block of the same document,
-// 2. the context of the document: context/use/jobs.ts for docs/use/jobs.md,
+// 2. the context of the document: context/locks/jobs.ts for docs/locks/jobs.md,
 // 3. context/common.ts.
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -59,7 +59,7 @@ function completed({ path, code }: Snippet): string {
   const option = /^(\w+): /.exec(code)?.[1] ?? "";
   const call = callsByOption[option];
   if (call !== undefined) return `${call} ${code}\n});`;
-  if (path.startsWith("docs/extend/adapter")) {
+  if (path.startsWith("docs/library/adapters")) {
     const template = join(root, "packages/create-quorate/templates/storage/src/index.ts");
     return code.replace("./dist/src/index.js", template);
   }

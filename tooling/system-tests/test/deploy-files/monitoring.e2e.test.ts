@@ -97,7 +97,7 @@ test("the guide names every metric, and promtool accepts the output and the conf
   const { text } = await cluster.get("n1", "/metrics");
   const names = Array.from(text.matchAll(/^# TYPE (?:quorate_)?(\w+)/gm), ([, name]) => name);
   expect(
-    names.filter((name) => !read("../../docs/operate/metrics.md").includes(`\`${name}\``)),
+    names.filter((name) => !read("../../docs/reference/metrics.md").includes(`\`${name}\``)),
   ).toEqual([]);
   // The linter prefers seconds, but operators plan renewals in days. It has no other remark.
   const inSeconds = text.replaceAll("certificate_remaining_days", "certificate_remaining_seconds");

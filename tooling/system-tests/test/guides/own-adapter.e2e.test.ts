@@ -36,7 +36,7 @@ test("a generated storage keeps the counters of a killed service, and is recover
 }, 180_000);
 
 function programOfGuide(): string {
-  const guide = readFileSync(new URL("docs/extend/adapter.md", root), "utf8");
+  const guide = readFileSync(new URL("docs/library/adapters.md", root), "utf8");
   let program = /\/\/ service\.js\n([^]*?)```/.exec(guide)?.[1] ?? "";
   for (const [name, source] of Object.entries(sources)) {
     program = program.replace(`"${name}"`, `"${new URL(source, root).href}"`);

@@ -45,7 +45,9 @@ test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }
   const logs = Object.values(site.logs).join("");
   expect(logs).toMatch(/"client":"operator".*"action":"DELETE \/v1\/cluster\/members\//);
   expect(logs).not.toMatch(/"msg":"defect"|quorate_\w/);
-  const guides = globSync(join(import.meta.dirname, "../../../../docs/{deploy,operate,use}/*.md"))
+  const guides = globSync(
+    join(import.meta.dirname, "../../../../docs/{deploy,operate,service,reference}/*.md"),
+  )
     .map((path) => readFileSync(path, "utf8"))
     .join("");
   const used = site.commands.flatMap((line) => line.match(/^[a-z]+(?: [a-z]+)?|--[a-z-]+/g) ?? []);

@@ -1,5 +1,5 @@
 // The real tools from npm, each in the process of a follower. The table in
-// docs/use/sqlite-tools.md reports these runs.
+// docs/sqlite/tools.md reports these runs.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -121,7 +121,7 @@ test("Prisma writes and reads over Hrana, where a duplicate key has a general co
 });
 
 test("the table of the guide names the installed versions", () => {
-  const guide = readFileSync(join(root, "docs/use/sqlite-tools.md"), "utf8");
+  const guide = readFileSync(join(root, "docs/sqlite/tools.md"), "utf8");
   const dependenciesOf = (manifest: string) =>
     JSON.parse(readFileSync(join(project.path, manifest), "utf8")).dependencies;
   const dependencies = {

@@ -39,23 +39,20 @@ export type HttpLimits = {
 };
 
 export const httpLimitOptions: OptionTable<keyof HttpLimits> = {
-  maxConnections: limit(1024, "open HTTP connections"),
-  probeConnections: limit(64, "HTTP connections that are reserved for health checks", { from: 0 }),
-  maxPipelined: limit(16, "waiting requests on one connection"),
-  maxWatches: limit(512, "open HTTP watches", { from: 0 }),
-  maxSnapshots: limit(4, "snapshots sent to clients at the same time", { from: 0 }),
+  maxConnections: limit(1024, "maximum HTTP connections"),
+  probeConnections: limit(64, "HTTP connections reserved for health checks", { from: 0 }),
+  maxPipelined: limit(16, "maximum queued requests per connection"),
+  maxWatches: limit(512, "maximum HTTP watches", { from: 0 }),
+  maxSnapshots: limit(4, "maximum concurrent snapshot downloads", { from: 0 }),
   maxBufferedBytes: limit(
     128 * 1024 * 1024,
-    "bytes of request bodies, and of responses that clients have not read",
+    "maximum size of request bodies and unread responses across all clients",
   ),
-  maxHeaderBytes: limit(16 * 1024, "bytes of a request's URL and headers"),
-  headersTimeoutMs: limit(10_000, "time limit for receiving the headers of a request"),
-  requestTimeoutMs: limit(30_000, "time limit for receiving a request"),
-  responseTimeoutMs: limit(
-    30_000,
-    "time after which a client that does not read its response is disconnected",
-  ),
-  keepAliveTimeoutMs: limit(60_000, "time after which an idle connection is closed"),
+  maxHeaderBytes: limit(16 * 1024, "maximum size of a request's URL and headers"),
+  headersTimeoutMs: limit(10_000, "timeout for receiving request headers"),
+  requestTimeoutMs: limit(30_000, "timeout for receiving a whole request"),
+  responseTimeoutMs: limit(30_000, "timeout for a client to read its response"),
+  keepAliveTimeoutMs: limit(60_000, "idle connection timeout"),
 };
 
 /** The default limits of the HTTP port. */

@@ -1,5 +1,5 @@
 // `POST /v1/client`: the binary protocol of `@quorate/client` over HTTP.
-// docs/extend/client-protocol.md specifies it.
+// docs/reference/client-protocol.md specifies it.
 
 import {
   clientPath,

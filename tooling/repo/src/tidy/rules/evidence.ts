@@ -5,7 +5,7 @@ import { tierOfFile, tierOfTask } from "../../tiers.ts";
 import type { Findings, Repository } from "../repository.ts";
 import { lineAt } from "../source.ts";
 
-const path = "docs/understand/evidence.md";
+const path = "docs/explanation/evidence.md";
 const command = /pnpm -C (?<folder>\S+) (?<script>test[:\w]*) (?<filters>[^`]+)`/g;
 
 /** Each filter of a command matches a test file of its package and its tier. */

@@ -5,7 +5,7 @@ import { findingsIn } from "../fixtures.ts";
 
 function check(command: string): readonly string[] {
   return findingsIn(citedTests, {
-    "docs/understand/evidence.md": `\`${command}\``,
+    "docs/explanation/evidence.md": `\`${command}\``,
     "packages/a/test/votes.test.ts": "",
     "packages/a/test/helper.ts": "",
   });

@@ -1,5 +1,5 @@
 // Stops the store of a member at an exact step of a checkpoint or of a transfer. This file runs in
-// the member's worker thread. docs/understand/sqlite-format.md numbers the steps.
+// the member's worker thread. docs/reference/sqlite-format.md numbers the steps.
 //
 // The kernel may write a change to the disk at any time before its sync. So the stops in steps 4 to
 // 6 sync the latest change: only then would a missing earlier sync destroy data.

@@ -1,4 +1,0 @@
-// The names that docs/use/routes.md leaves to its reader.
-import type { Handler } from "hono";
-
-export declare const search: Handler;

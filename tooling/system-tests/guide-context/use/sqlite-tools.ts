@@ -1,2 +1,0 @@
-// The names that docs/use/sqlite-tools.md leaves to its reader.
-export type Tables = { orders: { id: number; item: string } };

@@ -1,2 +1,0 @@
-// The names that docs/use/sqlite.md leaves to its reader.
-export declare const requestId: string;

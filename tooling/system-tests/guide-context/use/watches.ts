@@ -1,2 +1,0 @@
-// The names that docs/use/watches.md leaves to its reader.
-export declare function showOffline(error: unknown): void;
