@@ -4,6 +4,9 @@ import type { Findings, Repository } from "../repository.ts";
 
 const guidePath = /(?<![\w-]\/?)docs\/[\w./-]+\.md\b/g;
 
+const npmInstall = /\bnpm (install|create)( [\w-]+)* (@quorate\/|quorate\b)/;
+const installNote = /isn't\s+on\s+npm\s+yet|尚未发布到\s+npm/;
+
 const forbiddenWordings = new Map([
   [/(?<![\w.-])\/(work|root)\/[\w.]/, "an absolute path of one machine: make it relative"],
   [
@@ -47,6 +50,15 @@ export function* namedGuides(repository: Repository): Findings {
       if (repository.files.has(subject)) continue;
       yield { path, line, subject, message: `${subject} does not exist: see docs/README.md` };
     }
+  }
+}
+
+/** Until the first release, a page that installs a package from npm must offer a way that works. */
+export function* installNotes(repository: Repository): Findings {
+  const message = `add "Quorate isn't on npm yet", with a link to docs/install.md`;
+  for (const [path, text] of repository.files) {
+    const isPage = path.endsWith(".md") && !path.endsWith("CHANGELOG.md");
+    if (isPage && npmInstall.test(text) && !installNote.test(text)) yield { path, message };
   }
 }
 
