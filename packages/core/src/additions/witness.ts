@@ -125,14 +125,22 @@ export class Witness {
     return this.offer?.partner === id;
   }
 
-  /** Returns the target of a change with the ticket that its first step names. Rules 1 and 3. */
+  /**
+   * Returns `target` with the ticket that the change's first step should carry (rules 1 and 3).
+   * This doesn't consume the offer, because the change may still be rejected.
+   */
   withTicket(server: ServerView, target: Configuration): Configuration {
     const { voters } = server.configuration;
     const added = target.voters.filter((id) => !voters.includes(id));
     if (added.length === 0) return target;
     const becomesPair = voters.length === 1 && added.length === 1 && target.voters.length === 2;
-    const ticket = this.#takeOffer(added[0]);
+    const ticket = this.#offeredTicket(added[0]);
     return becomesPair && ticket !== undefined ? { ...target, ticket } : withoutTicket(target);
+  }
+
+  /** Consumes the offer if the change adds a voter. Call this before appending the change. */
+  onChangeAccepted({ configuration }: ServerView, target: Configuration): void {
+    if (target.voters.some((id) => !configuration.voters.includes(id))) this.#clearOffer();
   }
 
   /** Rule 4. Returns the configuration with a ticket or without it, if such a change is due. */
@@ -140,7 +148,8 @@ export class Witness {
     const { configuration, options } = server;
     if (configuration.voters.length !== 2 || !isSettled(server, leader)) return undefined;
     if (configuration.ticket === undefined) {
-      const ticket = this.#takeOffer(otherVoter(server));
+      const ticket = this.#offeredTicket(otherVoter(server));
+      this.#clearOffer();
       return ticket === undefined ? undefined : { ...configuration, ticket };
     }
     if (options.witness && configuration.ticket !== this.unusable) return undefined;
@@ -148,12 +157,15 @@ export class Witness {
     return this.#isPeerFailing(server, leader) ? undefined : withoutTicket(configuration);
   }
 
-  /** A ticket is used once. If it returned, an earlier win would count again. */
-  #takeOffer(partner: NodeId | undefined): string | undefined {
+  #offeredTicket(partner: NodeId | undefined): string | undefined {
     const { offer } = this;
+    return offer?.partner === partner ? offer?.ticket : undefined;
+  }
+
+  /** A ticket must never be reused, or an earlier win would count again. */
+  #clearOffer(): void {
     this.offer = undefined;
     this.#newcomer = undefined;
-    return offer?.partner === partner ? offer?.ticket : undefined;
   }
 }
 

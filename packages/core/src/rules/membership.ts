@@ -80,6 +80,8 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
   const ambiguous = findVoterWithTwoStores(configuration, next);
   if (ambiguous !== undefined) return reject(server, "readmitAlone", ambiguous);
   if (growsTooLarge(server, next)) return reject(server, "tooLarge");
+
+  server.witness.onChangeAccepted(server, target);
   const appendedIndex = appendConfiguration(server, leader, next);
   return { accepted: true, index: appendedIndex, term: server.term };
 }

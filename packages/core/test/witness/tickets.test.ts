@@ -49,6 +49,36 @@ describe("an offer", () => {
     expect(configurationOf(server)).toEqual(twoVoters);
   });
 
+  test("is kept when the change that would use it is rejected", () => {
+    const { raft } = leaderOf(single, { limits: { maxConfigurationBytes: 200 } });
+    raft.preparePromotion("n2");
+    raft.offerTicket(offer);
+    const promotion = { type: "promote", id: "n2" } as const;
+    const addition = { type: "addLearner", id: "n".repeat(200) } as const;
+    expect(raft.proposeConfiguration({ changes: [promotion, addition] })).toMatchObject({
+      reason: "tooLarge",
+    });
+    expect(raft.partner).toBe("n2");
+    raft.proposeConfiguration({ changes: [promotion] });
+    expect(raft.latestConfiguration.configuration.ticket).toBe("t1");
+  });
+
+  test("survives a change of learners, and is consumed by a promotion", () => {
+    const server = leaderOf(single);
+    server.raft.offerTicket(offer);
+    server.raft.proposeConfiguration({ changes: [{ type: "remove", id: "n3" }] });
+    acknowledge(server);
+    server.raft.proposeConfiguration({ changes: [{ type: "promote", id: "n2" }] });
+    expect(configurationOf(server).ticket).toBe("t1");
+    server.raft.dropTicket("t1");
+    for (let step = 0; step < 3; step++) {
+      acknowledge(server);
+      server.messages();
+    }
+    expect(configurationOf(server)).toEqual(twoVoters);
+    expect(server.raft.latestConfiguration.index).toBe(6);
+  });
+
   test("is not used by three voters", () => {
     const server = leaderOf(threeVoters);
     server.raft.offerTicket(offer);
