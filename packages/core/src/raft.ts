@@ -1,7 +1,7 @@
 // The interface of the core. Every input is a method, and `ready()` returns all outputs. This file
 // passes each input to its rule in rules/; the messages are dispatched at its end.
 
-import { checkResponse } from "./additions/incarnations.ts";
+import { admitResponse } from "./additions/incarnations.ts";
 import { checkPause } from "./additions/leader-pace.ts";
 import { invalid } from "./data/errors.ts";
 import type { ChangeRequest } from "./data/membership-change.ts";
@@ -409,12 +409,12 @@ export class Raft {
 
   /**
    * Returns the ticket that the driver should try to win now, because the other voter seems to have
-   * failed. Call it after each `ready()`.
+   * failed. Call it after each `ready()`, because it also updates the failure detector.
    */
-  ticketToClaim(): string | undefined {
+  pollTicketToClaim(): string | undefined {
     const server = this.#server;
     const { role, witness } = server;
-    const ticket = witness.ticketToClaim(server, role.name === "leader" ? role : undefined);
+    const ticket = witness.pollTicketToClaim(server, role.name === "leader" ? role : undefined);
     if (ticket === undefined) return undefined;
     // A winner that cannot lead would stop both voters.
     return server.mayCampaign && !server.disk.hasStalled(server) ? ticket : undefined;
@@ -454,9 +454,9 @@ export class Raft {
    * Returns false while the promotion of this learner should wait for an offer, and makes it the
    * {@link Raft.partner}. An earlier promotion is safe, but both voters then need each other.
    */
-  preparePromotion(id: NodeId): boolean {
+  requestPromotionTicket(id: NodeId): boolean {
     const { role, witness } = this.#server;
-    return role.name === "leader" && witness.preparePromotion(this.#server, role, id);
+    return role.name === "leader" && witness.requestPromotionTicket(this.#server, role, id);
   }
 
   // Snapshots
@@ -624,7 +624,7 @@ function onFollowerResponse(server: Server, message: FollowerResponse): IgnoredR
   if (message.term < server.term || leader.name !== "leader") return "staleResponse";
   let progress = leader.peers.get(message.from);
   if (progress === undefined) return "unknownSender";
-  const verdict = checkResponse(server, leader, progress, message);
+  const verdict = admitResponse(server, leader, progress, message);
   if (verdict === "newStore") {
     progress = progress.restarted(server);
     leader.peers.set(message.from, progress);

@@ -401,11 +401,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
    *
    * @internal
    */
-  admitsLocalRead(consistency: Consistency): boolean {
+  tryAdmitLocalRead(consistency: Consistency): boolean {
     // `catchUp` throws the error of an outdated release.
     if (this.machine.outdated !== undefined) return false;
     this.machine.noteRead();
-    return this.raft.admitsLocalRead(consistency);
+    return this.raft.tryAdmitLocalRead(consistency);
   }
 
   /**

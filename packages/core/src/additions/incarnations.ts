@@ -121,7 +121,7 @@ export function dueReadmission(
  * Decides whether a response may update the leader's progress of a peer. `newStore` means that the
  * peer is a learner with a new store, so its progress must start again.
  */
-export function checkResponse(
+export function admitResponse(
   server: ServerView,
   leader: LeaderView,
   peer: PeerView,

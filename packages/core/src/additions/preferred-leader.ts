@@ -38,7 +38,7 @@ export class LeadershipOffers {
 
   /** Returns the voter to which the leader should transfer its role now. Called once per turn. */
   takeTarget(server: OfferingServer, peers: Peers): NodeId | undefined {
-    const isHeldUp = this.#isHeldUpByOwnDisk(server);
+    const isHeldUp = this.#pollDiskBottleneck(server);
     if (server.now < this.#offeredAt + TIMEOUTS_BETWEEN_OFFERS * server.maxTimeoutMs) {
       return undefined;
     }
@@ -50,7 +50,7 @@ export class LeadershipOffers {
   }
 
   /** True if the leader's disk stays slow, and a majority stores entries long before it does. */
-  #isHeldUpByOwnDisk(server: OfferingServer): boolean {
+  #pollDiskBottleneck(server: OfferingServer): boolean {
     const { now, commitIndex, durability, disk } = server;
     if (commitIndex <= durability.durableIndex) {
       this.#behindFollowersSince = undefined;
@@ -105,7 +105,7 @@ function preferredVoter(server: OfferingServer, peers: Peers): NodeId | undefine
   if ((configuration.records ?? []).length === 0) return undefined;
   const own = priorityOf(configuration, server.id);
   const preferred = configuration.voters.filter(
-    (voter) => priorityOf(configuration, voter) > own && isReady(server, peers, voter),
+    (voter) => priorityOf(configuration, voter) > own && pollReadiness(server, peers, voter),
   );
   // A voter with a slower disk would pass the role on and receive it again, without end.
   const ownWriteMs = server.disk.slowWriteMs(server.now) ?? 0;
@@ -117,13 +117,16 @@ function preferredVoter(server: OfferingServer, peers: Peers): NodeId | undefine
 function fasterVoter(server: OfferingServer, peers: Peers): NodeId | undefined {
   const ownWriteMs = server.disk.slowWriteMs(server.now) ?? 0;
   const faster = server.configuration.voters.filter(
-    (voter) => isReady(server, peers, voter) && 2 * slowWriteMsOf(peers, voter) < ownWriteMs,
+    (voter) => pollReadiness(server, peers, voter) && 2 * slowWriteMsOf(peers, voter) < ownWriteMs,
   );
   return withHighestPriority(server, faster);
 }
 
-/** True if the voter responds and is nearly up to date, so that a transfer hardly delays writes. */
-function isReady(server: OfferingServer, peers: Peers, voter: NodeId): boolean {
+/**
+ * Returns true if the voter is responsive and nearly up to date, so that a transfer would barely
+ * delay writes. Also forgets the failed offers to a voter that has gone silent.
+ */
+function pollReadiness(server: OfferingServer, peers: Peers, voter: NodeId): boolean {
   const progress = peers.get(voter);
   if (progress === undefined) return false;
   const silentMs = server.now - progress.silentSince(server);

@@ -64,12 +64,12 @@ export class Witness {
     return this.won !== undefined && this.won === usableTicket(server);
   }
 
-  /** Returns the ticket if the other voter seems to have failed. */
-  ticketToClaim(server: ServerView, leader: LeaderView | undefined): string | undefined {
+  /** Updates the failure detector, and returns the ticket if the other voter seems to be down. */
+  pollTicketToClaim(server: ServerView, leader: LeaderView | undefined): string | undefined {
     const ticket = usableTicket(server);
     if (ticket === undefined || ticket === this.won) return undefined;
     // A leader keeps this verdict when CheckQuorum deposes it, and so keeps its head start.
-    if (leader !== undefined) this.#hasLostPartner = this.#isPeerFailing(server, leader);
+    if (leader !== undefined) this.#hasLostPartner = this.#pollPeerFailure(server, leader);
     return this.#hasLostPartner ? ticket : undefined;
   }
 
@@ -86,8 +86,8 @@ export class Witness {
     this.#hasLostPartner = false;
   }
 
-  /** True if the other voter is silent, or responds but stores nothing. */
-  #isPeerFailing(server: ServerView, leader: LeaderView): boolean {
+  /** Updates the stall timer, and returns true if the other voter is silent or has stalled. */
+  #pollPeerFailure(server: ServerView, leader: LeaderView): boolean {
     const { now, durability, extensionMs, options } = server;
     const peer = leader.peers.get(otherVoter(server) ?? server.id);
     if (peer === undefined || isSilent(server, peer)) return true;
@@ -112,7 +112,7 @@ export class Witness {
    * Returns true if a learner may be promoted now, and otherwise makes it the partner. Without a
    * ticket, a second voter that crashes soon after each start would stop the first.
    */
-  preparePromotion(server: ServerView, leader: LeaderView, id: NodeId): boolean {
+  requestPromotionTicket(server: ServerView, leader: LeaderView, id: NodeId): boolean {
     const { index, configuration } = server.configurations.current;
     if (!server.options.witness || configuration.voters.length > 1) return true;
     // A learner whose disk hangs still responds, and would be promoted again and again.
@@ -144,7 +144,7 @@ export class Witness {
   }
 
   /** Rule 4. Returns the configuration with a ticket or without it, if such a change is due. */
-  dueChange(server: ServerView, leader: LeaderView): Configuration | undefined {
+  takeDueChange(server: ServerView, leader: LeaderView): Configuration | undefined {
     const { configuration, options } = server;
     if (configuration.voters.length !== 2 || !isSettled(server, leader)) return undefined;
     if (configuration.ticket === undefined) {
@@ -154,7 +154,7 @@ export class Witness {
     }
     if (options.witness && configuration.ticket !== this.unusable) return undefined;
     // That change could not be committed, and this leader may still be able to win.
-    return this.#isPeerFailing(server, leader) ? undefined : withoutTicket(configuration);
+    return this.#pollPeerFailure(server, leader) ? undefined : withoutTicket(configuration);
   }
 
   #offeredTicket(partner: NodeId | undefined): string | undefined {

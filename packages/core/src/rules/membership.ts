@@ -154,7 +154,7 @@ export function maintainTicket(server: Server, leader: Leader): void {
   if (witness.isQuorumAlone(server)) {
     appendConfiguration(server, leader, aloneIn(configuration, id));
   } else if (leader.transfer === undefined) {
-    const next = witness.dueChange(server, leader);
+    const next = witness.takeDueChange(server, leader);
     if (next !== undefined) appendConfiguration(server, leader, next);
   }
 }
@@ -227,7 +227,8 @@ function duePromotion(server: Server, leader: Leader): MembershipChange | undefi
   const live = promised.find(
     ({ id }) => leader.peers.get(id)?.mode === "replicate" && isLive(server, leader, id),
   );
-  const isDue = live !== undefined && server.witness.preparePromotion(server, leader, live.id);
+  const isDue =
+    live !== undefined && server.witness.requestPromotionTicket(server, leader, live.id);
   return isDue ? { type: "promote", id: live.id } : undefined;
 }
 

@@ -9,7 +9,7 @@ const alone = { voters: ["n1"], learners: ["n2"], records: [{ id: "n2", promotes
 
 function claimAfter(server: LoneServer, ms: number): string | undefined {
   server.wait(ms);
-  return server.raft.ticketToClaim();
+  return server.raft.pollTicketToClaim();
 }
 
 describe("a leader", () => {
@@ -18,13 +18,13 @@ describe("a leader", () => {
     server.now += ms;
     const { term } = server.raft;
     server.tell({ type: "heartbeatResponse", from: "n2", term, round: 1, ...disk });
-    return server.raft.ticketToClaim();
+    return server.raft.pollTicketToClaim();
   }
 
   function write(server: LoneServer): void {
     server.raft.propose(bytes("x"));
     server.messages();
-    expect(server.raft.ticketToClaim()).toBeUndefined();
+    expect(server.raft.pollTicketToClaim()).toBeUndefined();
   }
 
   test.each([0, 40])("claims after the minimum timeout and its own pause of %i ms", (pauseMs) => {
@@ -32,15 +32,15 @@ describe("a leader", () => {
     server.raft.expectPause(pauseMs, server.now);
     expect(claimAfter(server, 149 + pauseMs)).toBeUndefined();
     tickAfter(server, 1);
-    expect(server.raft.ticketToClaim()).toBe("t1");
+    expect(server.raft.pollTicketToClaim()).toBe("t1");
   });
 
   test("claims when the connection closes, until it has won", () => {
     const { raft, now } = leaderOf(pair);
     raft.reportDisconnect("n2", now);
-    expect(raft.ticketToClaim()).toBe("t1");
+    expect(raft.pollTicketToClaim()).toBe("t1");
     raft.reportTicketWon("t1", now);
-    expect(raft.ticketToClaim()).toBeUndefined();
+    expect(raft.pollTicketToClaim()).toBeUndefined();
   });
 
   test("continues its claim after it has stepped down", () => {
@@ -102,7 +102,7 @@ describe("a leader", () => {
     server.raft.reportTicketWon("t1", server.now);
     expect(configurationOf(server)).toEqual({ ...alone, learners: ["n3", "n2"] });
     expect(server.raft.lastCommitted).toEqual({ index: 3, term: 2 });
-    expect(server.raft.ticketToClaim()).toBeUndefined();
+    expect(server.raft.pollTicketToClaim()).toBeUndefined();
   });
 
   test("continues alone again if the new voter fails during its promotion", () => {
@@ -139,16 +139,16 @@ describe("a follower", () => {
     step(server, { ...append, prevLogIndex: 1, prevLogTerm: 1, entries: [entryOf(2, 1)] });
     server.ready();
     for (const ms of [225, 225, 550]) tickAfter(server, ms);
-    expect(server.raft.ticketToClaim()).toBeUndefined();
+    expect(server.raft.pollTicketToClaim()).toBeUndefined();
     server.completeWrites();
-    expect(server.raft.ticketToClaim()).toBe("t1");
+    expect(server.raft.pollTicketToClaim()).toBe("t1");
   });
 
   test("that is suspended claims nothing, and uses a win only when it resumes", () => {
     const server = followerIn(pair);
     server.wait(450);
     server.raft.suspend();
-    expect(server.raft.ticketToClaim()).toBeUndefined();
+    expect(server.raft.pollTicketToClaim()).toBeUndefined();
     server.raft.reportTicketWon("t1", server.now);
     expect(configurationOf(server)).toEqual(pair);
     server.raft.resume();
@@ -187,7 +187,7 @@ describe("a snapshot", () => {
     );
     const claims = [0, 225, 450].map((now) => {
       raft.tick(now);
-      return raft.ticketToClaim();
+      return raft.pollTicketToClaim();
     });
     expect(claims).toEqual([undefined, undefined, "t1"]);
   });

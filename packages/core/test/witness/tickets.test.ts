@@ -51,7 +51,7 @@ describe("an offer", () => {
 
   test("is kept when the change that would use it is rejected", () => {
     const { raft } = leaderOf(single, { limits: { maxConfigurationBytes: 200 } });
-    raft.preparePromotion("n2");
+    raft.requestPromotionTicket("n2");
     raft.offerTicket(offer);
     const promotion = { type: "promote", id: "n2" } as const;
     const addition = { type: "addLearner", id: "n".repeat(200) } as const;
@@ -129,12 +129,12 @@ describe("the promotion of a second voter", () => {
   });
 
   test("is the only promotion that waits, and only with the option", () => {
-    expect(leaderOf(promoted).raft.preparePromotion("n3")).toBe(true);
-    expect(leaderOf(single, { witness: false }).raft.preparePromotion("n2")).toBe(true);
+    expect(leaderOf(promoted).raft.requestPromotionTicket("n3")).toBe(true);
+    expect(leaderOf(single, { witness: false }).raft.requestPromotionTicket("n2")).toBe(true);
   });
 
   test("is not prepared by a follower", () => {
-    expect(followerIn(promoted).raft.preparePromotion("n3")).toBe(false);
+    expect(followerIn(promoted).raft.requestPromotionTicket("n3")).toBe(false);
   });
 
   test("waits until the learner has stored the latest configuration", () => {
@@ -142,27 +142,27 @@ describe("the promotion of a second voter", () => {
     server.raft.proposeConfiguration({ changes: [{ type: "remove", id: "n3" }] });
     server.messages();
     server.raft.offerTicket(offer);
-    expect(server.raft.preparePromotion("n2")).toBe(false);
+    expect(server.raft.requestPromotionTicket("n2")).toBe(false);
     expect(server.raft.partner).toBeUndefined();
     acknowledge(server);
-    expect(server.raft.preparePromotion("n2")).toBe(true);
+    expect(server.raft.requestPromotionTicket("n2")).toBe(true);
   });
 
   test("keeps one learner as the partner until that learner fails", () => {
     const { raft, now } = leaderOf(single);
-    raft.preparePromotion("n2");
-    raft.preparePromotion("n3");
+    raft.requestPromotionTicket("n2");
+    raft.requestPromotionTicket("n3");
     expect(raft.partner).toBe("n2");
     raft.reportDisconnect("n2", now);
-    raft.preparePromotion("n3");
+    raft.requestPromotionTicket("n3");
     expect(raft.partner).toBe("n3");
   });
 
   test("changes the partner if the offer for the first learner stays unused", () => {
     const { raft } = leaderOf(single);
-    raft.preparePromotion("n2");
+    raft.requestPromotionTicket("n2");
     raft.offerTicket(offer);
-    expect(raft.preparePromotion("n3")).toBe(false);
+    expect(raft.requestPromotionTicket("n3")).toBe(false);
     expect(raft.partner).toBe("n3");
   });
 });

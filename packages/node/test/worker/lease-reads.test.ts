@@ -38,9 +38,9 @@ test.each(roles)("a $role reads without its worker until the lease ends", async 
   const counted = count();
   worker.block();
   expect(await read()).toBe(1);
-  expect(node.admitsLocalRead("lease")).toBe(true);
+  expect(node.tryAdmitLocalRead("lease")).toBe(true);
   expect(count(), "the metrics count both").toBe(counted + 2);
-  expect(node.admitsLocalRead("linearizable")).toBe(false);
+  expect(node.tryAdmitLocalRead("linearizable")).toBe(false);
   await cluster.clock.run(23);
   expect(await read()).toBe("pending");
   worker.resume();
@@ -58,7 +58,7 @@ test.each(roles)("a $role's thread sees that it lacks a committed entry", async 
     await cluster.settle(cluster.node(writer).call.counters.add(hit));
   }
   expect(cluster.clock.now() - startMs, "the lease lasts").toBeLessThan(15);
-  expect(node.admitsLocalRead("lease")).toBe(false);
+  expect(node.tryAdmitLocalRead("lease")).toBe(false);
   application.resume();
 });
 
@@ -72,7 +72,7 @@ test("a follower with a lease still rejects a read that must not be forwarded", 
 test("a closed node admits no read", async () => {
   const { cluster, node } = await withHolder(1);
   const closing = node.raft.close();
-  expect(node.admitsLocalRead("lease")).toBe(false);
+  expect(node.tryAdmitLocalRead("lease")).toBe(false);
   await cluster.settle(closing);
 });
 

@@ -73,16 +73,16 @@ export class PendingReads<Query, Result> {
     const { raft } = this.#loop;
     const index = mayForward(options) || raft.isLeader ? this.#leasedIndex(consistency) : undefined;
     if (index === undefined) return this.#linearizable(query, options);
-    if (this.#mayServeAtOnce(Math.max(index, minIndex))) {
+    if (this.#tryAdmitImmediateRead(Math.max(index, minIndex))) {
       return this.#replica.serve(query, consistency);
     }
     return this.#waitFor(index, query, { ...options, consistency });
   }
 
   /** True if a read of this level that begins now may use the present state, without any wait. */
-  isCurrent(consistency: Consistency): boolean {
+  tryAdmitLocalRead(consistency: Consistency): boolean {
     const index = this.#leasedIndex(consistency);
-    return index !== undefined && this.#mayServeAtOnce(index);
+    return index !== undefined && this.#tryAdmitImmediateRead(index);
   }
 
   /**
@@ -169,7 +169,7 @@ export class PendingReads<Query, Result> {
     return lease.index <= raft.lastCommitted.index ? lease.index : undefined;
   }
 
-  #mayServeAtOnce(index: number): boolean {
+  #tryAdmitImmediateRead(index: number): boolean {
     const { isBusy, last } = this.#replica;
     return !isBusy && last.index >= index && this.#budget.take();
   }

@@ -42,14 +42,14 @@ export class CommittedEntries {
   take(lastIndex: number): readonly Entry[] {
     const next = this.#entries[this.#position];
     if (next === undefined || next.index > lastIndex) return [];
-    const count = Math.min(this.#nextSliceLength(), lastIndex - next.index + 1);
+    const count = Math.min(this.#planNextSlice(), lastIndex - next.index + 1);
     const slice = this.#entries.slice(this.#position, this.#position + count);
     this.#position += slice.length;
     if (this.isEmpty) this.replace([]);
     return slice;
   }
 
-  #nextSliceLength(): number {
+  #planNextSlice(): number {
     if (this.#takesBatches) return Infinity;
     if (this.#isInBreak) return 0;
     const nowMs = this.#loop.clock.now();

@@ -65,7 +65,7 @@ export class Comparison {
       return;
     }
     const ofPeers = peers.map(({ id }) => this.#request(id, index));
-    const own = { id: ownId, digest: await this.digests.at(index) };
+    const own = { id: ownId, digest: await this.digests.requestAt(index) };
     const responses = [own, ...(await Promise.all(ofPeers))];
     if (raft.isLeader) this.#evaluate(index, responses);
   }
@@ -83,7 +83,7 @@ export class Comparison {
 
   async #respond(call: Uint8Array): Promise<Uint8Array> {
     const index = decodeJson(call.subarray(1), schema.count);
-    const digest = typeof index === "number" ? await this.digests.at(index) : undefined;
+    const digest = typeof index === "number" ? await this.digests.requestAt(index) : undefined;
     return encodeJson(digest ?? null);
   }
 

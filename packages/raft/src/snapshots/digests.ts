@@ -61,7 +61,7 @@ export class Digests {
    * Resolves when this node has applied `index`. Resolves with undefined if the node is past that
    * index, if it cannot read its state, or if the next request arrives first.
    */
-  at(index: number): Promise<Digest | undefined> {
+  requestAt(index: number): Promise<Digest | undefined> {
     this.#request?.resolve(undefined);
     const { promise, resolve } = Promise.withResolvers<Digest | undefined>();
     this.#request = { index, resolve };

@@ -81,7 +81,7 @@ export class SnapshotSender {
    * Returns the lowest index that a peer has reached after its transfer, or Infinity if all such
    * peers have reached `targetIndex`.
    */
-  oldestCatchingUp(targetIndex: number): number {
+  pruneCatchingUp(targetIndex: number): number {
     const { peers, firstIndex } = this.#loop.raft.status();
     const behind = peers.filter(
       ({ id, matchIndex }) =>

@@ -212,7 +212,7 @@ export class SnapshotWork {
     // The transfer of a state that is larger than the tail may take longer than the tail lasts. If
     // its entries were dropped as soon as it ends, one transfer would follow another for ever.
     const isLarge = this.#latest.sizeBytes > retainBytes;
-    const catchUpIndex = isLarge ? this.#sender.oldestCatchingUp(indexBeforeTail) : Infinity;
+    const catchUpIndex = isLarge ? this.#sender.pruneCatchingUp(indexBeforeTail) : Infinity;
     const indexBeforePinned = Math.max(
       Math.min(sendingIndex, catchUpIndex),
       this.#volume.reach(replica.last.index, pinnedBytes),

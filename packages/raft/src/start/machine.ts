@@ -20,7 +20,10 @@ export function durableMachineOf<Q, A, R>(
 ): DurableStateMachine<Q, A, R> {
   const { stateMachine: machine, snapshots, clock = systemClock } = options;
   if (!isDurable(machine)) {
-    return withSnapshots(forOneNode(machine, takeResult), { store: snapshots?.store, clock });
+    return withSnapshots(claimStateMachine(machine, takeResult), {
+      store: snapshots?.store,
+      clock,
+    });
   }
   if (machine.zeroCopy === true) return machine;
   return {
@@ -50,7 +53,7 @@ const owners = new WeakMap<object, symbol>();
  * In a machine that two nodes share, each command would take effect twice. No comparison could
  * show that. The same happens if a node without snapshots restarts with its old machine.
  */
-function forOneNode<Q, A, R>(
+function claimStateMachine<Q, A, R>(
   machine: StateMachine<Q, A, R>,
   takeResult: TakeResult,
 ): StateMachine<Q, A, R> {

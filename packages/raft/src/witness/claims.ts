@@ -61,7 +61,7 @@ export class Claims {
   claimIfDue(nowMs: number): void {
     this.#startedAtMs ??= nowMs;
     this.#detectSuspension(nowMs);
-    const ticket = this.#access.loop.raft.ticketToClaim();
+    const ticket = this.#access.loop.raft.pollTicketToClaim();
     if (ticket !== undefined && !this.#isClaiming && !this.#isStarting) void this.#claim(ticket);
   }
 
@@ -111,7 +111,7 @@ export class Claims {
     const mayBeOutdated = !this.hasMetPartner || this.#failure?.ticket === ticket;
     const ofHistory = mayBeOutdated ? await this.#findLaterHistory() : undefined;
     if (ofHistory !== undefined) return ofHistory;
-    if (loop.raft.ticketToClaim() !== ticket) return "needless";
+    if (loop.raft.pollTicketToClaim() !== ticket) return "needless";
     // Each attempt has a new name, because the deletion of an earlier mark may still take effect.
     const mark = `${this.#ownPrefix}${this.attempts}`;
     await this.#objects.put(`${ticket}/${mark}`);

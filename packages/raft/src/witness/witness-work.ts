@@ -73,7 +73,7 @@ export class WitnessWork {
     // If this node stopped between its mark and its first write, neither node could start alone.
     if (!this.#parts.members.isLeaving) this.#claims.claimIfDue(nowMs);
     this.#maintainTicket();
-    this.#report(this.#findConditions(nowMs));
+    this.#report(this.#pollConditions(nowMs));
   }
 
   stop(): void {
@@ -128,7 +128,7 @@ export class WitnessWork {
     return ticket === undefined ? { type: "noTicket" } : this.#claims.obstacleTo(ticket);
   }
 
-  #findConditions(nowMs: number): readonly Condition[] {
+  #pollConditions(nowMs: number): readonly Condition[] {
     const { raft } = this.#parts.loop;
     const { voters, ticket } = raft.latestConfiguration.configuration;
     const { problem } = this.#tickets;

@@ -122,7 +122,7 @@ export class StatementRouter {
     const { link } = this;
     const { consistency = this.consistency } = options;
     const isAborted = options.signal?.aborted === true;
-    if (!isAborted && link.node.admitsLocalRead(consistency)) return Promise.resolve();
+    if (!isAborted && link.node.tryAdmitLocalRead(consistency)) return Promise.resolve();
     const hasOwnBounds = options.timeoutMs !== undefined || options.signal !== undefined;
     if (hasOwnBounds || consistency !== this.consistency) {
       return link.node.catchUp({ consistency, ...link.boundsOf(options) });

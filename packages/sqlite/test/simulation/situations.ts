@@ -42,9 +42,9 @@ export function countSituations(world: World): () => void {
 
 /** Counts the reads that this node serves without a message while faults strike. */
 export function countLocalReads(node: Node, world: World): void {
-  const admitsLocalRead = node.admitsLocalRead.bind(node);
-  node.admitsLocalRead = (consistency) => {
-    const isLocal = admitsLocalRead(consistency);
+  const tryAdmitLocalRead = node.tryAdmitLocalRead.bind(node);
+  node.tryAdmitLocalRead = (consistency) => {
+    const isLocal = tryAdmitLocalRead(consistency);
     const isLeader = node.machine.layer.leadingTerm !== undefined;
     const situation = isLeader ? situations.leaderLease : situations.followerLease;
     if (isLocal && world.isFaulty) world.count(situation);

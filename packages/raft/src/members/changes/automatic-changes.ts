@@ -161,7 +161,7 @@ export class AutomaticChanges {
   #proposeVotes(changes: readonly MembershipChange[]): ChangeResult | undefined {
     const { raft } = this.#node;
     const promoted = changes.filter(({ type }) => type === "promote").map(({ id }) => id);
-    if (changes.length === 1 && !promoted.every((id) => raft.preparePromotion(id))) {
+    if (changes.length === 1 && !promoted.every((id) => raft.requestPromotionTicket(id))) {
       return undefined;
     }
     const result = raft.proposeConfiguration({ changes });

@@ -142,9 +142,9 @@ const database = await openDatabase({
     reportEvent(event.type, JSON.stringify(event));
   },
 });
-const admitsLocalRead = database.node.admitsLocalRead.bind(database.node);
-database.node.admitsLocalRead = (consistency) => {
-  const isLocal = admitsLocalRead(consistency);
+const tryAdmitLocalRead = database.node.tryAdmitLocalRead.bind(database.node);
+database.node.tryAdmitLocalRead = (consistency) => {
+  const isLocal = tryAdmitLocalRead(consistency);
   if (isLocal) localReads += 1;
   return isLocal;
 };
