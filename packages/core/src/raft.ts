@@ -175,7 +175,7 @@ export class Raft {
   /** Reports that the state machine has applied all entries up to `index`. */
   applied(index: number): void {
     this.#input(undefined, (server) => {
-      server.lastApplied = Math.max(server.lastApplied, Math.min(index, server.handedOver));
+      server.lastApplied = Math.max(server.lastApplied, Math.min(index, server.applyingIndex));
       evictApplied(server);
     });
   }
@@ -538,7 +538,7 @@ function onTick(server: Server): void {
     onTransferTick(server, role);
     onLeaderTick(server, role);
   } else if (now >= electionDeadline) {
-    if (server.adaptive.grantSecondWait(server, now - electionDeadline)) {
+    if (server.adaptive.tryDeferElection(server, now - electionDeadline)) {
       server.restartElectionTimer();
     } else onElectionTimeout(server);
   }

@@ -17,7 +17,7 @@ function server(): Server {
     restoredFrom(logOf(1, 1, 2), 2),
   );
   made.commitIndex = 2;
-  made.handedOver = 2;
+  made.applyingIndex = 2;
   made.lastApplied = 2;
   return made;
 }
@@ -43,7 +43,7 @@ const brokenStates: readonly [string, (broken: Server) => void, RegExp][] = [
   ],
   [
     "gave away more than is committed",
-    (broken) => (broken.handedOver = 3),
+    (broken) => (broken.applyingIndex = 3),
     /handed over up to 3, committed up to 2/,
   ],
   [

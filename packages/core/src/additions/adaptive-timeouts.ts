@@ -65,7 +65,9 @@ export class AdaptiveTimeouts {
   /** Returns the election timeout to use in place of the randomly drawn `timeoutMs`. */
   extend(server: ServerView, timeoutMs: number): number {
     // The wait for an idle leader is already long, so its followers skip the random part.
-    if (this.graceMs(server) > 0) return server.minTimeoutMs + server.extensionMs + turnMs(server);
+    if (this.graceMs(server) > 0) {
+      return server.minTimeoutMs + server.extensionMs + staggerMs(server);
+    }
     return timeoutMs + server.extensionMs;
   }
 
@@ -88,7 +90,7 @@ export class AdaptiveTimeouts {
    * A late timer means that this process was paused. If the leader runs on the same host, it was
    * paused too and has not failed. The second wait is granted once for each message of the leader.
    */
-  grantSecondWait(server: ServerView, lateMs: number): boolean {
+  tryDeferElection(server: ServerView, lateMs: number): boolean {
     const { adaptive, heartbeatMs } = server.options.timing;
     const wasPaused = adaptive && lateMs > heartbeatMs;
     if (!wasPaused || server.leaderId === undefined) return false;
@@ -134,7 +136,8 @@ export class AdaptiveTimeouts {
     if (!adaptive || this.#isDisconnected) return;
     this.#isDisconnected = true;
     const afterTwoHeartbeats = server.now + 2 * heartbeatMs;
-    server.electionDeadline = Math.max(server.promiseEnd, afterTwoHeartbeats) + turnMs(server);
+    server.electionDeadline =
+      Math.max(server.leaderLeaseEnd, afterTwoHeartbeats) + staggerMs(server);
   }
 
   /**
@@ -208,7 +211,7 @@ function extensionFor({ minTimeoutMs }: ServerView, delayMs: number): number {
  * Returns the wait that lets the followers campaign one after the other, which avoids a split vote.
  * The first follower waits a little too, because the promises of the others may end slightly later.
  */
-function turnMs({ id, leaderId, configuration, options }: ServerView): number {
+function staggerMs({ id, leaderId, configuration, options }: ServerView): number {
   const earlier = votersOf(configuration).filter((voter) => voter !== leaderId && voter < id);
   return (earlier.length + 0.2) * options.timing.heartbeatMs;
 }

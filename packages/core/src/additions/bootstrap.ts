@@ -107,7 +107,7 @@ export class Bootstrap {
 
   /** Returns the members that list too few of the present and the promised voters. */
   membersThatListTooFew({ configuration }: ServerView): readonly NodeId[] {
-    const eventualVoters = withPromisedVoters(configuration);
+    const eventualVoters = withPendingVoters(configuration);
     return membersOf(configuration).filter((id) => this.#listsTooFew(id, eventualVoters));
   }
 
@@ -133,7 +133,7 @@ export class Bootstrap {
     // A readmitted voter is a learner for a moment. It counts here, because the promotions of two
     // such learners could otherwise wait for each other. The unlisted voters must still be a
     // minority.
-    const eventualVoters = withPromisedVoters(target);
+    const eventualVoters = withPendingVoters(target);
     const isTooShort = (id: NodeId) =>
       this.#listsTooFew(id, target.voters) && this.#listsTooFew(id, eventualVoters);
     return membersOf(target).filter(
@@ -170,7 +170,7 @@ export class Bootstrap {
   }
 }
 
-function withPromisedVoters(configuration: Configuration): readonly NodeId[] {
+function withPendingVoters(configuration: Configuration): readonly NodeId[] {
   const isPromised = (id: NodeId) => recordOf(configuration, id)?.promotes === true;
   return [...configuration.voters, ...configuration.learners.filter(isPromised)];
 }

@@ -41,7 +41,7 @@ export class ElectionBackoff {
   extend(server: ServerView, timeoutMs: number, share: number): number {
     // A response to an earlier request for pre-votes still counts, so a repetition loses nothing.
     if (server.role.name === "preCandidate" || server.leaderId !== undefined) return timeoutMs;
-    if (server.role.name === "follower") return timeoutMs + this.#patienceMs + share * this.#ms;
+    if (server.role.name === "follower") return timeoutMs + this.#yieldMs + share * this.#ms;
     const backoffMs = this.#ms + share * (this.longestMs - this.#ms);
     return timeoutMs + backoffMs;
   }
@@ -90,7 +90,7 @@ export class ElectionBackoff {
    * The longer wait gives the other server time for two attempts.
    */
   yieldToBetterLog(server: ServerView): void {
-    this.#yieldFor(server, server.maxTimeoutMs + this.#patienceMs);
+    this.#yieldFor(server, server.maxTimeoutMs + this.#yieldMs);
   }
 
   /**
@@ -104,11 +104,11 @@ export class ElectionBackoff {
     const rivalLog = { index: rival.lastLogIndex, term: rival.lastLogTerm };
     const isSameLog = rivalLog.index === log.lastIndex && rivalLog.term === log.lastTerm;
     const isRivalFirst = isSameLog ? rival.from < server.id : log.isAtMostAsUpToDateAs(rivalLog);
-    if (isRivalFirst) this.#yieldFor(server, this.#patienceMs);
+    if (isRivalFirst) this.#yieldFor(server, this.#yieldMs);
   }
 
   /** The wait of a server that yields to a rival. It outlasts the rival's next attempt. */
-  get #patienceMs(): number {
+  get #yieldMs(): number {
     return 2 * this.longestMs;
   }
 

@@ -32,7 +32,7 @@ export type ServerView = {
   readonly maxTimeoutMs: number;
   readonly extensionMs: number;
   readonly leaderContactAt: number | undefined;
-  readonly promiseEnd: number;
+  readonly leaderLeaseEnd: number;
   electionTimerStarted: number;
   electionDeadline: number | undefined;
   emit(event: RaftEvent): void;

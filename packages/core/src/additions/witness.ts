@@ -30,7 +30,7 @@ import type { ServerView } from "./server-view.ts";
 /** The part of a leader's state that this addition uses. */
 type LeaderView = {
   readonly peers: ReadonlyMap<NodeId, PeerView>;
-  readonly firstOwnIndex: number;
+  readonly termStartIndex: number;
 };
 
 type PeerView = {
@@ -51,7 +51,7 @@ export class Witness {
   unusable: string | undefined;
   offer: TicketOffer | undefined;
   /** The learner whose promotion waits for an offer. */
-  #newcomer: NodeId | undefined;
+  #pendingVoter: NodeId | undefined;
   #hasCampaigned = false;
   #hasLostPartner = false;
   /** An entry that this leader has stored and the other voter has not. */
@@ -104,7 +104,7 @@ export class Witness {
   /** Returns the second of two voters, or the learner that waits to become it. */
   partner(server: ServerView): NodeId | undefined {
     const { voters, learners } = server.configuration;
-    if (voters.length === 1) return learners.find((id) => id === this.#newcomer);
+    if (voters.length === 1) return learners.find((id) => id === this.#pendingVoter);
     return voters.length === 2 ? otherVoter(server) : undefined;
   }
 
@@ -120,8 +120,8 @@ export class Witness {
       peer !== undefined && peer.matchIndex >= index && !isSilent(server, peer);
     if (!isFit(leader.peers.get(id))) return false;
     // Two learners that took turns as the partner would never get an offer.
-    const isOtherWaiting = isFit(leader.peers.get(this.#newcomer ?? server.id));
-    if (this.offer !== undefined || !isOtherWaiting) this.#newcomer = id;
+    const isOtherWaiting = isFit(leader.peers.get(this.#pendingVoter ?? server.id));
+    if (this.offer !== undefined || !isOtherWaiting) this.#pendingVoter = id;
     return this.offer?.partner === id;
   }
 
@@ -165,7 +165,7 @@ export class Witness {
   /** A ticket must never be reused, or an earlier win would count again. */
   #clearOffer(): void {
     this.offer = undefined;
-    this.#newcomer = undefined;
+    this.#pendingVoter = undefined;
   }
 }
 
@@ -207,7 +207,7 @@ function usableTicket(server: ServerView): string | undefined {
 /** True if the leader may begin a change: see `proposeChange` in rules/membership.ts. */
 function isSettled({ commitIndex, configurations }: ServerView, leader: LeaderView): boolean {
   const { index, configuration } = configurations.current;
-  return commitIndex >= Math.max(index, leader.firstOwnIndex) && !isJoint(configuration);
+  return commitIndex >= Math.max(index, leader.termStartIndex) && !isJoint(configuration);
 }
 
 function otherVoter({ id, configuration }: ServerView): NodeId | undefined {

@@ -90,8 +90,8 @@ export function announceCommit(server: Server, leader: Leader): void {
  * when the driver has reported these as applied. Thesis figure 3.1 (lastApplied).
  */
 export function takeCommitted(server: Server): readonly Entry[] {
-  if (server.lastApplied < server.handedOver) return [];
-  const firstIndex = server.handedOver + 1;
+  if (server.lastApplied < server.applyingIndex) return [];
+  const firstIndex = server.applyingIndex + 1;
   const lastIndex = Math.min(server.commitIndex, server.durability.durableIndex);
   if (firstIndex > lastIndex) return [];
   const { maxApplyBytes: maxBytes } = server.options.limits;
@@ -104,13 +104,13 @@ export function takeCommitted(server: Server): readonly Entry[] {
     return [];
   }
   server.fetchedForApply = [];
-  server.handedOver = required(entries.at(-1), "a committed entry").index;
+  server.applyingIndex = required(entries.at(-1), "a committed entry").index;
   return entries;
 }
 
 /** Keeps old entries from storage, if they are still the next to apply. */
 export function onEntriesForApply(server: Server, entries: readonly Entry[]): void {
-  if (entries[0]?.index === server.handedOver + 1) server.fetchedForApply = entries;
+  if (entries[0]?.index === server.applyingIndex + 1) server.fetchedForApply = entries;
 }
 
 /**
@@ -127,7 +127,7 @@ export function proposalStatus(server: Server, proposal: EntryId): ProposalStatu
 
 /** Returns the size of this leader's uncommitted commands up to the index `upTo`. */
 function ownCommandBytes(server: Server, leader: Leader, upTo: number): number {
-  const firstOwn = Math.max(server.commitIndex + 1, leader.firstOwnIndex);
+  const firstOwn = Math.max(server.commitIndex + 1, leader.termStartIndex);
   const entries = server.log.slice(firstOwn, upTo, Number.POSITIVE_INFINITY);
   let sizeBytes = 0;
   for (const entry of required(entries, "an uncommitted entry")) {

@@ -190,7 +190,7 @@ export function becomeLeader(server: Server): void {
   const leader = newLeader(server, server.peers);
   server.becomeRole(leader);
   const empty = {
-    index: leader.firstOwnIndex,
+    index: leader.termStartIndex,
     term: server.term,
     kind: "empty",
     data: NO_DATA,
@@ -223,13 +223,13 @@ function hasActiveLeader(server: Server): boolean {
   // Extend the rejection only by the extra time that the leader has announced. Adding the delays
   // that this server alone has measured would hold up a healthy candidate.
   const graceMs = server.adaptive.graceMs(server);
-  return now < server.promiseEnd + graceMs;
+  return now < server.leaderLeaseEnd + graceMs;
 }
 
 /** Campaigns before the timeout, as soon as the leader lease lets this server vote for itself. */
 export function campaignEarly(server: Server): void {
-  if (server.options.protection.leaderLease && server.now < server.promiseEnd) {
-    server.electionDeadline = server.promiseEnd;
+  if (server.options.protection.leaderLease && server.now < server.leaderLeaseEnd) {
+    server.electionDeadline = server.leaderLeaseEnd;
   } else {
     onElectionTimeout(server);
   }

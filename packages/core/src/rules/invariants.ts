@@ -63,7 +63,7 @@ function checkCommit(server: Server, leader: Leader): void {
   const isDelayed = leader.leases.deadline !== Number.POSITIVE_INFINITY;
   if (isDelayed) return;
   const stored = storedByMajority(server, leader);
-  const isDue = stored > server.commitIndex && stored >= leader.firstOwnIndex;
+  const isDue = stored > server.commitIndex && stored >= leader.termStartIndex;
   assert(
     !isDue,
     () => `a majority has stored entry ${stored}, committed up to ${server.commitIndex}`,
@@ -71,18 +71,18 @@ function checkCommit(server: Server, leader: Leader): void {
 }
 
 function checkOrderOfIndexes(server: Server): void {
-  const { commitIndex, lastApplied, handedOver, log, durability } = server;
+  const { commitIndex, lastApplied, applyingIndex, log, durability } = server;
   assert(
     log.base.index <= lastApplied,
     () => `compacted up to ${log.base.index}, applied up to ${lastApplied}`,
   );
   assert(
-    lastApplied <= handedOver,
-    () => `applied up to ${lastApplied}, handed over up to ${handedOver}`,
+    lastApplied <= applyingIndex,
+    () => `applied up to ${lastApplied}, handed over up to ${applyingIndex}`,
   );
   assert(
-    handedOver <= commitIndex,
-    () => `handed over up to ${handedOver}, committed up to ${commitIndex}`,
+    applyingIndex <= commitIndex,
+    () => `handed over up to ${applyingIndex}, committed up to ${commitIndex}`,
   );
   assert(
     commitIndex <= log.lastIndex,

@@ -29,7 +29,7 @@ export function evictApplied(server: Server): void {
  * they would fill the memory during a long `apply` or install. They are read again from storage.
  */
 export function evictBacklog(server: Server): void {
-  if (server.lastApplied >= server.handedOver) return;
+  if (server.lastApplied >= server.applyingIndex) return;
   const upTo = Math.min(server.commitIndex, server.durability.durableIndex);
   server.log.evict(upTo, server.options.limits.maxCachedBytes);
 }

@@ -51,7 +51,7 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
   const leader = server.role;
   if (leader.name !== "leader") return reject(server, "notLeader");
   if (leader.transfer !== undefined) return reject(server, "transferring");
-  if (server.commitIndex < leader.firstOwnIndex) return reject(server, "notYetCommitted");
+  if (server.commitIndex < leader.termStartIndex) return reject(server, "notYetCommitted");
   const { index, configuration } = server.configurations.current;
   if (index > server.commitIndex || isJoint(configuration)) {
     return reject(server, "changeInProgress");
@@ -120,7 +120,7 @@ export function concludeChange(server: Server, leader: Leader): void {
   if (index > server.commitIndex) return;
   if (isJoint(configuration)) {
     // Leaving it is a change too, so it waits for a commit in this leader's term.
-    if (server.commitIndex >= leader.firstOwnIndex) {
+    if (server.commitIndex >= leader.termStartIndex) {
       appendConfiguration(server, leader, withoutOutgoing(configuration));
     }
     return;

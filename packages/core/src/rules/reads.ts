@@ -54,7 +54,7 @@ export function requestRead(server: Server, { readId, forward, lease }: NewRead)
  * is committed, because until then the leader's commit index may be behind that of its predecessor.
  */
 export function readIndex(server: Server, leader: Leader): number | undefined {
-  return server.commitIndex >= leader.firstOwnIndex ? server.commitIndex : undefined;
+  return server.commitIndex >= leader.termStartIndex ? server.commitIndex : undefined;
 }
 
 /** Releases the reads of all rounds that a majority has confirmed. */

@@ -78,7 +78,7 @@ export function onSnapshotInstalled(server: Server, position: SnapshotPosition):
   server.output.compactTo = server.log.base;
   server.commitIndex = position.index;
   server.lastApplied = position.index;
-  server.handedOver = position.index;
+  server.applyingIndex = position.index;
   server.fetchedForApply = [];
   // A campaign counts votes by the replaced configuration. This server may no longer be a voter.
   server.endCampaign();

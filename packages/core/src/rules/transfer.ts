@@ -65,7 +65,7 @@ export function onTransferTick(server: Server, leader: Leader): void {
   if (transfer === undefined || server.now < transfer.deadline) return;
   leader.transfer = undefined;
   // An idle leader has no next commit that would end the backoff of the transfer.
-  if (server.commitIndex >= leader.firstOwnIndex) server.backoff.reset();
+  if (server.commitIndex >= leader.termStartIndex) server.backoff.reset();
   const { to, isTargetTold } = transfer;
   server.emit({ type: "transferAborted", to, term: server.term, isTargetTold });
 }

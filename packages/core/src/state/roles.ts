@@ -33,7 +33,7 @@ export type Leader = {
   /** Removed members that have not been sent the committed removal yet. */
   readonly leaving: Map<NodeId, Progress>;
   /** The index of the first entry of this term. */
-  readonly firstOwnIndex: number;
+  readonly termStartIndex: number;
   readonly reads: ReadQueue;
   heartbeatDue: number;
   /** The leadership transfer in progress. Proposals are rejected meanwhile. */
@@ -64,7 +64,7 @@ export function newLeader(server: ServerView, peers: readonly NodeId[]): Leader 
     name: "leader",
     peers: new Map(peers.map((peer) => [peer, new Progress({ nextIndex, now, sinceRound: 0 })])),
     leaving: new Map(),
-    firstOwnIndex: nextIndex,
+    termStartIndex: nextIndex,
     reads: new ReadQueue(),
     heartbeatDue: now,
     transfer: undefined,

@@ -70,7 +70,7 @@ export class Server {
   // Work for the driver.
   output: Output = emptyOutput();
   /** The last index that was handed to the driver to be applied. */
-  handedOver: number;
+  applyingIndex: number;
   /** Old entries from storage that wait to be handed over. */
   fetchedForApply: readonly Entry[] = [];
   readonly logReadPurposes: Map<number, LogReadPurpose> = new Map();
@@ -104,7 +104,7 @@ export class Server {
     this.durability = new Durability(restored.log.lastIndex);
     this.commitIndex = restored.applied;
     this.lastApplied = restored.applied;
-    this.handedOver = restored.applied;
+    this.applyingIndex = restored.applied;
     const isCommitted = this.configurations.hasRemoved(this.id, this.commitIndex);
     this.removal = new Removal({ isCommitted });
   }
@@ -229,7 +229,7 @@ export class Server {
    * vote until then, even for itself, except in a leadership transfer. Neither a later term nor
    * another role ends it earlier. Thesis 4.2.3.
    */
-  get promiseEnd(): number {
+  get leaderLeaseEnd(): number {
     return (this.leaderContactAt ?? Number.NEGATIVE_INFINITY) + this.minTimeoutMs;
   }
 

@@ -175,12 +175,12 @@ describe("a closed connection to the leader", () => {
   test.each([
     ["n1", 10],
     ["n3", 60],
-  ])("leaves %s two heartbeats, and n2 waits %i ms more for its turn", (leaderId, turnMs) => {
+  ])("leaves %s two heartbeats, and n2 waits %i ms more for its turn", (leaderId, staggerMs) => {
     const server = new LoneServer({ id: "n2", timing });
     server.tell({ ...heartbeat, from: leaderId });
     server.now = 140;
     server.raft.reportDisconnect(leaderId, server.now);
-    expect(timeoutOf(server)).toBe(2 * 50 + turnMs);
+    expect(timeoutOf(server)).toBe(2 * 50 + staggerMs);
   });
 });
 

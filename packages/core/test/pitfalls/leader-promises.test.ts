@@ -91,9 +91,9 @@ test("P81 two followers that are told to campaign keep their promise to the lead
   cluster.run(100);
   cluster.isolate("s1");
   for (const follower of ["s2", "s3"]) cluster.campaign(follower);
-  const promiseEnd = cluster.now - (cluster.status("s2").leaderHeardMsAgo ?? 0) + minTimeoutMs;
+  const leaderLeaseEnd = cluster.now - (cluster.status("s2").leaderHeardMsAgo ?? 0) + minTimeoutMs;
   cluster.runUntil(() => cluster.leaders().some((id) => id !== "s1"));
-  expect(cluster.now).toBeGreaterThanOrEqual(promiseEnd);
+  expect(cluster.now).toBeGreaterThanOrEqual(leaderLeaseEnd);
 });
 
 describe("a leader that hands over releases its followers from their promise", () => {

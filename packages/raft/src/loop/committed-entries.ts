@@ -20,7 +20,7 @@ export class CommittedEntries {
   /** When the machine began with this batch, or continued after a break. */
   #sinceMs: number | undefined;
   #sliceLength = 1;
-  #isInBreak = false;
+  #isYielding = false;
 
   /** With `takesBatches`, a batch stays whole, because its commands may share a disk write. */
   constructor(loop: Scheduling, { takesBatches }: { readonly takesBatches: boolean }) {
@@ -51,7 +51,7 @@ export class CommittedEntries {
 
   #planNextSlice(): number {
     if (this.#takesBatches) return Infinity;
-    if (this.#isInBreak) return 0;
+    if (this.#isYielding) return 0;
     const nowMs = this.#loop.clock.now();
     if (this.#sinceMs === undefined) {
       this.#sinceMs = nowMs;
@@ -59,17 +59,17 @@ export class CommittedEntries {
     } else if (nowMs - this.#sinceMs < MAX_MACHINE_MS) {
       this.#sliceLength = Math.min(2 * this.#sliceLength, MAX_SLICE_LENGTH);
     } else {
-      this.#beginBreak();
+      this.#yieldToEventLoop();
       return 0;
     }
     return this.#sliceLength;
   }
 
-  #beginBreak(): void {
+  #yieldToEventLoop(): void {
     const { clock, scheduleTurn } = this.#loop;
-    this.#isInBreak = true;
+    this.#isYielding = true;
     clock.defer(() => {
-      this.#isInBreak = false;
+      this.#isYielding = false;
       this.#sinceMs = undefined;
       scheduleTurn();
     });

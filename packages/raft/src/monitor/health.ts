@@ -62,7 +62,7 @@ export function healthOf<More = unknown>(
   const health = { members, conditions, ...(node.machine?.diagnostics.health() as More) };
   if (status.role !== "leader") return { ...health, tolerates: undefined };
   // During a change of voters, both the old and the new voters need a majority.
-  const spare = Math.min(spareVoters(voters, members), spareVoters(outgoing, members));
+  const spare = Math.min(failureTolerance(voters, members), failureTolerance(outgoing, members));
   const ofWitness = status.witness?.isReady === true ? 1 : 0;
   return { ...health, tolerates: Math.max(0, spare + ofWitness) };
 }
@@ -107,7 +107,7 @@ export function describeProgress({ receivedBytes, sizeBytes }: IncomingSnapshot)
 }
 
 /** Returns the number of healthy voters beyond a majority. It is negative without a majority. */
-function spareVoters(voters: readonly NodeId[], members: readonly MemberHealth[]): number {
+function failureTolerance(voters: readonly NodeId[], members: readonly MemberHealth[]): number {
   const healthy = members.filter(({ id, state }) => state === "ok" && voters.includes(id));
   const majority = Math.floor(voters.length / 2) + 1;
   return healthy.length - majority;

@@ -27,7 +27,7 @@ export class SnapshotChunks {
 
   /** Calls `snapshot` at once. */
   constructor(snapshot: () => SnapshotContent) {
-    this.#source = inMachine(() => snapshotChunks(snapshot()));
+    this.#source = wrapSnapshotErrors(() => snapshotChunks(snapshot()));
   }
 
   /** Returns undefined after the last chunk. Throws `QUORATE_SNAPSHOT_STALE` after `release`. */
@@ -36,7 +36,7 @@ export class SnapshotChunks {
       const message = "a later snapshot has replaced the state while it was being written";
       throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message });
     }
-    const chunk = inMachine(() => this.#fillChunk());
+    const chunk = wrapSnapshotErrors(() => this.#fillChunk());
     return chunk.byteLength > 0 ? chunk : undefined;
   }
 
@@ -50,7 +50,7 @@ export class SnapshotChunks {
     this.#isReleased = true;
     this.#source = undefined;
     this.#rest = new Uint8Array(0);
-    inMachine(() => source?.return?.());
+    wrapSnapshotErrors(() => source?.return?.());
   }
 
   /** Every chunk is filled, so that a store can write it as one block without a further copy. */
@@ -77,7 +77,7 @@ export class SnapshotChunks {
 }
 
 /** Gives an error of the state machine a code that distinguishes it from a disk failure. */
-function inMachine<Value>(work: () => Value): Value {
+function wrapSnapshotErrors<Value>(work: () => Value): Value {
   try {
     return work();
   } catch (cause) {

@@ -12,7 +12,7 @@ export const WINDOW_CHUNKS = 16;
 /** The time between probes to a silent peer. */
 const PROBE_MS = 500;
 /** The longest wait for the response to a chunk that a later request has overtaken. */
-const MAX_PATIENCE_MS = 4_000;
+const MAX_RETRANSMIT_TIMEOUT_MS = 4_000;
 
 /** A byte range of a snapshot. `endBytes` is exclusive. */
 export type ByteRange = { readonly offsetBytes: number; readonly endBytes: number };
@@ -33,7 +33,7 @@ type WindowOptions = {
 /** The progress of one transfer, as the sender sees it. */
 export class SnapshotWindow {
   readonly #options: WindowOptions;
-  readonly #limit: FlightLimit;
+  readonly #limit: CongestionWindow;
   /** The chunks that were sent and are not written yet, in the order of their offsets. */
   #chunks: Chunk[] = [];
   /** The bytes that the peer has written. */
@@ -51,13 +51,15 @@ export class SnapshotWindow {
 
   constructor(options: WindowOptions) {
     this.#options = options;
-    this.#limit = new FlightLimit(options.heartbeatMs);
+    this.#limit = new CongestionWindow(options.heartbeatMs);
     this.#restartedAt = options.nextSequence();
   }
 
   /** The time at which a probe is due, or at which an overtaken chunk counts as lost. */
   get deadlineMs(): number {
-    const lossesAtMs = this.#overtaken().map(({ sentAtMs }) => sentAtMs + this.#limit.patienceMs);
+    const lossesAtMs = this.#overtaken().map(
+      ({ sentAtMs }) => sentAtMs + this.#limit.retransmitTimeoutMs,
+    );
     return Math.min(this.#probeAtMs, ...lossesAtMs);
   }
 
@@ -80,7 +82,7 @@ export class SnapshotWindow {
     const position = this.#chunks.findIndex((other) => other.offsetBytes === offsetBytes);
     if (position === -1) this.#chunks.push(chunk);
     else this.#chunks[position] = chunk;
-    this.#probeAtMs = nowMs + Math.min(this.#limit.patienceMs, PROBE_MS);
+    this.#probeAtMs = nowMs + Math.min(this.#limit.retransmitTimeoutMs, PROBE_MS);
     return chunk.sequence;
   }
 
@@ -109,9 +111,9 @@ export class SnapshotWindow {
 
   /** Marks overtaken chunks as lost when reordering no longer explains the missing response. */
   detectLosses(nowMs: number): void {
-    const { patienceMs } = this.#limit;
+    const { retransmitTimeoutMs } = this.#limit;
     for (const chunk of this.#overtaken()) {
-      if (nowMs < chunk.sentAtMs + patienceMs) continue;
+      if (nowMs < chunk.sentAtMs + retransmitTimeoutMs) continue;
       chunk.state = "lost";
       // One full queue drops several chunks. Together they lower the limit once.
       if (chunk.sequence <= this.#lostAt) continue;
@@ -162,11 +164,11 @@ export class SnapshotWindow {
  * as a probe. A longer round trip means that chunks wait for the link or the disk. More chunks
  * would not arrive sooner, and heartbeats on the same link would wait behind them.
  */
-class FlightLimit {
+class CongestionWindow {
   readonly #heartbeatMs: number;
   #chunks = 1;
   /** Above this limit, growth is one chunk for each round trip, because a queue may overflow. */
-  #fastGrowthChunks = WINDOW_CHUNKS;
+  #slowStartThreshold = WINDOW_CHUNKS;
   /** The shortest round trip. */
   #latencyMs = Number.POSITIVE_INFINITY;
   /** The moving average of the round trips of chunks. */
@@ -185,9 +187,12 @@ class FlightLimit {
   }
 
   /** The time after sending within which the response to a chunk is expected. */
-  get patienceMs(): number {
+  get retransmitTimeoutMs(): number {
     const usualMs = this.#roundTripMs === undefined ? PROBE_MS : 2 * this.#roundTripMs;
-    return Math.min(Math.max(usualMs, this.#heartbeatMs) * this.#backoff, MAX_PATIENCE_MS);
+    return Math.min(
+      Math.max(usualMs, this.#heartbeatMs) * this.#backoff,
+      MAX_RETRANSMIT_TIMEOUT_MS,
+    );
   }
 
   onProbe(roundTripMs: number): void {
@@ -204,19 +209,19 @@ class FlightLimit {
       this.#chunks = Math.max(1, this.#chunks - 0.5);
       return;
     }
-    const mayDouble = this.#chunks < this.#fastGrowthChunks && waitedMs <= allowedMs / 2;
+    const mayDouble = this.#chunks < this.#slowStartThreshold && waitedMs <= allowedMs / 2;
     const growth = mayDouble ? 1 : 1 / this.#chunks;
     this.#chunks = Math.min(WINDOW_CHUNKS, this.#chunks + growth);
   }
 
   onLoss(): void {
     this.#chunks = Math.max(1, this.#chunks / 2);
-    this.#fastGrowthChunks = this.#chunks;
+    this.#slowStartThreshold = this.#chunks;
     this.#backoff *= 2;
   }
 
   onRestart(): void {
     this.#chunks = 1;
-    this.#fastGrowthChunks = WINDOW_CHUNKS;
+    this.#slowStartThreshold = WINDOW_CHUNKS;
   }
 }

@@ -258,7 +258,7 @@ export const coreMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/reads.ts",
-        find: "return server.commitIndex >= leader.firstOwnIndex ? server.commitIndex : undefined;",
+        find: "return server.commitIndex >= leader.termStartIndex ? server.commitIndex : undefined;",
         replace: "return server.commitIndex;",
       },
     ],

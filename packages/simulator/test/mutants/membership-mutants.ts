@@ -70,7 +70,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/membership.ts",
-        find: "if (server.commitIndex < leader.firstOwnIndex)",
+        find: "if (server.commitIndex < leader.termStartIndex)",
         replace: "if (false)",
       },
     ],

@@ -8,8 +8,8 @@ export const timingMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/election.ts",
-        find: "return now < server.promiseEnd + graceMs;",
-        replace: "return server.leaderId !== undefined && now < server.promiseEnd + graceMs;",
+        find: "return now < server.leaderLeaseEnd + graceMs;",
+        replace: "return server.leaderId !== undefined && now < server.leaderLeaseEnd + graceMs;",
       },
     ],
   },

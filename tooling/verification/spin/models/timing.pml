@@ -84,7 +84,7 @@ inline campaign() {
   becomeCandidate()
 }
 
-// `onTick` and `grantSecondWait`
+// `onTick` and `tryDeferElection`
 inline onTimer() {
   if
   :: -deadline > HEARTBEAT && hasLeader && !hasResumed && !isDisconnected ->

@@ -149,7 +149,7 @@ export class Uploader {
       }
       const segment = await source.putSegment(this.#logArchive, endIndex + 1, this.#afterLoss);
       this.#snapshotPlan.onSegment(segment.sizeBytes, source.elapsedMs);
-      endIndex = this.#reach(segment.index);
+      endIndex = this.#advanceEndIndex(segment.index);
     }
     segmentPlan.onUploaded(nowMs);
   }
@@ -167,7 +167,7 @@ export class Uploader {
     if (survey.endIndex === 0) await this.#lineage.enter(this.#logArchive);
     if (survey.corrupted === undefined && survey.endIndex + 1 >= source.firstIndex) {
       this.#afterLoss = survey.afterLoss;
-      return this.#reach(survey.endIndex);
+      return this.#advanceEndIndex(survey.endIndex);
     }
     const endIndex = survey.corrupted ? survey.corrupted.firstIndex - 1 : survey.endIndex;
     this.#progress?.onArchived(endIndex);
@@ -175,7 +175,7 @@ export class Uploader {
       this.#progress?.onPeriodBegins(index),
     );
     if (survey.endIndex > 0) this.#parts.reports.onGap({ endIndex, nextIndex });
-    return this.#reach(nextIndex);
+    return this.#advanceEndIndex(nextIndex);
   }
 
   /** Returns true if all entries after `endIndex` can wait for a later write. */
@@ -272,7 +272,7 @@ export class Uploader {
     }
   }
 
-  #reach(index: number): number {
+  #advanceEndIndex(index: number): number {
     this.#endIndex = index;
     this.#progress?.onArchived(index);
     return index;

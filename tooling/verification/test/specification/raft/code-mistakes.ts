@@ -54,7 +54,7 @@ export const codeMistakes: readonly CodeMistake[] = [
     name: "a new leader changes the members before its first commit",
     file: `${CORE}/rules/membership.ts`,
     correct:
-      'if (server.commitIndex < leader.firstOwnIndex) return reject(server, "notYetCommitted");',
+      'if (server.commitIndex < leader.termStartIndex) return reject(server, "notYetCommitted");',
     wrong: "",
     differs: "log",
   },
@@ -156,22 +156,22 @@ export const codeMistakes: readonly CodeMistake[] = [
   {
     name: "a closed connection makes a server campaign during its promise",
     file: `${CORE}/additions/adaptive-timeouts.ts`,
-    correct: "Math.max(server.promiseEnd, afterTwoHeartbeats)",
+    correct: "Math.max(server.leaderLeaseEnd, afterTwoHeartbeats)",
     wrong: "afterTwoHeartbeats",
     differs: "timerBreaksPromise",
   },
   {
     name: "a request to campaign breaks a promise",
     file: `${CORE}/rules/election.ts`,
-    correct: "server.now < server.promiseEnd) {",
+    correct: "server.now < server.leaderLeaseEnd) {",
     wrong: "false) {",
     differs: "role",
   },
   {
     name: "the backoff replaces the election timeout",
     file: `${CORE}/additions/election-backoff.ts`,
-    correct: "return timeoutMs + this.#patienceMs + share",
-    wrong: "return this.#patienceMs + share",
+    correct: "return timeoutMs + this.#yieldMs + share",
+    wrong: "return this.#yieldMs + share",
     differs: "role",
   },
   {
