@@ -69,7 +69,7 @@ export type Announcement = Introduction & {
   readonly isOlderCopy: boolean;
   /** True if the sending process has voted, has led, or has acknowledged entries or a snapshot. */
   readonly hasPromised: boolean;
-  /** Set while a new run claims the receiver's store. See rule 2 of identity/run-claims.ts. */
+  /** Set while the sender contests a restart of the receiver. See identity/restart-verifier.ts. */
   readonly contestedMark?: number | undefined;
   /** The other nodes, with the peer addresses that the sender uses. */
   readonly routes: readonly { readonly id: NodeId; readonly address: string }[];

@@ -14,7 +14,7 @@ import type { Suspension } from "../suspension/suspension.ts";
 import type { Identity } from "../identity/identity.ts";
 import { findKnownStore, type MetadataStore, withKnownStore } from "../identity/metadata.ts";
 import { containsVersion, currentRun, versionOf } from "../identity/store-history.ts";
-import type { RunClaims } from "../identity/run-claims.ts";
+import type { RestartVerifier } from "../identity/restart-verifier.ts";
 import type { Peer, PeerRegistry } from "../peers/peer-registry.ts";
 import {
   decodeAnnouncement,
@@ -36,7 +36,7 @@ type Dependencies = {
   readonly metadataStore: MetadataStore;
   readonly contacts: Contacts;
   readonly duplicates: Duplicates;
-  readonly runClaims: RunClaims;
+  readonly restartVerifier: RestartVerifier;
   readonly suspension: Suspension;
   readonly peers: PeerRegistry;
   /** True with `peers` or a broker. Announcements then also have the addresses of non-members. */
@@ -117,7 +117,7 @@ export class AnnouncementExchange {
   /** Sends the announcements that are due: replies, retries, and changes of this node. */
   send(nowMs: number): void {
     const { identity, peers, changes, suspension } = this.#dependencies;
-    if (suspension.isMuted) return;
+    if (suspension.isQuarantined) return;
     const introduction = { ...identity.introduction(), ...changes.introduction() };
     const hasChanged =
       this.#announced === undefined || !isSameIntroduction(introduction, this.#announced);
@@ -139,7 +139,7 @@ export class AnnouncementExchange {
   /** Returns when {@link send} must be called next. */
   nextDeadline(): number {
     let deadlineMs = Number.POSITIVE_INFINITY;
-    if (this.#dependencies.suspension.isMuted) return deadlineMs;
+    if (this.#dependencies.suspension.isQuarantined) return deadlineMs;
     for (const { announcementTimer } of this.#dependencies.peers.all()) {
       deadlineMs = Math.min(deadlineMs, announcementTimer.dueAtMs);
     }
@@ -172,30 +172,30 @@ export class AnnouncementExchange {
     const rejection = { nodeId: loop.raft.options.id, peer, writesMayBeLost };
     // Store the rejection. A supervisor will restart this node, and the peer that has detected the
     // copy may be down by then. Closing the storage waits for this write.
-    metadataStore.changeAtOnce({ ...metadataStore.latest, rejection });
+    metadataStore.changeBeforeStop({ ...metadataStore.latest, rejection });
     this.announceOlderCopy(nowMs);
     throw storeOutdated(rejection);
   }
 
   /**
-   * Returns true if identity/run-claims.ts accepts the sender. Otherwise its announcement is not
+   * Returns true if identity/restart-verifier.ts accepts the sender. Otherwise its announcement is not
    * recorded, so no message with its stamp is admitted. This node's next announcement names the
    * version that it has stored for the sender, which stops an older copy.
    */
   #checkSender(peer: Peer, received: ReceivedAnnouncement, nowMs: number): boolean {
-    const { loop, duplicates, runClaims } = this.#dependencies;
+    const { loop, duplicates, restartVerifier } = this.#dependencies;
     const { nodeId, announcement } = received;
     if (announcement.isOlderCopy) {
-      runClaims.onCopyStopped(received);
+      restartVerifier.onOlderCopyStopped(received);
       loop.publish({ type: "incident", ...peerWasOlderCopy(nodeId) });
       return false;
     }
     duplicates.onAnnouncement(nodeId, currentRun(announcement.history), nowMs);
     this.#learnAddress(peer, received, nowMs);
-    const status = runClaims.check(received, nowMs);
-    if (status === "contested") peer.announcementTimer.sendNow(nowMs);
-    if (status === "rejected") peer.announcementTimer.sendSoon(nowMs);
-    return status === "accepted";
+    const verdict = restartVerifier.check(received, nowMs);
+    if (verdict === "contested") peer.announcementTimer.sendNow(nowMs);
+    if (verdict === "rejected") peer.announcementTimer.sendSoon(nowMs);
+    return verdict === "accepted";
   }
 
   #onAccepted(peer: Peer, received: ReceivedAnnouncement, nowMs: number): void {
@@ -256,7 +256,7 @@ export class AnnouncementExchange {
   }
 
   #sendTo({ id: to, announcementTimer }: Peer, introduction: Introduction, nowMs: number): void {
-    const { loop, identity, runClaims, peers, changes, sentTerm } = this.#dependencies;
+    const { loop, identity, restartVerifier, peers, changes, sentTerm } = this.#dependencies;
     const { raft, transport } = loop;
     const { id } = raft.options;
     const sequence = this.#nextSequence;
@@ -271,7 +271,7 @@ export class AnnouncementExchange {
       mayHaveCommitted: identity.mayHaveCommitted,
       isOlderCopy: this.#isOlderCopy,
       hasPromised: this.#dependencies.hasPromised(),
-      contestedMark: runClaims.contestedMark(to),
+      contestedMark: restartVerifier.contestedMark(to),
       routes: this.#routesFor(to, nowMs),
       known: this.#storesOf(to),
       recordedIncarnation: incarnationOf(raft.latestConfiguration.configuration, to),

@@ -63,7 +63,7 @@ export class Conditions {
    * Updates the conditions. Returns true if they can change without any event, as time passes.
    * Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster.
    */
-  review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
+  reconcile(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
     const { identity, duplicates, suspension } = this.#dependencies;
     const ofSuspension = suspension.conditions;
     const ofOtherClusters = this.#checkOtherClusters(nowMs);

@@ -69,16 +69,16 @@ export function duplicate(peer: NodeId): Condition {
   };
 }
 
-export function copies(
-  own: { readonly id: NodeId; readonly isSuspended: boolean },
+export function cloneFound(
+  own: { readonly id: NodeId; readonly isQuarantined: boolean },
   addresses: readonly string[],
 ): Condition {
   const fact = `another process at ${list(addresses)} has the same data directory as ${own.id}`;
   return {
     code: "QUORATE_DUPLICATE_ID",
     peer: own.id,
-    ...(own.isSuspended && { rejectsWrites: true }),
-    detail: own.isSuspended ? `${fact}, so this process rejects writes` : fact,
+    ...(own.isQuarantined && { rejectsWrites: true }),
+    detail: own.isQuarantined ? `${fact}, so this process rejects writes` : fact,
     hint:
       "keep the original, which has the latest writes. Stop each copy, move its data directory " +
       "aside, and start it again. That loses any writes that only a copy has",
@@ -86,8 +86,8 @@ export function copies(
 }
 
 /** The condition of a node that is suspended because of other clusters. */
-export function splitBrain(id: NodeId, rivals: readonly Contact[]): Condition {
-  const others = rivals.map(clusterOf).toSorted().join("; ");
+export function splitBrain(id: NodeId, competingVoters: readonly Contact[]): Condition {
+  const others = competingVoters.map(clusterOf).toSorted().join("; ");
   return {
     code: "QUORATE_CLUSTER_MISMATCH",
     rejectsWrites: true,

@@ -55,9 +55,9 @@ type Dependencies = IdentityOptions & {
  * How often a running node begins a new generation. Peers can detect a copy of its store that is
  * older than this.
  */
-const GENERATION_MS = 60_000;
+const GENERATION_INTERVAL_MS = 60_000;
 /** A snapshot counts as arriving for this long after its latest chunk. */
-const CHUNK_PAUSE_MS = 3000;
+const SNAPSHOT_CHUNK_TIMEOUT_MS = 3000;
 
 export class Identity {
   readonly #dependencies: Dependencies;
@@ -79,7 +79,7 @@ export class Identity {
     this.#dependencies = dependencies;
     this.#startedAtMs = dependencies.loop.clock.now();
     this.#hasStartedWithData = this.hasData;
-    this.#nextGenerationMs = this.#startedAtMs + GENERATION_MS;
+    this.#nextGenerationMs = this.#startedAtMs + GENERATION_INTERVAL_MS;
   }
 
   get stage(): Stage {
@@ -190,7 +190,7 @@ export class Identity {
     if (stage === "member" && mayHaveCommitted && hasReplied) this.#peerThatHadData = contact;
   }
 
-  /** Rule 2 of run-claims.ts. The new generation makes every copy of this store an older copy. */
+  /** Rule 2 of restart-verifier.ts. The new generation makes every copy of this store an older copy. */
   onContest(mark: number | undefined): void {
     const { clusterId, history } = this.#dependencies.metadataStore.latest;
     if (mark === history.marks.at(-1)) this.#beginGeneration(clusterId);
@@ -204,15 +204,15 @@ export class Identity {
    * Updates the generation and the stage. Call it after the messages of a turn, because they may
    * have filled the store.
    */
-  review(nowMs: number): void {
+  reconcile(nowMs: number): void {
     const { loop, metadataStore } = this.#dependencies;
     if (nowMs >= this.#nextGenerationMs) {
-      this.#nextGenerationMs = nowMs + GENERATION_MS;
+      this.#nextGenerationMs = nowMs + GENERATION_INTERVAL_MS;
       this.#beginGeneration(metadataStore.latest.clusterId);
     }
     if (this.#stage === "member") return;
     if (!this.hasData) {
-      this.#reviewEmptyStore(nowMs);
+      this.#reconcileEmptyStore(nowMs);
       return;
     }
     this.#waits.clear();
@@ -222,7 +222,7 @@ export class Identity {
     if (loop.raft.status().durableIndex > 0) this.#stage = "member";
   }
 
-  /** Returns when {@link review} must be called next. */
+  /** Returns when {@link reconcile} must be called next. */
   nextDeadline(nowMs: number): number {
     const { bootstrapUntilMs = Number.NEGATIVE_INFINITY, wallClock } = this.#dependencies;
     const expiryMs = nowMs + bootstrapUntilMs - wallClock();
@@ -231,7 +231,7 @@ export class Identity {
     return Math.min(this.#nextGenerationMs, ...future);
   }
 
-  #reviewEmptyStore(nowMs: number): void {
+  #reconcileEmptyStore(nowMs: number): void {
     const { loop, incarnation, deployment } = this.#dependencies;
     this.#latestVote.follow(loop.raft.status(), nowMs);
     const node: EmptyNode = {
@@ -248,7 +248,7 @@ export class Identity {
     };
     const adopted = clusterIdToAdopt(node);
     // A snapshot is stored with the cluster id, so the id must not change while one arrives.
-    const hasRecentChunk = nowMs - this.#snapshotChunkAtMs < CHUNK_PAUSE_MS;
+    const hasRecentChunk = nowMs - this.#snapshotChunkAtMs < SNAPSHOT_CHUNK_TIMEOUT_MS;
     const isIdFixed = hasRecentChunk || this.#dependencies.isReceivingSnapshot();
     if (!isIdFixed) this.#chooseClusterId(node, adopted);
     this.#isNotAdded = isNotAdded(node);

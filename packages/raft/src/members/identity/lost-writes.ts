@@ -33,6 +33,6 @@ export function stopForLostWrites(
   metadataStore: MetadataStore,
   lostWrites: { readonly leaderId: NodeId; readonly commitIndex: number },
 ): never {
-  metadataStore.changeAtOnce({ ...metadataStore.latest, lostWrites });
+  metadataStore.changeBeforeStop({ ...metadataStore.latest, lostWrites });
   throw writesLost(lostWrites);
 }

@@ -3,7 +3,7 @@
 // node had acknowledged.
 //
 // - A *generation* is a counter in the store. It grows at each start, every minute, with a new
-//   cluster id, and when another process claims the store (run-claims.ts).
+//   cluster id, and when another process claims the store (restart-verifier.ts).
 // - A *run* lasts from one start of the node to its stop. It has a random id.
 // - A *mark* is the random id of one generation.
 // - A *version* of a store is a generation together with its run and its mark.

@@ -109,13 +109,13 @@ export class PeerDiscovery {
   }
 
   /** The addresses at which another process runs with this node's store. */
-  get addressesOfCopies(): readonly string[] {
+  get cloneAddresses(): readonly string[] {
     return [...this.#probes.keys()].filter((address) => this.#nodeAt(address)?.isCopy === true);
   }
 
   /** True if two processes seem to run with this id. */
   isFoundTwice(id: NodeId): boolean {
-    if (id === this.#dependencies.id) return this.addressesOfCopies.length > 0;
+    if (id === this.#dependencies.id) return this.cloneAddresses.length > 0;
     const addresses = [...this.#probes.keys()];
     return !fitOneHost(addresses.filter((address) => this.#nodeAt(address)?.nodeId === id));
   }
@@ -142,7 +142,7 @@ export class PeerDiscovery {
   }
 
   /** Begins a round if one is due. Returns when it must be called next. */
-  review(nowMs: number, mode: DiscoveryMode): number {
+  reconcile(nowMs: number, mode: DiscoveryMode): number {
     if (!this.#isListening || this.#isResolving) return Number.POSITIVE_INFINITY;
     const dueAtMs = this.#startedAtMs + (this.#mustProbeAll ? MIN_PAUSE_MS : intervalsMs[mode]);
     if (nowMs < dueAtMs) return dueAtMs;

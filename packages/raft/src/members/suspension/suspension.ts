@@ -1,5 +1,5 @@
-// Suspends a node in a split brain: while a copy of its store (copies.ts) or another cluster
-// (rivals.ts) could accept writes that this node never receives. A node whose files are lost
+// Suspends a node in a split brain: while a copy of its store (clone-detector.ts) or another cluster
+// (competing-clusters.ts) could accept writes that this node never receives. A node whose files are lost
 // (loop/lost-files.ts) is suspended too, unless it leads as the only voter.
 //
 // A suspended node neither leads nor follows. So it rejects all writes, its locks expire, and its
@@ -11,37 +11,37 @@ import { votersOf } from "@quorate/core/internal";
 import type { Condition } from "../../api.ts";
 import { copyOfMember } from "../../errors.ts";
 import type { Contact, Contacts } from "../announcements/contacts.ts";
-import { copies, splitBrain } from "../conditions/messages.ts";
+import { cloneFound, splitBrain } from "../conditions/messages.ts";
 import type { MetadataStore } from "../identity/metadata.ts";
-import { Copies, type CopiesDependencies } from "./copies.ts";
-import { rivalsOf } from "./rivals.ts";
+import { CloneDetector, type CloneDetectorDependencies } from "./clone-detector.ts";
+import { findCompetingVoters } from "./competing-clusters.ts";
 
-type Dependencies = CopiesDependencies & {
+type Dependencies = CloneDetectorDependencies & {
   readonly contacts: Contacts;
   readonly metadataStore: MetadataStore;
 };
 
 /** The longest time that a node with data is suspended at its start to look for a split brain. */
-const START_WAIT_MS = 2000;
+const STARTUP_CHECK_MS = 2000;
 /** A longer interval is a pause of this process, in which no reply can arrive. */
-const MAX_REVIEW_INTERVAL_MS = 300;
+const MAX_RECONCILE_GAP_MS = 300;
 
 export class Suspension {
   readonly #dependencies: Dependencies;
-  readonly #copies: Copies;
-  #rivals: readonly Contact[] = [];
+  readonly #cloneDetector: CloneDetector;
+  #competingVoters: readonly Contact[] = [];
   #lostFiles: Condition | undefined;
   #isSuspended = false;
-  #isMuted: boolean;
+  #isQuarantined: boolean;
   #mayHaveAnnounced = false;
-  #remainingStartWaitMs: number;
-  #reviewedAtMs: number | undefined;
+  #startupCheckRemainingMs: number;
+  #reconciledAtMs: number | undefined;
 
   constructor(dependencies: Dependencies) {
     this.#dependencies = dependencies;
-    this.#copies = new Copies(dependencies);
-    this.#isMuted = this.#copies.isSearching;
-    this.#remainingStartWaitMs = dependencies.identity.hasData ? START_WAIT_MS : 0;
+    this.#cloneDetector = new CloneDetector(dependencies);
+    this.#isQuarantined = this.#cloneDetector.isProbing;
+    this.#startupCheckRemainingMs = dependencies.identity.hasData ? STARTUP_CHECK_MS : 0;
   }
 
   /** True while this node must admit no message. */
@@ -50,21 +50,22 @@ export class Suspension {
   }
 
   /** True while this node may be a copy. It exchanges no announcements, so no peer accepts it. */
-  get isMuted(): boolean {
-    return this.#isMuted;
+  get isQuarantined(): boolean {
+    return this.#isQuarantined;
   }
 
-  /** True while {@link review} must be called regularly. */
+  /** True while {@link reconcile} must be called regularly. */
   get needsPolling(): boolean {
-    return this.#isSuspended || this.#copies.needsPolling;
+    return this.#isSuspended || this.#cloneDetector.needsPolling;
   }
 
   get conditions(): readonly Condition[] {
     const { id } = this.#dependencies.loop.raft.options;
-    const { addresses } = this.#copies;
-    const conditions = this.#rivals.length > 0 ? [splitBrain(id, this.#rivals)] : [];
+    const { addresses } = this.#cloneDetector;
+    const conditions =
+      this.#competingVoters.length > 0 ? [splitBrain(id, this.#competingVoters)] : [];
     if (addresses.length > 0) {
-      conditions.push(copies({ id, isSuspended: this.#isMuted }, addresses));
+      conditions.push(cloneFound({ id, isQuarantined: this.#isQuarantined }, addresses));
     }
     if (this.#lostFiles !== undefined) conditions.push(this.#lostFiles);
     return conditions;
@@ -75,25 +76,26 @@ export class Suspension {
   }
 
   onListening(): void {
-    this.#copies.onListening();
+    this.#cloneDetector.onListening();
   }
 
   /** Throws `QUORATE_DUPLICATE_ID` if this node has started on a copy of a running member. */
-  review(nowMs: number): void {
-    const elapsedMs = nowMs - (this.#reviewedAtMs ?? nowMs);
-    this.#remainingStartWaitMs -= Math.min(elapsedMs, MAX_REVIEW_INTERVAL_MS);
-    this.#reviewedAtMs = nowMs;
-    const isStarting = this.#remainingStartWaitMs > 0;
+  reconcile(nowMs: number): void {
+    const elapsedMs = nowMs - (this.#reconciledAtMs ?? nowMs);
+    this.#startupCheckRemainingMs -= Math.min(elapsedMs, MAX_RECONCILE_GAP_MS);
+    this.#reconciledAtMs = nowMs;
+    const isInStartupCheck = this.#startupCheckRemainingMs > 0;
 
-    const mayBeCopy = this.#copies.review(nowMs);
-    this.#stopIfCopy();
-    this.#isMuted = mayBeCopy || (isStarting && this.#copies.isSearching);
-    this.#mayHaveAnnounced ||= !this.#isMuted;
+    const mayBeClone = this.#cloneDetector.reconcile(nowMs);
+    this.#stopIfClone();
+    this.#isQuarantined = mayBeClone || (isInStartupCheck && this.#cloneDetector.isProbing);
+    this.#mayHaveAnnounced ||= !this.#isQuarantined;
 
-    this.#rivals = this.#findRivals(nowMs);
-    const mayHaveRival = this.#rivals.length > 0 || (isStarting && this.#awaitsReplies());
-    const isSuspended = this.#isMuted || mayHaveRival || this.#isSuspendedByLostFiles();
-    if (!isSuspended) this.#remainingStartWaitMs = 0;
+    this.#competingVoters = this.#findCompetingVoters(nowMs);
+    const mayHaveCompetitor =
+      this.#competingVoters.length > 0 || (isInStartupCheck && this.#isSoleVoterAwaitingPeers());
+    const isSuspended = this.#isQuarantined || mayHaveCompetitor || this.#isSuspendedByLostFiles();
+    if (!isSuspended) this.#startupCheckRemainingMs = 0;
     if (isSuspended !== this.#isSuspended) this.#setSuspended(isSuspended, nowMs);
   }
 
@@ -103,11 +105,11 @@ export class Suspension {
    *
    * A process that has announced itself may have acknowledged writes, so it is only suspended.
    */
-  #stopIfCopy(): void {
+  #stopIfClone(): void {
     const { metadataStore } = this.#dependencies;
-    const originalAt = this.#copies.addressOfOriginal;
+    const originalAt = this.#cloneDetector.originalAddress;
     if (originalAt === undefined || this.#mayHaveAnnounced) return;
-    metadataStore.changeAtOnce({ ...metadataStore.latest, originalAt });
+    metadataStore.changeBeforeStop({ ...metadataStore.latest, originalAt });
     throw copyOfMember(originalAt);
   }
 
@@ -118,33 +120,33 @@ export class Suspension {
     return !raft.isLeader || votersOf(raft.latestConfiguration.configuration).length > 1;
   }
 
-  #findRivals(nowMs: number): readonly Contact[] {
+  #findCompetingVoters(nowMs: number): readonly Contact[] {
     const { loop, identity, contacts } = this.#dependencies;
     const { clusterId, hasData } = identity;
     if (!hasData || clusterId === undefined) return [];
     const { configuration } = loop.raft.latestConfiguration;
-    return rivalsOf({
+    return findCompetingVoters({
       clusterId,
       hasSeveralVoters: votersOf(configuration).length > 1,
-      listed: this.#listedOthers(),
-      rivals: this.#rivals,
+      listed: this.#listedPeers(),
+      previous: this.#competingVoters,
       contacts,
       nowMs,
     });
   }
 
   /** True for a single voter until its peers reply or fail. It would elect itself before that. */
-  #awaitsReplies(): boolean {
+  #isSoleVoterAwaitingPeers(): boolean {
     const { identity, deployment, contacts, peers } = this.#dependencies;
     if (identity.voterCount !== 1) return false;
     if (deployment.peerDiscovery?.hasProbedAll === false) return true;
-    return this.#listedOthers().some((id) => {
+    return this.#listedPeers().some((id) => {
       const hasReplied = contacts.of(id).some(({ repliedAtMs }) => Number.isFinite(repliedAtMs));
       return !hasReplied && peers.get(id)?.failure === undefined;
     });
   }
 
-  #listedOthers() {
+  #listedPeers() {
     const { loop, identity, deployment } = this.#dependencies;
     const listed = deployment.peerDiscovery?.result.ids ?? identity.listedVoters;
     return listed.filter((id) => id !== loop.raft.options.id);

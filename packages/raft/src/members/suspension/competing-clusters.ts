@@ -11,13 +11,13 @@ import { isOfOtherCluster, type NodeWithData } from "../conditions/other-cluster
 
 export type OwnNode = NodeWithData & {
   readonly hasSeveralVoters: boolean;
-  /** The previous result of {@link rivalsOf}. */
-  readonly rivals: readonly Contact[];
+  /** The previous result of {@link findCompetingVoters}. */
+  readonly previous: readonly Contact[];
 };
 
 /** Returns the voters of the rivals that suspend this node. */
-export function rivalsOf(node: OwnNode): readonly Contact[] {
-  const ids = new Set([...node.listed, ...node.rivals.map(({ nodeId }) => nodeId)]);
+export function findCompetingVoters(node: OwnNode): readonly Contact[] {
+  const ids = new Set([...node.listed, ...node.previous.map(({ nodeId }) => nodeId)]);
   const foreign = [...ids].flatMap((id) => foreignNodeWith(id, node) ?? []);
   const voters = foreign.filter((contact) => canSuspend(contact, node));
   const clusters = Map.groupBy(voters, ({ announcement }) => announcement.clusterId);
@@ -26,13 +26,13 @@ export function rivalsOf(node: OwnNode): readonly Contact[] {
 
 /** Returns the process with this id, if it belongs to another cluster and may be running. */
 function foreignNodeWith(id: NodeId, node: OwnNode): Contact | undefined {
-  const { clusterId, contacts, listed, rivals, nowMs } = node;
+  const { clusterId, contacts, listed, previous, nowMs } = node;
   const replying = contacts.of(id).filter(({ repliedAtMs }) => isRecent(repliedAtMs, nowMs));
   if (replying.some(({ announcement }) => !isOfOtherCluster(announcement, clusterId))) {
     return undefined;
   }
   // A rival that stops replying still counts. Otherwise both would serve during a partition.
-  const silent = listed.includes(id) ? rivals.find(({ nodeId }) => nodeId === id) : undefined;
+  const silent = listed.includes(id) ? previous.find(({ nodeId }) => nodeId === id) : undefined;
   const hasLeft = contacts.of(id)[0]?.announcement.leaving !== undefined;
   return hasLeft ? undefined : (replying[0] ?? silent);
 }

@@ -22,27 +22,27 @@ import { containsVersion, currentRun } from "./store-history.ts";
  * - `contested`: the claim is new, so the announcement of rule 2 is due at once.
  * - `rejected`: the announcement is late, is from an older copy, or has a claim that must wait.
  */
-type ClaimStatus = "accepted" | "contested" | "rejected";
+type RestartVerdict = "accepted" | "contested" | "rejected";
 
 /** `predecessor` is the version of the store that this node had stored before the claim. */
-type Claim = { readonly run: number; readonly predecessor: KnownStore; readonly sinceMs: number };
+type Restart = { readonly run: number; readonly predecessor: KnownStore; readonly sinceMs: number };
 
 /** Rule 3. The time in which an original must sync a new generation, and announce it. */
-const CONTEST_MS = 1000;
+const CONTEST_WINDOW_MS = 1000;
 
-export class RunClaims {
-  isOverBroker = false;
+export class RestartVerifier {
+  usesBroker = false;
   readonly #metadataStore: MetadataStore;
   readonly #contacts: Contacts;
   /** The latest claim to each node id. */
-  readonly #claims = new Map<NodeId, Claim>();
+  readonly #restarts = new Map<NodeId, Restart>();
 
   constructor(metadataStore: MetadataStore, contacts: Contacts) {
     this.#metadataStore = metadataStore;
     this.#contacts = contacts;
   }
 
-  check(received: ReceivedAnnouncement, nowMs: number): ClaimStatus {
+  check(received: ReceivedAnnouncement, nowMs: number): RestartVerdict {
     const { nodeId, announcement, isReply } = received;
     const known = findKnownStore(this.#metadataStore.latest, received);
     if (known === undefined) return "accepted";
@@ -50,32 +50,32 @@ export class RunClaims {
     const run = currentRun(announcement.history);
     if (run === known.run) return "accepted";
 
-    const earlier = this.#claims.get(nodeId);
+    const earlier = this.#restarts.get(nodeId);
     const isRepeated = earlier?.predecessor === known;
     const sinceMs = isRepeated ? earlier.sinceMs : nowMs;
     this.#forgetUnknownNodes();
-    this.#claims.set(nodeId, { run, predecessor: known, sinceMs });
-    const waitMs = this.isOverBroker && !this.#hasLeft(known) ? CONTEST_MS : 0;
+    this.#restarts.set(nodeId, { run, predecessor: known, sinceMs });
+    const waitMs = this.usesBroker && !this.#hasLeft(known) ? CONTEST_WINDOW_MS : 0;
     if (isReply && nowMs - sinceMs >= waitMs) return "accepted";
     return isRepeated ? "rejected" : "contested";
   }
 
   /** Rule 2. Returns the mark of the stored generation while a claim to this peer's id waits. */
   contestedMark(id: NodeId): number | undefined {
-    const predecessor = this.#claims.get(id)?.predecessor;
+    const predecessor = this.#restarts.get(id)?.predecessor;
     return this.#metadataStore.latest.peers.find((known) => known === predecessor)?.mark;
   }
 
   /** Rule 4. Handles the announcement with which an older copy reports that it stops. */
-  onCopyStopped(received: ReceivedAnnouncement): void {
+  onOlderCopyStopped(received: ReceivedAnnouncement): void {
     const { nodeId, announcement } = received;
     const metadata = this.#metadataStore.latest;
-    const claim = this.#claims.get(nodeId);
+    const restart = this.#restarts.get(nodeId);
     const run = currentRun(announcement.history);
-    const wasAccepted = claim?.run === run && findKnownStore(metadata, received)?.run === run;
+    const wasAccepted = restart?.run === run && findKnownStore(metadata, received)?.run === run;
     if (!wasAccepted || announcement.hasPromised) return;
-    this.#claims.delete(nodeId);
-    this.#metadataStore.change(withKnownStore(metadata, claim.predecessor));
+    this.#restarts.delete(nodeId);
+    this.#metadataStore.change(withKnownStore(metadata, restart.predecessor));
   }
 
   #hasLeft({ nodeId, run }: KnownStore): boolean {
@@ -87,8 +87,8 @@ export class RunClaims {
 
   #forgetUnknownNodes(): void {
     const { peers } = this.#metadataStore.latest;
-    for (const id of this.#claims.keys()) {
-      if (!peers.some(({ nodeId }) => nodeId === id)) this.#claims.delete(id);
+    for (const id of this.#restarts.keys()) {
+      if (!peers.some(({ nodeId }) => nodeId === id)) this.#restarts.delete(id);
     }
   }
 }

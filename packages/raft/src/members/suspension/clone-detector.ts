@@ -19,7 +19,7 @@ import { addressOf } from "../peers/addresses.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 
-export type CopiesDependencies = {
+export type CloneDetectorDependencies = {
   readonly loop: Loop;
   readonly identity: Identity;
   readonly deployment: Deployment;
@@ -28,21 +28,21 @@ export type CopiesDependencies = {
 };
 
 /** A copy that finds its original at the previous address stops within this time. */
-const COPY_STOPS_MS = 4 * RETRY_MS;
+const CLONE_EXIT_GRACE_MS = 4 * RETRY_MS;
 
-export class Copies {
-  readonly #dependencies: CopiesDependencies;
+export class CloneDetector {
+  readonly #dependencies: CloneDetectorDependencies;
   readonly #previousAddress: string | undefined;
-  #isOriginal: boolean;
+  #isConfirmedOriginal: boolean;
   /** How many probes in a row found this store at the previous address. Undefined before any. */
-  #probeHits: number | undefined;
-  #probeAtMs = Number.POSITIVE_INFINITY;
-  #foundAtMs = Number.NEGATIVE_INFINITY;
-  #foundSinceMs: number | undefined;
-  #hasProbedAll = false;
-  #isClusterCopied = false;
+  #consecutiveHits: number | undefined;
+  #nextProbeAtMs = Number.POSITIVE_INFINITY;
+  #cloneLastSeenMs = Number.NEGATIVE_INFINITY;
+  #cloneFirstSeenMs: number | undefined;
+  #hasFinishedFirstScan = false;
+  #isClusterCloned = false;
 
-  constructor(dependencies: CopiesDependencies) {
+  constructor(dependencies: CloneDetectorDependencies) {
     const { loop, identity, deployment, peers } = dependencies;
     const { latestConfiguration, options } = loop.raft;
     const logged = peers.peerAddressOf(addressOf(latestConfiguration.configuration, options.id));
@@ -53,65 +53,68 @@ export class Copies {
     const { discovery } = loop.transport;
     // With the option `members`, nodes cannot be probed through a broker.
     const canSearch = discovery !== undefined && !(isNamed && discovery.usesBroker === true);
-    this.#isOriginal = !identity.hasData || hasSameAddress || !canSearch;
+    this.#isConfirmedOriginal = !identity.hasData || hasSameAddress || !canSearch;
   }
 
   /** The addresses of the other processes that run with this store. */
   get addresses(): readonly string[] {
-    const addresses = new Set(this.#dependencies.deployment.peerDiscovery?.addressesOfCopies);
-    const isTaken = !this.#isOriginal && (this.#probeHits ?? 0) > 0;
+    const addresses = new Set(this.#dependencies.deployment.peerDiscovery?.cloneAddresses);
+    const isTaken = !this.#isConfirmedOriginal && (this.#consecutiveHits ?? 0) > 0;
     if (isTaken && this.#previousAddress !== undefined) addresses.add(this.#previousAddress);
     return [...addresses].toSorted();
   }
 
   /** Rule 1. One probe is not enough: it may find an older copy, which its peers soon stop. */
-  get addressOfOriginal(): string | undefined {
-    return (this.#probeHits ?? 0) >= 2 ? this.#previousAddress : undefined;
+  get originalAddress(): string | undefined {
+    return (this.#consecutiveHits ?? 0) >= 2 ? this.#previousAddress : undefined;
   }
 
   /** True until this process counts as the original, or has probed every address once. */
-  get isSearching(): boolean {
-    if (this.#isOriginal) return false;
-    if (this.#previousAddress !== undefined && this.#probeHits === undefined) return true;
+  get isProbing(): boolean {
+    if (this.#isConfirmedOriginal) return false;
+    if (this.#previousAddress !== undefined && this.#consecutiveHits === undefined) return true;
     return this.#dependencies.deployment.peerDiscovery?.hasProbedAll === false;
   }
 
-  /** True while {@link review} must be called regularly. */
+  /** True while {@link reconcile} must be called regularly. */
   get needsPolling(): boolean {
-    return !this.#isOriginal || this.#foundSinceMs !== undefined;
+    return !this.#isConfirmedOriginal || this.#cloneFirstSeenMs !== undefined;
   }
 
   onListening(): void {
-    this.#probeAtMs = Number.NEGATIVE_INFINITY;
+    this.#nextProbeAtMs = Number.NEGATIVE_INFINITY;
   }
 
   /** Returns true if this node must be suspended because another process has its store. */
-  review(nowMs: number): boolean {
-    if (this.addresses.length > 0) this.#foundAtMs = nowMs;
+  reconcile(nowMs: number): boolean {
+    if (this.addresses.length > 0) this.#cloneLastSeenMs = nowMs;
     // One failed handshake does not mean that the other process has stopped.
-    const isFound = isRecent(this.#foundAtMs, nowMs);
-    this.#foundSinceMs = isFound ? (this.#foundSinceMs ?? nowMs) : undefined;
-    this.#isOriginal ||= !isFound && !this.isSearching && this.#doAllVotersReply(nowMs);
+    const seesClone = isRecent(this.#cloneLastSeenMs, nowMs);
+    this.#cloneFirstSeenMs = seesClone ? (this.#cloneFirstSeenMs ?? nowMs) : undefined;
+    this.#isConfirmedOriginal ||= !seesClone && !this.isProbing && this.#doAllVotersReply(nowMs);
     // Stay suspended, or the remaining copies would serve while an operator stops them one by one.
-    this.#isClusterCopied = isFound && (this.#isClusterCopied || this.#findsCopiedCluster(nowMs));
-    this.#hasProbedAll ||= this.#dependencies.deployment.peerDiscovery?.hasProbedAll === true;
-    if (this.#isOriginal) return this.#isClusterCopied;
-    if (this.#previousAddress !== undefined && nowMs >= this.#probeAtMs) {
+    this.#isClusterCloned =
+      seesClone && (this.#isClusterCloned || this.#detectsClonedCluster(nowMs));
+    this.#hasFinishedFirstScan ||=
+      this.#dependencies.deployment.peerDiscovery?.hasProbedAll === true;
+    if (this.#isConfirmedOriginal) return this.#isClusterCloned;
+    if (this.#previousAddress !== undefined && nowMs >= this.#nextProbeAtMs) {
       void this.#probe(this.#previousAddress);
     }
-    return isFound;
+    return seesClone;
   }
 
   /** Rule 3. True if the other process may be serving, together with copies of the other voters. */
-  #findsCopiedCluster(nowMs: number): boolean {
+  #detectsClonedCluster(nowMs: number): boolean {
     const { loop, deployment } = this.#dependencies;
     const voters = votersOf(loop.raft.latestConfiguration.configuration);
-    const copied = voters.filter((id) => deployment.peerDiscovery?.isFoundTwice(id));
+    const cloned = voters.filter((id) => deployment.peerDiscovery?.isFoundTwice(id));
     // This node is starting. It may be an old host of a cluster that has moved, and have old data.
-    if (!this.#hasProbedAll) return 2 * copied.length > voters.length;
+    if (!this.#hasFinishedFirstScan) return 2 * cloned.length > voters.length;
     // If only some voters are copied, rule 2 suspends the copies, and the originals may continue.
-    const hasLasted = this.#foundAtMs - (this.#foundSinceMs ?? nowMs) >= COPY_STOPS_MS;
-    return hasLasted && copied.length === voters.length;
+    const hasLasted =
+      this.#cloneLastSeenMs - (this.#cloneFirstSeenMs ?? nowMs) >= CLONE_EXIT_GRACE_MS;
+    return hasLasted && cloned.length === voters.length;
   }
 
   #doAllVotersReply(nowMs: number): boolean {
@@ -122,14 +125,15 @@ export class Copies {
 
   async #probe(address: string): Promise<void> {
     const { loop, deployment, onChange } = this.#dependencies;
-    this.#probeAtMs = Number.POSITIVE_INFINITY;
+    this.#nextProbeAtMs = Number.POSITIVE_INFINITY;
     const found = await this.#identify(address);
-    this.#probeAtMs = loop.clock.now() + RETRY_MS;
-    this.#probeHits = found?.isCopy === true ? (this.#probeHits ?? 0) + 1 : 0;
+    this.#nextProbeAtMs = loop.clock.now() + RETRY_MS;
+    this.#consecutiveHits = found?.isCopy === true ? (this.#consecutiveHits ?? 0) + 1 : 0;
     // Rule 1: has this process found itself? Only a random id proves that, because a node on
     // another disk can have the same id from the option `members`.
     const hasRandomId = deployment.peerDiscovery !== undefined;
-    this.#isOriginal ||= hasRandomId && found?.nodeId === loop.raft.options.id && !found.isCopy;
+    this.#isConfirmedOriginal ||=
+      hasRandomId && found?.nodeId === loop.raft.options.id && !found.isCopy;
     onChange();
   }
 
