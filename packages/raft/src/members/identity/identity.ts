@@ -43,6 +43,8 @@ export type IdentityOptions = {
   readonly waitReasonOfArchive: () => ArchiveWaitReason | undefined;
 };
 
+type MembershipState = "waiting" | "bootstrap" | "joining" | "member";
+
 type Dependencies = IdentityOptions & {
   readonly loop: Loop;
   readonly metadataStore: MetadataStore;
@@ -65,10 +67,8 @@ export class Identity {
   readonly #hasStartedWithData: boolean;
   readonly #latestVote = new LatestVote();
   readonly #waits = new WaitDebouncer();
-  #stage: Stage = "waiting";
+  #state: MembershipState = "waiting";
   #hasData = false;
-  /** True if the cluster id came from another node, and false if this node has generated it. */
-  #hasAdopted = false;
   #snapshotChunkAtMs = Number.NEGATIVE_INFINITY;
   #isBootstrapAllowed = false;
   #isNotAdded = false;
@@ -83,7 +83,7 @@ export class Identity {
   }
 
   get stage(): Stage {
-    return this.#stage;
+    return this.#state === "joining" ? "waiting" : this.#state;
   }
 
   /** True once the log has an entry, durable or not. The cluster id is then fixed. */
@@ -143,11 +143,11 @@ export class Identity {
   introduction(): Introduction {
     const { loop, metadataStore, deployment } = this.#dependencies;
     const { clusterId, descent, history, choice } = metadataStore.durable;
-    const announcesChoice = this.#stage !== "member" && deployment.peerDiscovery !== undefined;
+    const announcesChoice = this.#state !== "member" && deployment.peerDiscovery !== undefined;
     return {
       clusterId,
       descent,
-      stage: this.#stage,
+      stage: this.stage,
       history,
       initialVoters: this.#initialVoters(),
       choice: announcesChoice ? choice : undefined,
@@ -210,7 +210,7 @@ export class Identity {
       this.#nextGenerationMs = nowMs + GENERATION_INTERVAL_MS;
       this.#beginGeneration(metadataStore.latest.clusterId);
     }
-    if (this.#stage === "member") return;
+    if (this.#state === "member") return;
     if (!this.hasData) {
       this.#reconcileEmptyStore(nowMs);
       return;
@@ -219,7 +219,7 @@ export class Identity {
     // Other nodes adopt the id of a member, so the first entry must be durable first. Otherwise the
     // winner of the first election could announce its id, crash, restart empty, and help to
     // bootstrap a second cluster.
-    if (loop.raft.status().durableIndex > 0) this.#stage = "member";
+    if (loop.raft.status().durableIndex > 0) this.#state = "member";
   }
 
   /** Returns when {@link reconcile} must be called next. */
@@ -253,9 +253,10 @@ export class Identity {
     if (!isIdFixed) this.#chooseClusterId(node, adopted);
     this.#isNotAdded = isNotAdded(node);
     const own = ownWaitReason(node);
-    const isBootstrapping = own === undefined && !this.#hasAdopted && this.clusterId !== undefined;
+    const isJoining = this.#state === "joining";
+    const isBootstrapping = own === undefined && !isJoining && this.clusterId !== undefined;
     const waitReason = own ?? waitReasonOfInitialVoters(node);
-    this.#stage = isBootstrapping ? "bootstrap" : "waiting";
+    if (!isJoining) this.#state = isBootstrapping ? "bootstrap" : "waiting";
     this.#noteWaitReason(node, adopted === undefined ? waitReason : undefined);
     if (isBootstrapping && node.discovered !== undefined) this.#passInitialVotersToCore();
     this.#allowBootstrap(isBootstrapping && waitReason === undefined, nowMs);
@@ -290,13 +291,13 @@ export class Identity {
 
   #chooseClusterId(node: EmptyNode, adopted: string | undefined): void {
     if (adopted !== undefined) {
-      this.#hasAdopted = true;
+      this.#state = "joining";
       this.#changeClusterId(adopted);
-    } else if (this.#hasAdopted && isClusterGone(node)) {
+    } else if (this.#state === "joining" && isClusterGone(node)) {
       // Clients may still have the id of the lost cluster, so a new cluster needs a new id.
-      this.#hasAdopted = false;
+      this.#state = "waiting";
       this.#changeClusterId(randomId(this.#dependencies.random));
-    } else if (!this.#hasAdopted && !this.#latestVote.isBinding(node.nowMs)) {
+    } else if (this.#state !== "joining" && !this.#latestVote.isBinding(node.nowMs)) {
       this.#changeInitialVoters(newInitialVoters(node));
     }
   }

@@ -16,6 +16,8 @@ import type { MetadataStore } from "../identity/metadata.ts";
 import { CloneDetector, type CloneDetectorDependencies } from "./clone-detector.ts";
 import { findCompetingVoters } from "./competing-clusters.ts";
 
+type ParticipationState = "active" | "suspended" | "quarantined";
+
 type Dependencies = CloneDetectorDependencies & {
   readonly contacts: Contacts;
   readonly metadataStore: MetadataStore;
@@ -31,8 +33,7 @@ export class Suspension {
   readonly #cloneDetector: CloneDetector;
   #competingVoters: readonly Contact[] = [];
   #lostFiles: Condition | undefined;
-  #isSuspended = false;
-  #isQuarantined: boolean;
+  #state: ParticipationState;
   #mayHaveAnnounced = false;
   #startupCheckRemainingMs: number;
   #reconciledAtMs: number | undefined;
@@ -40,23 +41,23 @@ export class Suspension {
   constructor(dependencies: Dependencies) {
     this.#dependencies = dependencies;
     this.#cloneDetector = new CloneDetector(dependencies);
-    this.#isQuarantined = this.#cloneDetector.isProbing;
+    this.#state = this.#cloneDetector.isProbing ? "quarantined" : "active";
     this.#startupCheckRemainingMs = dependencies.identity.hasData ? STARTUP_CHECK_MS : 0;
   }
 
   /** True while this node must admit no message. */
   get isSuspended(): boolean {
-    return this.#isSuspended;
+    return this.#state !== "active";
   }
 
   /** True while this node may be a copy. It exchanges no announcements, so no peer accepts it. */
   get isQuarantined(): boolean {
-    return this.#isQuarantined;
+    return this.#state === "quarantined";
   }
 
   /** True while {@link reconcile} must be called regularly. */
   get needsPolling(): boolean {
-    return this.#isSuspended || this.#cloneDetector.needsPolling;
+    return this.isSuspended || this.#cloneDetector.needsPolling;
   }
 
   get conditions(): readonly Condition[] {
@@ -65,7 +66,7 @@ export class Suspension {
     const conditions =
       this.#competingVoters.length > 0 ? [splitBrain(id, this.#competingVoters)] : [];
     if (addresses.length > 0) {
-      conditions.push(cloneFound({ id, isQuarantined: this.#isQuarantined }, addresses));
+      conditions.push(cloneFound({ id, isQuarantined: this.isQuarantined }, addresses));
     }
     if (this.#lostFiles !== undefined) conditions.push(this.#lostFiles);
     return conditions;
@@ -81,6 +82,7 @@ export class Suspension {
 
   /** Throws `QUORATE_DUPLICATE_ID` if this node has started on a copy of a running member. */
   reconcile(nowMs: number): void {
+    const isCoreSuspended = this.#reconciledAtMs !== undefined && this.isSuspended;
     const elapsedMs = nowMs - (this.#reconciledAtMs ?? nowMs);
     this.#startupCheckRemainingMs -= Math.min(elapsedMs, MAX_RECONCILE_GAP_MS);
     this.#reconciledAtMs = nowMs;
@@ -88,15 +90,18 @@ export class Suspension {
 
     const mayBeClone = this.#cloneDetector.reconcile(nowMs);
     this.#stopIfClone();
-    this.#isQuarantined = mayBeClone || (isInStartupCheck && this.#cloneDetector.isProbing);
-    this.#mayHaveAnnounced ||= !this.#isQuarantined;
+    const mustQuarantine = mayBeClone || (isInStartupCheck && this.#cloneDetector.isProbing);
+    this.#mayHaveAnnounced ||= !mustQuarantine;
 
     this.#competingVoters = this.#findCompetingVoters(nowMs);
     const mayHaveCompetitor =
       this.#competingVoters.length > 0 || (isInStartupCheck && this.#isSoleVoterAwaitingPeers());
-    const isSuspended = this.#isQuarantined || mayHaveCompetitor || this.#isSuspendedByLostFiles();
-    if (!isSuspended) this.#startupCheckRemainingMs = 0;
-    if (isSuspended !== this.#isSuspended) this.#setSuspended(isSuspended, nowMs);
+    if (mustQuarantine) this.#state = "quarantined";
+    else if (mayHaveCompetitor || this.#isSuspendedByLostFiles()) this.#state = "suspended";
+    else this.#state = "active";
+
+    if (this.#state === "active") this.#startupCheckRemainingMs = 0;
+    if (this.isSuspended !== isCoreSuspended) this.#suspendOrResumeCore(nowMs);
   }
 
   /**
@@ -152,10 +157,9 @@ export class Suspension {
     return listed.filter((id) => id !== loop.raft.options.id);
   }
 
-  #setSuspended(isSuspended: boolean, nowMs: number): void {
+  #suspendOrResumeCore(nowMs: number): void {
     const { loop, identity } = this.#dependencies;
-    this.#isSuspended = isSuspended;
-    if (isSuspended) {
+    if (this.isSuspended) {
       loop.raft.suspend();
       return;
     }
