@@ -1,18 +1,18 @@
-// The origin of a restored cluster. Each node stores it together with the cluster id, so that any
-// leader can tell the archive which cluster this one continues.
+// Records where a restored cluster came from. Every node saves this along with the cluster ID, so
+// that whichever node is leader can tell the archive which cluster this one replaces.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 
 export type Descent = {
-  /** The cluster that the restored cluster replaces. */
+  /** The ID of the cluster that this one replaces. */
   readonly parentId: string;
-  /** The last index of the parent at the time of the restore. */
+  /** The parent's last log index at the time of the restore. */
   readonly parentEndIndex: number;
-  /** The cluster whose data was restored: the parent, or an ancestor with the requested moment. */
+  /** The cluster the data came from: the parent, or the ancestor that covers the restore point. */
   readonly sourceId: string;
-  /** The index of the last entry that was restored from the source. */
+  /** The index of the last entry restored from the source cluster. */
   readonly index: number;
-  /** The time of the restore in ms since 1970, or 0 if the data did not come from an archive. */
+  /** The Unix time of the restore in milliseconds, or 0 if the data didn't come from an archive. */
   readonly restoredAtMs: number;
 };
 

@@ -1,5 +1,6 @@
-// The identity of a running node: its cluster id, and the generation of its store. While the store
-// is empty, this file applies the rules of bootstrap/bootstrap.ts to choose that id.
+// Tracks a node's membership state, its cluster ID and its store's generation. While the store is
+// empty, the rules in bootstrap/bootstrap.ts decide whether the node joins an existing cluster or
+// creates a new one. See ../README.md for the state diagram.
 
 import type { Random } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
@@ -35,14 +36,20 @@ import { withNewGeneration } from "./store-history.ts";
 export type IdentityOptions = {
   readonly incarnation: string;
   readonly bootstrapUntilMs: number | undefined;
-  /** Milliseconds since 1970. */
+  /** Returns the Unix time in milliseconds. */
   readonly wallClock: () => number;
   readonly random: Random;
-  /** True while a chunk from a leader is written, or its snapshot is installed. */
+  /** True while the node is writing a snapshot chunk from the leader or installing the snapshot. */
   readonly isReceivingSnapshot: () => boolean;
   readonly waitReasonOfArchive: () => ArchiveWaitReason | undefined;
 };
 
+/**
+ * - `waiting`: the store is empty, and the node can neither join a cluster nor bootstrap one yet.
+ * - `bootstrap`: the store is empty, and the node can vote in a new cluster's first election.
+ * - `joining`: the store is empty, but the node has adopted an existing cluster's ID.
+ * - `member`: the store has durable data. The node never leaves this state.
+ */
 type MembershipState = "waiting" | "bootstrap" | "joining" | "member";
 
 type Dependencies = IdentityOptions & {
@@ -54,11 +61,11 @@ type Dependencies = IdentityOptions & {
 };
 
 /**
- * How often a running node begins a new generation. Peers can detect a copy of its store that is
- * older than this.
+ * How often a running node starts a new generation. Peers may not be able to detect a copy of the
+ * store that's more recent than this.
  */
 const GENERATION_INTERVAL_MS = 60_000;
-/** A snapshot counts as arriving for this long after its latest chunk. */
+/** How long after its last chunk we assume that a snapshot transfer is still in progress. */
 const SNAPSHOT_CHUNK_TIMEOUT_MS = 3000;
 
 export class Identity {
@@ -82,22 +89,26 @@ export class Identity {
     this.#nextGenerationMs = this.#startedAtMs + GENERATION_INTERVAL_MS;
   }
 
+  /** The membership state as it's announced to peers, who see `joining` as `waiting`. */
   get stage(): Stage {
     return this.#state === "joining" ? "waiting" : this.#state;
   }
 
-  /** True once the log has an entry, durable or not. The cluster id is then fixed. */
+  /**
+   * True once the log has an entry, even if it isn't on disk yet. This fixes the cluster ID, and
+   * the node becomes a `member` as soon as the entry is durable.
+   */
   get hasData(): boolean {
     this.#hasData ||= this.#dependencies.loop.raft.status().lastIndex > 0;
     return this.#hasData;
   }
 
-  /** True also after any start with data, because a restart forgets the commit index. */
+  /** Always true if the node started with data, because the commit index is lost on restart. */
   get mayHaveCommitted(): boolean {
     return this.#hasStartedWithData || this.#dependencies.loop.raft.status().commitIndex > 0;
   }
 
-  /** The number of voters of this node's cluster; undefined unless this store is one of them. */
+  /** The number of voters in the cluster, or undefined if this store isn't one of them. */
   get voterCount(): number | undefined {
     const { loop, incarnation } = this.#dependencies;
     const { id } = loop.raft.options;
@@ -107,25 +118,27 @@ export class Identity {
     return this.hasData && isOwnStore && voters.includes(id) ? voters.length : undefined;
   }
 
-  /** The id of the cluster whose messages this node admits; undefined while a new id is written. */
+  /**
+   * The cluster ID that incoming messages must match, or undefined while a new one is being saved.
+   */
   get clusterId(): string | undefined {
     const { latest, durable } = this.#dependencies.metadataStore;
     return latest.clusterId === durable.clusterId ? durable.clusterId : undefined;
   }
 
-  /** The voters in the option `members`. With `peers`, the initial voters that this node chose. */
+  /** The voters in the `members` option or, with `peers`, the initial voters this node chose. */
   get listedVoters(): readonly NodeId[] {
     const { loop, metadataStore, deployment } = this.#dependencies;
     if (deployment.peerDiscovery !== undefined) return metadataStore.durable.choice ?? [];
     return loop.raft.options.configuration.voters;
   }
 
-  /** Why this node bootstraps no cluster; undefined if it has a cluster or is about to have one. */
+  /** Why this node isn't bootstrapping, or undefined if it has a cluster or is about to get one. */
   get notBootstrapped(): Condition | undefined {
     return this.#waits.current;
   }
 
-  /** True if empty nodes with these options may now bootstrap a cluster through DNS or a broker. */
+  /** True if empty nodes with our options could bootstrap through DNS or a broker right now. */
   get mayBootstrapThroughDns(): boolean {
     const isDns = this.#dependencies.deployment.discovered?.isDns === true;
     return isDns && this.#permission() === "granted";
@@ -135,7 +148,7 @@ export class Identity {
     return this.#isNotAdded && !this.hasData;
   }
 
-  /** Returns why the store is still empty, once that has lasted longer than in a usual start. */
+  /** Explains why the store is still empty, once startup has taken longer than usual. */
   conditions(): readonly Condition[] {
     return this.#waits.conditions;
   }
@@ -157,9 +170,8 @@ export class Identity {
   }
 
   /**
-   * Returns the initial voters with which each node would bootstrap a cluster if it lost its disk.
-   * The core rejects a change of voters after which those initial voters could bootstrap a second
-   * cluster.
+   * Returns the initial voters that each node would bootstrap with if it lost its disk. The core
+   * uses this to reject voter changes that would allow those nodes to create a second cluster.
    */
   initialVotersByMember(): ReadonlyMap<NodeId, readonly NodeId[]> {
     const { loop, metadataStore, deployment } = this.#dependencies;
@@ -169,12 +181,12 @@ export class Identity {
       if (initialVoters === undefined) byMember.delete(id);
       else byMember.set(id, initialVoters);
     };
-    // Skip nodes whose address another node has taken. Their reports would never be updated.
+    // Skip nodes whose address has been taken over, because they'll never update their reports.
     const peers = metadataStore.latest.peers.filter(
       ({ nodeId }) => deployment.peerDiscovery?.isReplaced(nodeId) !== true,
     );
     for (const { nodeId, initialVoters } of peers) note(nodeId, initialVoters);
-    // If several stores have reported under one id, the store in the configuration counts.
+    // If a node ID has had several stores, prefer the one that the configuration records.
     for (const { nodeId, incarnation, initialVoters } of peers) {
       if (incarnationOf(configuration, nodeId) === incarnation) note(nodeId, initialVoters);
     }
@@ -182,15 +194,18 @@ export class Identity {
     return byMember;
   }
 
-  /** Remembers that a peer had data, even if that peer later restarts with an empty disk. */
+  /** Remembers that a peer had data, so that we don't bootstrap even if it comes back empty. */
   onContact(contact: Contact): void {
     const { stage, mayHaveCommitted } = contact.announcement;
-    // Only a reply counts. A late announcement may be from a cluster that an operator has deleted.
+    // Require a reply, since a delayed announcement could come from a cluster that's been deleted.
     const hasReplied = Number.isFinite(contact.repliedAtMs);
     if (stage === "member" && mayHaveCommitted && hasReplied) this.#peerThatHadData = contact;
   }
 
-  /** Rule 2 of restart-verifier.ts. The new generation makes every copy of this store an older copy. */
+  /**
+   * Answers a peer that has seen another process with our store. Starting a new generation turns
+   * that process into an older copy (step 2 in restart-verifier.ts).
+   */
   onContest(mark: number | undefined): void {
     const { clusterId, history } = this.#dependencies.metadataStore.latest;
     if (mark === history.marks.at(-1)) this.#beginGeneration(clusterId);
@@ -201,8 +216,8 @@ export class Identity {
   }
 
   /**
-   * Updates the generation and the stage. Call it after the messages of a turn, because they may
-   * have filled the store.
+   * Updates the generation and the membership state. Call this after handling a turn's messages,
+   * because they may have given the store its first entry.
    */
   reconcile(nowMs: number): void {
     const { loop, metadataStore } = this.#dependencies;
@@ -216,13 +231,13 @@ export class Identity {
       return;
     }
     this.#waits.clear();
-    // Other nodes adopt the id of a member, so the first entry must be durable first. Otherwise the
-    // winner of the first election could announce its id, crash, restart empty, and help to
-    // bootstrap a second cluster.
+    // Don't become a `member` until the first entry is durable, because other nodes adopt a
+    // member's cluster ID. Otherwise the first election's winner could announce its ID, crash, come
+    // back empty and help to bootstrap a second cluster.
     if (loop.raft.status().durableIndex > 0) this.#state = "member";
   }
 
-  /** Returns when {@link reconcile} must be called next. */
+  /** Returns when {@link reconcile} is next due. */
   nextDeadline(nowMs: number): number {
     const { bootstrapUntilMs = Number.NEGATIVE_INFINITY, wallClock } = this.#dependencies;
     const expiryMs = nowMs + bootstrapUntilMs - wallClock();
@@ -247,7 +262,7 @@ export class Identity {
       nowMs,
     };
     const adopted = clusterIdToAdopt(node);
-    // A snapshot is stored with the cluster id, so the id must not change while one arrives.
+    // Snapshots are saved with the cluster ID, so it mustn't change in the middle of a transfer.
     const hasRecentChunk = nowMs - this.#snapshotChunkAtMs < SNAPSHOT_CHUNK_TIMEOUT_MS;
     const isIdFixed = hasRecentChunk || this.#dependencies.isReceivingSnapshot();
     if (!isIdFixed) this.#chooseClusterId(node, adopted);
@@ -263,11 +278,11 @@ export class Identity {
   }
 
   /**
-   * Returns the contacts that count for bootstrapping. With `peers`, silent contacts are forgotten
-   * after a while.
+   * Returns the contacts to consider when deciding whether to bootstrap.
    *
-   * A node with a random id never returns if it crashes without a volume. If the others remembered
-   * that it had won the first election, they would wait for it for ever.
+   * With `peers`, we eventually forget silent contacts. Node IDs are random in that mode, so a node
+   * that crashes without a persistent volume never comes back, and if it had won the first
+   * election, the others would wait for it forever.
    */
   #rememberedContacts(nowMs: number): readonly Contact[] {
     const { contacts, deployment } = this.#dependencies;
@@ -294,7 +309,7 @@ export class Identity {
       this.#state = "joining";
       this.#changeClusterId(adopted);
     } else if (this.#state === "joining" && isClusterGone(node)) {
-      // Clients may still have the id of the lost cluster, so a new cluster needs a new id.
+      // Clients may still remember the lost cluster's ID, so a new cluster mustn't reuse it.
       this.#state = "waiting";
       this.#changeClusterId(randomId(this.#dependencies.random));
     } else if (this.#state !== "joining" && !this.#latestVote.isBinding(node.nowMs)) {
@@ -302,14 +317,16 @@ export class Identity {
     }
   }
 
-  /** Changes the cluster id too, so that no message of an earlier election is admitted. */
+  /** Also picks a new cluster ID, so that messages from an earlier election aren't admitted. */
   #changeInitialVoters(choice: readonly NodeId[] | undefined): void {
     const { metadataStore, random } = this.#dependencies;
     if (choice === undefined || isSameList(choice, metadataStore.latest.choice)) return;
     this.#beginGeneration(randomId(random), choice);
   }
 
-  /** Begins a generation, so that the stamp of a message shows which cluster id its sender had. */
+  /**
+   * Starts a new generation, so that a message's stamp identifies the cluster ID it was sent under.
+   */
   #changeClusterId(clusterId: string): void {
     if (clusterId !== this.#dependencies.metadataStore.latest.clusterId) {
       this.#beginGeneration(clusterId);
@@ -353,14 +370,14 @@ export class Identity {
     const wasAllowed = this.#isBootstrapAllowed;
     this.#isBootstrapAllowed = isAllowed;
     raft.allowBootstrap(isAllowed);
-    // A new cluster has no leader to wait for, so one initial voter starts the election at once.
+    // A new cluster has no leader to wait for, so one initial voter skips the election timeout.
     const isFirstInitialVoter = this.listedVoters.toSorted()[0] === raft.options.id;
     if (isAllowed && !wasAllowed && isFirstInitialVoter && raft.options.timing.adaptive) {
       raft.campaign(nowMs);
     }
   }
 
-  /** Returns the voters with which this node would bootstrap a cluster if it lost its disk. */
+  /** Returns the initial voters that this node would bootstrap with if it lost its disk. */
   #initialVoters(): readonly NodeId[] | undefined {
     const { loop, deployment } = this.#dependencies;
     const permission = this.#permission();

@@ -1,20 +1,20 @@
-// Detects that the leader lacks acknowledged writes, and keeps those writes on this node's disk.
+// Stops a node when its leader is missing committed writes, so that they survive on this disk.
 //
-// An older copy of a store that no peer detects can help to elect a leader that lacks committed
-// entries. A node that still has those entries stops instead of deleting them, so that an operator
-// can recover them.
+// If an older copy goes undetected, it can help to elect a leader that doesn't have every committed
+// entry. A node that still has those entries stops rather than deleting them, which gives an
+// operator the chance to recover them.
 //
-// The core compares a leader's entries with its commit index, but forgets that index at a restart.
-// So the metadata stores the index at each new generation and at `close()`.
+// The core already checks a leader's entries against its commit index, but it forgets that index on
+// restart. We therefore save it in the metadata with each new generation and on shutdown.
 
 import type { NodeId, Raft, RaftEvent } from "@quorate/core";
 import { writesLost } from "../../errors.ts";
 import type { MetadataStore, Metadata } from "./metadata.ts";
 
-/** Returns `metadata` itself if the commit index has not advanced. */
+/** Records the commit index, or returns the same `metadata` object if it hasn't advanced. */
 export function withCommittedIndex(metadata: Metadata, raft: Raft): Metadata {
   const { commitIndex, durableIndex } = raft.status();
-  // Beyond the durable index, a crash can bring back old entries that were never committed.
+  // Stop at the durable index, because a crash could bring back old, uncommitted entries beyond it.
   const committedIndex = Math.min(commitIndex, durableIndex);
   return committedIndex > (metadata.committedIndex ?? 0)
     ? { ...metadata, committedIndex }
@@ -28,7 +28,7 @@ export function checkTruncation(metadataStore: MetadataStore, event: RaftEvent):
   stopForLostWrites(metadataStore, { leaderId: event.leaderId, commitIndex: committedIndex });
 }
 
-/** Throws `QUORATE_WRITES_LOST`, and stores that error so that a restart fails with it too. */
+/** Throws `QUORATE_WRITES_LOST` and saves the error, so that restarting fails in the same way. */
 export function stopForLostWrites(
   metadataStore: MetadataStore,
   lostWrites: { readonly leaderId: NodeId; readonly commitIndex: number },

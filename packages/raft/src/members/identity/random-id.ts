@@ -1,5 +1,5 @@
-// Random ids for clusters, stores and sessions. Names that operators choose can repeat, so no
-// safety depends on names.
+// Generates random IDs for clusters, stores and sessions. Operators can reuse the names they
+// choose, so we never rely on a name for safety.
 
 import type { Random } from "@quorate/contracts";
 
@@ -13,8 +13,8 @@ export function randomId(random: Random): string {
 }
 
 /**
- * The default source of random numbers for ids. `Math.random` would repeat its numbers in processes
- * that start from one memory image, or with a fixed seed.
+ * The default source of randomness for IDs. We avoid `Math.random` because it repeats in processes
+ * that start from the same memory image or with a fixed seed.
  */
 export function secureRandom(): number {
   const [high = 0, low = 0] = crypto.getRandomValues(new Uint32Array(2));

@@ -1,15 +1,18 @@
-// Decides whether to accept a *claim*: the announcement of a new run of a peer's store.
+// Decides whether to believe a peer that appears to have restarted.
 //
-// A restart and a fresh copy of the directory send the same announcement. If this node stored the
-// run of a copy, the healthy original would look like an older copy, and would stop for good. So:
+// A real restart and a fresh clone both announce a new run of a store that we already know. If we
+// saved the clone's run, the healthy original would look like an older copy and stop permanently.
+// We prevent that in four steps:
 //
-// 1. A claim is accepted only in a reply. A copy gets no announcement to reply to, because this
-//    node keeps the original's address for as long as the original replies there.
-// 2. Meanwhile, this node's announcements *contest* the stored generation: they name its mark. A
-//    running original then begins a new generation, which turns the copy into an older copy.
-// 3. A broker delivers each announcement to both processes, so the claim first waits for rule 2.
-// 4. An accepted claim is undone if its process stops as an older copy before it has made a promise
-//    (`makesPromise` below). The original can then return.
+// 1. We only accept a new run when it replies to us. We keep sending to the original's address for
+//    as long as it responds there, so a clone never gets anything to reply to.
+// 2. In the meantime we *contest* the restart, by putting the mark of the last generation we saved
+//    in our announcements. If the original is still running, it responds by starting a new
+//    generation, which turns the clone into an older copy.
+// 3. A broker delivers our announcements to both processes, so the clone can reply too. In that
+//    case we give the original time to complete step 2 before we accept the restart.
+// 4. If an accepted process stops as an older copy before it has promised anything (see
+//    `makesPromise`), we roll back to the previous run so that the original can return.
 
 import type { Message } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -18,23 +21,24 @@ import { findKnownStore, type KnownStore, type MetadataStore, withKnownStore } f
 import { containsVersion, currentRun } from "./store-history.ts";
 
 /**
- * - `accepted`: the sender counts as the process that owns its store.
- * - `contested`: the claim is new, so the announcement of rule 2 is due at once.
- * - `rejected`: the announcement is late, is from an older copy, or has a claim that must wait.
+ * - `accepted`: we treat the sender as the rightful owner of its store.
+ * - `contested`: this is a new restart, so the caller should announce immediately (step 2).
+ * - `rejected`: the announcement is delayed, comes from an older copy, or belongs to a restart
+ *   that's still contested.
  */
 type RestartVerdict = "accepted" | "contested" | "rejected";
 
-/** `predecessor` is the version of the store that this node had stored before the claim. */
+/** `predecessor` is the version of the peer's store that we had saved before the restart. */
 type Restart = { readonly run: number; readonly predecessor: KnownStore; readonly sinceMs: number };
 
-/** Rule 3. The time in which an original must sync a new generation, and announce it. */
+/** How long the original has to fsync and announce a new generation over a broker (step 3). */
 const CONTEST_WINDOW_MS = 1000;
 
 export class RestartVerifier {
   usesBroker = false;
   readonly #metadataStore: MetadataStore;
   readonly #contacts: Contacts;
-  /** The latest claim to each node id. */
+  /** The most recent restart seen for each node ID. */
   readonly #restarts = new Map<NodeId, Restart>();
 
   constructor(metadataStore: MetadataStore, contacts: Contacts) {
@@ -60,13 +64,15 @@ export class RestartVerifier {
     return isRepeated ? "rejected" : "contested";
   }
 
-  /** Rule 2. Returns the mark of the stored generation while a claim to this peer's id waits. */
+  /** Returns the mark to send to this peer while its restart is contested (step 2). */
   contestedMark(id: NodeId): number | undefined {
     const predecessor = this.#restarts.get(id)?.predecessor;
     return this.#metadataStore.latest.peers.find((known) => known === predecessor)?.mark;
   }
 
-  /** Rule 4. Handles the announcement with which an older copy reports that it stops. */
+  /**
+   * Handles an older copy's last announcement, and rolls back its restart if that's safe (step 4).
+   */
   onOlderCopyStopped(received: ReceivedAnnouncement): void {
     const { nodeId, announcement } = received;
     const metadata = this.#metadataStore.latest;
@@ -93,7 +99,10 @@ export class RestartVerifier {
   }
 }
 
-/** True if the sender votes, leads, or acknowledges data. Its store must never forget that. */
+/**
+ * True if sending this message means voting, leading or acknowledging data. Raft's safety depends
+ * on the sender's store never forgetting that it did so.
+ */
 export function makesPromise(message: Message): boolean {
   if (message.type === "appendResponse") return message.accepted;
   if (message.type === "voteResponse") return message.granted;

@@ -1,38 +1,38 @@
-// Detects a store that is an older copy of itself, such as a restored backup or a virtual machine
-// that was set back. Such a copy is not corrupted, but it has forgotten votes and entries that its
-// node had acknowledged.
+// Detects older copies of a store, such as a restored backup or a reverted VM. An older copy isn't
+// corrupt, but it has forgotten votes that the node cast and entries that it acknowledged.
 //
-// - A *generation* is a counter in the store. It grows at each start, every minute, with a new
-//   cluster id, and when another process claims the store (restart-verifier.ts).
-// - A *run* lasts from one start of the node to its stop. It has a random id.
-// - A *mark* is the random id of one generation.
-// - A *version* of a store is a generation together with its run and its mark.
+// - A *generation* is a counter in the store. It goes up on every start, once a minute, when the
+//   cluster ID changes and when a peer contests a restart (see restart-verifier.ts).
+// - A *run* is one process lifetime, identified by a random ID.
+// - A *mark* is a generation's random ID.
+// - A *version* is a generation together with its run and mark.
 //
-// Peers store the last version that a node has announced. Suppose that peer B has seen generation 7
-// of A, and A is restored from a backup of generation 5. B's next announcement names generation 7,
-// which A's history lacks, so A stops. If A has meanwhile counted up to 7 again, the run differs.
-// If A was set back with its memory, the run is equal, but the mark differs.
+// Peers save the last version that each node announced. For example, suppose B has seen A at
+// generation 7, and A is then restored from a backup taken at generation 5. B's next announcement
+// mentions generation 7, which isn't in A's history, so A stops. If A has counted up to 7 again by
+// then, the run won't match. If A was reverted to a memory snapshot, the run will match but the
+// mark won't.
 //
-// A peer that has not seen a later generation accepts an older copy, and acknowledged writes can
-// then be lost. To prevent that, a restart would have to wait for more than a majority. "Restored
-// backups of a data directory" in docs/operate/disks.md lists these cases.
+// A peer that hasn't seen a later generation will accept an older copy, which can lose acknowledged
+// writes. Closing that gap would mean making every restart wait for more than a majority. The cases
+// are listed under "Restored backups of a data directory" in docs/operate/disks.md.
 
 import type { Random } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 
-/** One start of a node: all generations from `firstGeneration` until the next run begins. */
+/** A run covers every generation from `firstGeneration` until the next run starts. */
 type StoreRun = { readonly firstGeneration: number; readonly id: number };
 
-/** The generations of one store. */
+/** A store's current generation and its recent history. */
 export type StoreHistory = {
   readonly generation: number;
-  /** The latest runs, ascending. The last run contains `generation`. */
+  /** The most recent runs, oldest first. The last one contains `generation`. */
   readonly runs: readonly StoreRun[];
-  /** The marks of the latest generations. The last mark belongs to `generation`. */
+  /** The marks of the most recent generations, oldest first. The last one is for `generation`. */
   readonly marks: readonly number[];
 };
 
-/** One generation of one store. */
+/** Identifies one generation of a particular store. */
 export type StoreVersion = {
   readonly incarnation: string;
   readonly generation: number;
@@ -40,11 +40,11 @@ export type StoreVersion = {
   readonly mark: number;
 };
 
-/** A peer that has missed this many starts may no longer detect an older copy. */
+/** A peer that misses this many restarts may no longer be able to detect an older copy. */
 const MAX_RUNS = 64;
 const MAX_MARKS = 64;
 
-/** Returns the history with a new run. `history` is undefined for a store that was never used. */
+/** Adds a run to the history. Pass undefined for a brand-new store. */
 export function withNewRun(history: StoreHistory | undefined, random: Random): StoreHistory {
   const generation = (history?.generation ?? 0) + 1;
   const run = { firstGeneration: generation, id: Math.floor(random() * 2 ** 48) };
@@ -54,8 +54,8 @@ export function withNewRun(history: StoreHistory | undefined, random: Random): S
 }
 
 /**
- * Returns the history with a new generation. A machine that was set back can repeat its random
- * numbers, so the mark also depends on the exact time.
+ * Adds a generation to the history. The current time is mixed into the mark because a reverted VM
+ * can produce the same random numbers again.
  */
 export function withNewGeneration(
   history: StoreHistory,
@@ -76,19 +76,19 @@ export function currentRun({ runs }: StoreHistory): number {
   return runs.at(-1)?.id ?? 0;
 }
 
-/** Returns the number that a node puts on its messages during the current generation. */
+/** Returns the stamp that a node attaches to its messages during the current generation. */
 export function stampOf(history: StoreHistory): number {
   return (history.marks.at(-1) ?? 0) + history.generation;
 }
 
-/** False if the history lacks a version that a peer has seen. The store is then an older copy. */
+/** Returns false if a peer has seen a version that this history is missing (an older copy). */
 export function containsVersion(history: StoreHistory, known: StoreVersion): boolean {
   if (known.generation > history.generation) return false;
-  // A negative position counts from the end, where the mark of the current generation is.
+  // The current generation's mark comes last, so index from the end.
   const mark = history.marks.at(known.generation - history.generation - 1);
   if (mark !== undefined && mark !== known.mark) return false;
   const run = history.runs.findLast(({ firstGeneration }) => firstGeneration <= known.generation);
-  // The generation is older than all runs in the history, so it cannot be compared.
+  // The version predates every run we remember, so give the store the benefit of the doubt.
   if (run === undefined) return true;
   return run.id === known.run;
 }
@@ -100,10 +100,10 @@ const fields = schema.object<StoreHistory>({
   runs: schema.listOf(runSchema),
   marks: schema.listOf(bounded),
 });
-// `historySchema` applies this schema only to values that have the fields.
+// The cast is safe because `historySchema` only runs this check once `fields` has passed.
 const ascending = schema.is("ascending runs", (value) => hasAscendingRuns(value as StoreHistory));
 
-/** Accepts only a history that a correct node can have written. */
+/** Rejects any history that a correctly working node couldn't have written. */
 export const historySchema: schema.Schema = (value, path) =>
   fields(value, path) ?? ascending(value, path);
 

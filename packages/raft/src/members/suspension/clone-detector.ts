@@ -1,14 +1,16 @@
-// Finds other processes that run with this node's store, such as on a cloned disk.
+// Looks for other processes running on a copy of this node's store, and decides whether this one
+// should be `quarantined`.
 //
-// The peers reject a copy, but cannot notify it: their announcements go to the original. And the
-// copies of two followers would be a majority of their own. So a node probes for its own store: at
-// the addresses of `peers`, and at its *previous address*, which its log had for it at this start.
+// Peers reject a clone, but they can't tell it so, because their announcements go to the original.
+// Worse, clones of two followers could form a majority of their own. Each node therefore probes for
+// its own store at the addresses in `peers` and at its *previous address*, which is the one its log
+// had for it at startup. Three rules decide who carries on:
 //
-// 1. The process at the previous address counts as the *original*.
-// 2. A process elsewhere counts as the original once it finds no other process with its store, and
-//    all other voters reply to it. Until then, it is suspended while it finds such a process.
-// 3. If a whole cluster is copied, both processes can count as the original. So an original is
-//    suspended too if it finds the voters twice.
+// 1. The process at the previous address is the *confirmed original*.
+// 2. A process at any other address is confirmed once it finds no clone and all the other voters
+//    reply to it. Until then, it's `quarantined` whenever it sees another process with its store.
+// 3. If a whole cluster is cloned, both processes can end up confirmed. So even a confirmed
+//    original is `quarantined` if it finds duplicates of the voters.
 
 import type { FoundNode } from "@quorate/contracts";
 import { votersOf } from "@quorate/core/internal";
@@ -27,14 +29,14 @@ export type CloneDetectorDependencies = {
   readonly onChange: () => void;
 };
 
-/** A copy that finds its original at the previous address stops within this time. */
+/** How long to allow for a clone to find its original at the previous address and stop. */
 const CLONE_EXIT_GRACE_MS = 4 * RETRY_MS;
 
 export class CloneDetector {
   readonly #dependencies: CloneDetectorDependencies;
   readonly #previousAddress: string | undefined;
   #isConfirmedOriginal: boolean;
-  /** How many probes in a row found this store at the previous address. Undefined before any. */
+  /** How many probes in a row found our store at the previous address. Undefined until one ends. */
   #consecutiveHits: number | undefined;
   #nextProbeAtMs = Number.POSITIVE_INFINITY;
   #cloneLastSeenMs = Number.NEGATIVE_INFINITY;
@@ -51,12 +53,12 @@ export class CloneDetector {
     this.#dependencies = dependencies;
     this.#previousAddress = logged;
     const { discovery } = loop.transport;
-    // With the option `members`, nodes cannot be probed through a broker.
+    // Named members (the `members` option) can't be probed through a broker.
     const canSearch = discovery !== undefined && !(isNamed && discovery.usesBroker === true);
     this.#isConfirmedOriginal = !identity.hasData || hasSameAddress || !canSearch;
   }
 
-  /** The addresses of the other processes that run with this store. */
+  /** The addresses of other processes that are running with this store. */
   get addresses(): readonly string[] {
     const addresses = new Set(this.#dependencies.deployment.peerDiscovery?.cloneAddresses);
     const isTaken = !this.#isConfirmedOriginal && (this.#consecutiveHits ?? 0) > 0;
@@ -64,19 +66,22 @@ export class CloneDetector {
     return [...addresses].toSorted();
   }
 
-  /** Rule 1. One probe is not enough: it may find an older copy, which its peers soon stop. */
+  /**
+   * The original's address, if this process is a clone (rule 1). We require two hits, because the
+   * first could be an older copy that its peers are about to stop.
+   */
   get originalAddress(): string | undefined {
     return (this.#consecutiveHits ?? 0) >= 2 ? this.#previousAddress : undefined;
   }
 
-  /** True until this process counts as the original, or has probed every address once. */
+  /** True until this process is confirmed as the original or has probed every address once. */
   get isProbing(): boolean {
     if (this.#isConfirmedOriginal) return false;
     if (this.#previousAddress !== undefined && this.#consecutiveHits === undefined) return true;
     return this.#dependencies.deployment.peerDiscovery?.hasProbedAll === false;
   }
 
-  /** True while {@link reconcile} must be called regularly. */
+  /** True if {@link reconcile} needs to be called periodically. */
   get needsPolling(): boolean {
     return !this.#isConfirmedOriginal || this.#cloneFirstSeenMs !== undefined;
   }
@@ -85,14 +90,15 @@ export class CloneDetector {
     this.#nextProbeAtMs = Number.NEGATIVE_INFINITY;
   }
 
-  /** Returns true if this node must be suspended because another process has its store. */
+  /** Returns true if this node should be `quarantined` because another process has its store. */
   reconcile(nowMs: number): boolean {
     if (this.addresses.length > 0) this.#cloneLastSeenMs = nowMs;
-    // One failed handshake does not mean that the other process has stopped.
+    // Remember a sighting for a while, since one failed handshake doesn't mean the clone is gone.
     const seesClone = isRecent(this.#cloneLastSeenMs, nowMs);
     this.#cloneFirstSeenMs = seesClone ? (this.#cloneFirstSeenMs ?? nowMs) : undefined;
     this.#isConfirmedOriginal ||= !seesClone && !this.isProbing && this.#doAllVotersReply(nowMs);
-    // Stay suspended, or the remaining copies would serve while an operator stops them one by one.
+    // Stay `quarantined` until our own clone is gone. Otherwise the remaining clones would resume
+    // serving while an operator was stopping them one by one.
     this.#isClusterCloned =
       seesClone && (this.#isClusterCloned || this.#detectsClonedCluster(nowMs));
     this.#hasFinishedFirstScan ||=
@@ -104,14 +110,16 @@ export class CloneDetector {
     return seesClone;
   }
 
-  /** Rule 3. True if the other process may be serving, together with copies of the other voters. */
+  /**
+   * True if our clone could be serving requests together with clones of the other voters (rule 3).
+   */
   #detectsClonedCluster(nowMs: number): boolean {
     const { loop, deployment } = this.#dependencies;
     const voters = votersOf(loop.raft.latestConfiguration.configuration);
     const cloned = voters.filter((id) => deployment.peerDiscovery?.isFoundTwice(id));
-    // This node is starting. It may be an old host of a cluster that has moved, and have old data.
+    // Be stricter at startup, when this could be a stale host from a cluster that has since moved.
     if (!this.#hasFinishedFirstScan) return 2 * cloned.length > voters.length;
-    // If only some voters are copied, rule 2 suspends the copies, and the originals may continue.
+    // If only some voters were cloned, rule 2 quarantines the clones and the originals carry on.
     const hasLasted =
       this.#cloneLastSeenMs - (this.#cloneFirstSeenMs ?? nowMs) >= CLONE_EXIT_GRACE_MS;
     return hasLasted && cloned.length === voters.length;
@@ -129,15 +137,15 @@ export class CloneDetector {
     const found = await this.#identify(address);
     this.#nextProbeAtMs = loop.clock.now() + RETRY_MS;
     this.#consecutiveHits = found?.isCopy === true ? (this.#consecutiveHits ?? 0) + 1 : 0;
-    // Rule 1: has this process found itself? Only a random id proves that, because a node on
-    // another disk can have the same id from the option `members`.
+    // If the probe reached this very process, it's the original (rule 1). Only a random node ID
+    // proves that, because with `members`, a node on a different disk could have the same ID.
     const hasRandomId = deployment.peerDiscovery !== undefined;
     this.#isConfirmedOriginal ||=
       hasRandomId && found?.nodeId === loop.raft.options.id && !found.isCopy;
     onChange();
   }
 
-  /** Resolves with undefined if no node of this cluster responds. */
+  /** Resolves to undefined if no node from this cluster responds. */
   async #identify(address: string): Promise<FoundNode | undefined> {
     return this.#dependencies.loop.transport.discovery?.identify(address).catch(() => undefined);
   }

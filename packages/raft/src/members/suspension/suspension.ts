@@ -1,9 +1,13 @@
-// Suspends a node in a split brain: while a copy of its store (clone-detector.ts) or another cluster
-// (competing-clusters.ts) could accept writes that this node never receives. A node whose files are lost
-// (loop/lost-files.ts) is suspended too, unless it leads as the only voter.
+// Tracks a node's participation state (see ../README.md for the diagram).
 //
-// A suspended node neither leads nor follows. So it rejects all writes, its locks expire, and its
-// readiness probe fails. Its data does not change, and it continues when the cause has ended.
+// To avoid a split brain, a node is `quarantined` while it may be a clone (clone-detector.ts), and
+// `suspended` while a competing cluster could accept writes that it would never see
+// (competing-clusters.ts). It's also `suspended` if its files have been lost (loop/lost-files.ts),
+// unless it leads as the sole voter.
+//
+// In either state the node neither leads nor follows, so it rejects writes, its locks expire and
+// its readiness probe fails. Its data is left untouched, and it becomes `active` again once the
+// cause goes away. Lost files are the exception, as that lasts until the node stops.
 
 import type { QuorateError } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
@@ -16,6 +20,11 @@ import type { MetadataStore } from "../identity/metadata.ts";
 import { CloneDetector, type CloneDetectorDependencies } from "./clone-detector.ts";
 import { findCompetingVoters } from "./competing-clusters.ts";
 
+/**
+ * - `active`: the node takes part in Raft as usual.
+ * - `suspended`: the core is suspended, but the node still exchanges announcements.
+ * - `quarantined`: the core is suspended, and the node doesn't exchange announcements either.
+ */
 type ParticipationState = "active" | "suspended" | "quarantined";
 
 type Dependencies = CloneDetectorDependencies & {
@@ -23,9 +32,12 @@ type Dependencies = CloneDetectorDependencies & {
   readonly metadataStore: MetadataStore;
 };
 
-/** The longest time that a node with data is suspended at its start to look for a split brain. */
+/** The longest that a node with data waits at startup to look for clones and competing clusters. */
 const STARTUP_CHECK_MS = 2000;
-/** A longer interval is a pause of this process, in which no reply can arrive. */
+/**
+ * A longer gap between passes means that the process was paused and couldn't receive replies, so
+ * the extra time doesn't count towards the startup check.
+ */
 const MAX_RECONCILE_GAP_MS = 300;
 
 export class Suspension {
@@ -45,17 +57,21 @@ export class Suspension {
     this.#startupCheckRemainingMs = dependencies.identity.hasData ? STARTUP_CHECK_MS : 0;
   }
 
-  /** True while this node must admit no message. */
+  /**
+   * True if the node is `suspended` or `quarantined`. It mustn't admit messages in either state.
+   */
   get isSuspended(): boolean {
     return this.#state !== "active";
   }
 
-  /** True while this node may be a copy. It exchanges no announcements, so no peer accepts it. */
+  /**
+   * True while the node may be a clone. It doesn't exchange announcements, so no peer accepts it.
+   */
   get isQuarantined(): boolean {
     return this.#state === "quarantined";
   }
 
-  /** True while {@link reconcile} must be called regularly. */
+  /** True if {@link reconcile} needs to be called periodically. */
   get needsPolling(): boolean {
     return this.isSuspended || this.#cloneDetector.needsPolling;
   }
@@ -80,8 +96,9 @@ export class Suspension {
     this.#cloneDetector.onListening();
   }
 
-  /** Throws `QUORATE_DUPLICATE_ID` if this node has started on a copy of a running member. */
+  /** Updates the participation state. Throws `QUORATE_DUPLICATE_ID` if this node is a clone. */
   reconcile(nowMs: number): void {
+    // The core always starts unsuspended, even if the node starts out `quarantined`.
     const isCoreSuspended = this.#reconciledAtMs !== undefined && this.isSuspended;
     const elapsedMs = nowMs - (this.#reconciledAtMs ?? nowMs);
     this.#startupCheckRemainingMs -= Math.min(elapsedMs, MAX_RECONCILE_GAP_MS);
@@ -105,10 +122,12 @@ export class Suspension {
   }
 
   /**
-   * Rejects this store for good. Otherwise a supervisor would restart the copy until its original
-   * is down for a moment, and the copy would take over without the latest writes.
+   * Stops a clone and marks its store so that it can't start again. Otherwise a supervisor would
+   * keep restarting it until the original happened to be down, and it would take over without the
+   * latest writes.
    *
-   * A process that has announced itself may have acknowledged writes, so it is only suspended.
+   * A process that has already announced itself may have acknowledged writes, so it stays
+   * `quarantined` instead.
    */
   #stopIfClone(): void {
     const { metadataStore } = this.#dependencies;
@@ -118,7 +137,7 @@ export class Suspension {
     throw copyOfMember(originalAt);
   }
 
-  /** No node can take over from the only voter, so it continues to serve reads and backups. */
+  /** A sole voter has nobody to fail over to, so it stays `active` to serve reads and backups. */
   #isSuspendedByLostFiles(): boolean {
     if (this.#lostFiles === undefined) return false;
     const { raft } = this.#dependencies.loop;
@@ -140,7 +159,10 @@ export class Suspension {
     });
   }
 
-  /** True for a single voter until its peers reply or fail. It would elect itself before that. */
+  /**
+   * True if this node is the sole voter and some peers have neither replied nor failed. Without
+   * this wait, it would elect itself before it could discover a competing cluster.
+   */
   #isSoleVoterAwaitingPeers(): boolean {
     const { identity, deployment, contacts, peers } = this.#dependencies;
     if (identity.voterCount !== 1) return false;
