@@ -32,6 +32,7 @@ async function writePages(path: string, source: Source): Promise<number> {
   if (hasDatabase) return pages.finish();
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
+    reason: "noDatabase",
     message: `the cluster ${source.cluster} has no SQLite database at index ${source.last.index}`,
     hint: "If it uses openDatabase, choose a later point. Otherwise use --data instead of --to.",
   });

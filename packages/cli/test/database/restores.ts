@@ -19,11 +19,13 @@ const CONTENT = `select count(*) || ' orders, version ' || (select * from pragma
 export const newPath = () => join(temporaryDirectory(), "new");
 export const open = (options: DatabaseOptions) => openDatabase({ data: newPath(), ...options });
 const indexOf = (db: Database) => db.node.raft.currentStatus().commitIndex;
-const isEmpty = (error: unknown) => /no such table|no SQLite database/.test(String(error));
+const isEmpty = (error: unknown) =>
+  /no such table|QUORATE_OPTIONS_INVALID\/noDatabase/.test(String(error));
 
 function describeFailure(error: unknown): string {
   if (isEmpty(error)) return "empty";
-  return String(error).includes("imported only a part") ? "inside the import" : String(error);
+  const isOutside = String(error).includes("QUORATE_NOT_RESTORABLE/outside");
+  return isOutside ? "inside the import" : String(error);
 }
 
 export async function fileAt(source: string, flags: readonly string[] = []): Promise<unknown> {

@@ -74,8 +74,10 @@ export class HangNotices {
     this.#expire();
     for (const { culprit, detail } of this.#latest.values()) {
       if (culprit?.fingerprint !== write.fingerprint) continue;
+      const mayRetry = write.limitMs > culprit.limitMs;
       return new QuorateError({
-        code: write.limitMs > culprit.limitMs ? "QUORATE_BUSY" : "QUORATE_POISON_COMMAND",
+        code: mayRetry ? "QUORATE_BUSY" : "QUORATE_POISON_COMMAND",
+        ...(mayRetry && { reason: "earlierLeader" }),
         message: `the same write took too long on an earlier leader (${detail})`,
         hint: "it had no effect. Correct or split the write, or give its call a higher timeoutMs",
         details: { limitMs: culprit.limitMs },

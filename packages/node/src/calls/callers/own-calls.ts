@@ -343,6 +343,7 @@ function sizeOf(task: Task): number {
 function stillQueued(timeoutMs: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
+    reason: "stillQueued",
     message: `the call has waited behind other work for ${timeoutMs} ms, and has no effect`,
     hint: "retry; if this lasts, look for a long transaction, a slow command or a slow disk",
   });

@@ -52,6 +52,7 @@ export function earlyRejection(): Completion {
   return rejectedWith(
     "QUORATE_BUSY",
     "the previous leader has begun the call, and may still respond",
+    { reason: "earlierLeader" },
   );
 }
 

@@ -49,8 +49,10 @@ export async function runDisaster(cluster: ArchivedCluster, s3: S3Server): Promi
 
 /** Runs `quorate restore`, and resolves with the index that it has reached. */
 export async function restore(url: string, ...flags: readonly string[]): Promise<number> {
-  const output = await run([...quorateCommand(), "restore", url, ...flags]);
-  return Number(/up to \D*(\d+)/.exec(output)?.[1] ?? assert.fail(output));
+  const output = await run([...quorateCommand(), "restore", url, ...flags, "-o", "json"]);
+  // The output also contains the progress messages from stderr.
+  const report = output.split("\n").find((line) => line.startsWith("{")) ?? assert.fail(output);
+  return JSON.parse(report).from.index;
 }
 
 async function replaceLeader(cluster: ArchivedCluster): Promise<void> {

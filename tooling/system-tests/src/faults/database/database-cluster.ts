@@ -31,7 +31,7 @@ const usualErrors = [
   /^QUORATE_PROPOSAL_DROPPED\b/,
   /^QUORATE_MEMBER_BEHIND\/minIndex:/,
   // A full queue has this code too. These few clients can fill a queue only if it leaks.
-  /^QUORATE_BUSY\b.*(waited behind other work|previous leader has begun|on an earlier leader)/,
+  /^QUORATE_BUSY\/(stillQueued|earlierLeader):/,
 ];
 
 type Options = {
