@@ -83,8 +83,13 @@ function hasOnlyLocalFault(peer: string | undefined, status: NodeStatus, view?: 
 }
 
 /** Returns the lines of the diagnosis that do not already appear among the conditions. */
-function diagnosisOf({ diagnosis, conditions }: NodeStatus): readonly string[] {
-  const isRepeated = (line: string) =>
-    conditions.some((each) => `${withRemedy(each).detail}.`.includes(line));
-  return diagnosis?.split("\n").filter((line) => !isRepeated(line)) ?? [];
+function diagnosisOf({ diagnosis, diagnosisLines, conditions }: NodeStatus): readonly string[] {
+  if (diagnosisLines === undefined) return diagnosis?.split("\n") ?? [];
+  return diagnosisLines
+    .filter(
+      ({ code, reason }) =>
+        code === undefined ||
+        !conditions.some((each) => each.code === code && each.reason === reason),
+    )
+    .map(({ text }) => text);
 }

@@ -82,6 +82,12 @@ export type Trouble =
 /** Why two voters with a witness are not whole. The last two have no leader. */
 export type PairTrouble = "onOneDisk" | "witnessUnusable" | "waitsForPartner" | "waitsForEither";
 
+type DiagnosisLine = {
+  readonly text: string;
+  readonly code?: string | undefined;
+  readonly reason?: string | undefined;
+};
+
 export type Condition = {
   readonly code?: string;
   readonly reason?: string | undefined;
@@ -195,6 +201,7 @@ export type NodeStatus = Omit<Sample, "members"> & {
   readonly electionTimeoutMs: readonly [min: number, max: number];
   readonly tolerates?: number | undefined;
   readonly diagnosis?: string | undefined;
+  readonly diagnosisLines?: readonly DiagnosisLine[] | undefined;
   readonly conditions: readonly Condition[];
   readonly lastElection?: Election | undefined;
   readonly archive?: ArchiveProgress | undefined;

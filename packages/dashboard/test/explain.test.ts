@@ -105,8 +105,12 @@ test("a time without samples stays empty", () => {
 test("the headline names a wrong volume, and the condition appears once", () => {
   const detail = "n3 has the data of cluster aa. To do: check the volumes";
   const conditions = [{ code: "QUORATE_CLUSTER_MISMATCH", peer: "n3", detail }];
-  const diagnosis = "n1 asks for votes.\nn3 has the data of cluster aa.\nTo do: check the volumes.";
-  const picture = pictureOf({ ...electing, conditions, diagnosis }, new History());
+  const diagnosisLines = [
+    { text: "n1 asks for votes." },
+    { text: "The same condition, in other words.", code: "QUORATE_CLUSTER_MISMATCH" },
+  ];
+  const diagnosis = diagnosisLines.map(({ text }) => text).join("\n");
+  const picture = pictureOf({ ...electing, conditions, diagnosis, diagnosisLines }, new History());
   expect(headlineOf(picture)).toMatchObject({
     title: "n1 has no leader",
     detail: expect.stringMatching(/^n3 is in another cluster\. Check the volumes/),

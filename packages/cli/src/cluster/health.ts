@@ -214,10 +214,18 @@ export function withRemedy({ detail, hint }: Condition): string {
 }
 
 /** Returns the lines of a node's diagnosis that none of its conditions repeats. */
-export function diagnosisOf({ diagnosis, conditions }: NodeStatus): readonly string[] {
-  const isRepeated = (line: string) =>
-    conditions.some((each) => `${withRemedy(each)}.`.includes(line));
-  return diagnosis?.split("\n").filter((line) => !isRepeated(line)) ?? [];
+export function diagnosisOf({
+  diagnosis,
+  diagnosisLines,
+  conditions,
+}: NodeStatus): readonly string[] {
+  if (diagnosisLines === undefined) return diagnosis?.split("\n") ?? [];
+  return diagnosisLines
+    .filter(
+      (line) =>
+        !conditions.some(({ code, reason }) => code === line.code && reason === line.reason),
+    )
+    .map(({ text }) => text);
 }
 
 /** Returns the line that summarizes the cluster. */

@@ -51,6 +51,7 @@ export function withTransportsAsCause(
     );
     if (!isCutOff) return { ...report, status: { ...status, conditions } };
     conditions.unshift({ code: "QUORATE_NO_LEADER", detail, hint: TRANSPORT_HINT });
-    return { ...report, status: { ...status, conditions, diagnosis: detail } };
+    const diagnosisLines = [{ text: detail, code: "QUORATE_NO_LEADER" }];
+    return { ...report, status: { ...status, conditions, diagnosis: detail, diagnosisLines } };
   });
 }

@@ -29,14 +29,29 @@ const REACH_HINT =
  * leader or a majority, which such a node cannot see.
  */
 export function withoutRashAdvice(report: NodeReport): NodeReport {
-  if (report.status === undefined) return report;
-  let { diagnosis } = report.status;
-  const conditions = report.status.conditions.map((condition) => {
-    if (!ADVISING_NEW_CLUSTER.has(fullCodeOf(condition))) return condition;
-    if (condition.hint) diagnosis = diagnosis?.replaceAll(condition.hint, REACH_HINT);
-    return { ...condition, hint: REACH_HINT };
-  });
-  return { ...report, status: { ...report.status, conditions, diagnosis } };
+  const { status } = report;
+  if (status === undefined) return report;
+  const conditions = status.conditions.map((condition) =>
+    advisesNewCluster(condition) ? { ...condition, hint: REACH_HINT } : condition,
+  );
+  return { ...report, status: { ...status, conditions, ...safeDiagnosisOf(status) } };
+}
+
+function safeDiagnosisOf(status: NodeStatus): Pick<NodeStatus, "diagnosis" | "diagnosisLines"> {
+  const lines = status.diagnosisLines;
+  if (lines === undefined) {
+    // Older nodes don't tag their lines, so we can't tell which one is the hint. Omit them all.
+    const isUnsafe = status.diagnosis !== undefined && status.conditions.some(advisesNewCluster);
+    return isUnsafe ? { diagnosis: "", diagnosisLines: [] } : {};
+  }
+  const diagnosisLines = lines.map((line) =>
+    line.isHint && advisesNewCluster(line) ? { ...line, text: `To do: ${REACH_HINT}.` } : line,
+  );
+  return { diagnosis: diagnosisLines.map(({ text }) => text).join("\n"), diagnosisLines };
+}
+
+function advisesNewCluster(conditionOrLine: object): boolean {
+  return ADVISING_NEW_CLUSTER.has(fullCodeOf(conditionOrLine));
 }
 
 /** True if a node that has sent no status gives another sign that it runs. */

@@ -119,9 +119,13 @@ test("a condition that the diagnosis repeats is printed once", async () => {
   const fetch = async (url: string, init: RequestInit): Promise<Response> => {
     const response = await service.handle(new Request(url, init));
     if (!url.endsWith("/v1/status")) return response;
-    const diagnosis = "n1 has no data.\nTo do: wait.";
-    const conditions = [condition];
-    return Response.json({ ...((await response.json()) as object), diagnosis, conditions });
+    const diagnosisLines = [
+      { text: "The detail, in other words.", code: condition.code },
+      { text: "The hint, in other words.", code: condition.code, isHint: true },
+    ];
+    const diagnosis = diagnosisLines.map(({ text }) => text).join("\n");
+    const fields = { diagnosis, diagnosisLines, conditions: [condition] };
+    return Response.json({ ...((await response.json()) as object), ...fields });
   };
   const { stderr } = await run(["status"], nodes, { fetch });
   expect(stderr).toBe("n1: QUORATE_NOT_BOOTSTRAPPED: n1 has no data. To do: wait\n");

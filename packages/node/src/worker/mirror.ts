@@ -2,8 +2,8 @@
 // and cannot ask the worker, so it rests on the latest report: see reporter.ts.
 
 import type { Clock, QuorateError } from "@quorate/contracts";
-import type { NodeStatus } from "@quorate/raft";
-import { StatusFeed, stopped, withoutLeader } from "@quorate/raft/internal";
+import type { DiagnosisLine, NodeStatus } from "@quorate/raft";
+import { plainLines, StatusFeed, stopped, withoutLeader } from "@quorate/raft/internal";
 import type { Report } from "./protocol.ts";
 
 type MirrorParts = {
@@ -80,11 +80,11 @@ export class Mirror {
     return this.state !== "running" || isOutdatedLeader ? withoutLeader(current) : current;
   }
 
-  explain(): string {
-    const { status, explanation } = this.report;
+  diagnose(): readonly DiagnosisLine[] {
+    const { status, diagnosis } = this.report;
     return this.state === "running"
-      ? explanation
-      : stopped(status.id, "none", this.failure).message;
+      ? diagnosis
+      : plainLines(stopped(status.id, "none", this.failure).message);
   }
 
   stop(state: "failed" | "closed", failure?: QuorateError): void {

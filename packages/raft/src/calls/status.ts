@@ -1,7 +1,7 @@
 // What a node reports about itself: the feed behind `status()`, and the text of `explain()`.
 
 import type { CompleteOptions, RaftStatus, Ready } from "@quorate/core";
-import type { Condition, NodeStatus } from "../api.ts";
+import type { Condition, DiagnosisLine, NodeStatus } from "../api.ts";
 import { storageFull } from "../errors.ts";
 import { Broadcast, toDo } from "../loop/events.ts";
 import type { Loop } from "../loop/loop.ts";
@@ -83,22 +83,30 @@ type MemberConditions = {
 };
 
 /** Returns the core's explanation, with the conditions that the core does not see. */
-export function explainRunningNode(
+export function diagnoseRunningNode(
   loop: Loop,
   members: MemberConditions,
   isDiskLow: boolean,
-): string {
+): readonly DiagnosisLine[] {
   const { raft, clock } = loop;
   const { id } = raft.options;
   const { notBootstrapped, conditions, isWaitingToBeAdded } = members;
-  if (isWaitingToBeAdded) return `${id} waits to be added to the cluster.`;
-  if (notBootstrapped !== undefined) return explainCondition(notBootstrapped);
-  const lines = [raft.explain(clock.now()), ...conditions.map(explainCondition)];
-  const explanation = lines.join("\n");
-  if (!isDiskLow) return explanation;
-  return `${explanation}; ${storageFull(id).message}`;
+  if (isWaitingToBeAdded) return plainLines(`${id} waits to be added to the cluster.`);
+  if (notBootstrapped !== undefined) return conditionLines(notBootstrapped);
+  const lines = [...plainLines(raft.explain(clock.now())), ...conditions.flatMap(conditionLines)];
+  return isDiskLow ? [...lines, ...plainLines(storageFull(id).message)] : lines;
 }
 
-function explainCondition({ detail, hint }: Condition): string {
-  return hint === undefined ? `${detail}.` : `${detail}.\n${toDo(hint)}`;
+/** Splits text that doesn't belong to any condition into diagnosis lines. */
+export function plainLines(explanation: string): readonly DiagnosisLine[] {
+  return explanation.split("\n").map((text) => ({ text }));
+}
+
+export function joinLines(lines: readonly DiagnosisLine[]): string {
+  return lines.map(({ text }) => text).join("\n");
+}
+
+function conditionLines({ code, reason, detail, hint }: Condition): readonly DiagnosisLine[] {
+  const fact = { text: `${detail}.`, code, reason };
+  return hint === undefined ? [fact] : [fact, { text: toDo(hint), code, reason, isHint: true }];
 }

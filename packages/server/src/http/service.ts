@@ -1,5 +1,6 @@
 // Everything that the routes and the middleware of one node share.
 
+import type { DiagnosisLine } from "@quorate/raft";
 import type { ServiceNode } from "../node/service-node.ts";
 import type { ChangeStreams } from "./streams/change-streams.ts";
 import type { EventStreams } from "./streams/event-streams.ts";
@@ -14,7 +15,7 @@ export type Service = {
   /** The open change feeds. */
   readonly changes: ChangeStreams;
   /** Returns why this node is not a member or has no leader, or undefined if all is well. */
-  explain(): string | undefined;
+  diagnose(): readonly DiagnosisLine[] | undefined;
   /** Explains the rejection of a command to people. Returns undefined for an unknown code. */
   describeRejection(code: string, details: unknown): string | undefined;
   /** Returns true once the node has begun to shut down. */

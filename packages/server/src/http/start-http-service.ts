@@ -61,7 +61,7 @@ export function startHttpService<S extends State>(
     version: options.version,
     events,
     changes: new ChangeStreams({ node, watches: events, clock, maxStreams }),
-    explain: () => membership.explain(),
+    diagnose: () => membership.diagnose(),
     describeRejection: options.describeRejection ?? (() => undefined),
     isDraining: () => draining !== undefined,
     onDefect,

@@ -4,16 +4,18 @@
 import type { Clock } from "@quorate/contracts";
 import type {
   AddressBook,
+  DiagnosisLine,
   MemberAddress,
   NodeEvent,
   NodeStatus,
   ServerEvent,
   RaftNode,
 } from "@quorate/raft";
+import { plainLines } from "@quorate/raft/internal";
 
 export type MonitorParts = {
   readonly clock: Clock;
-  readonly node: Pick<RaftNode<never, unknown, unknown>, "currentStatus" | "explain">;
+  readonly node: Pick<RaftNode<never, unknown, unknown>, "currentStatus" | "diagnose">;
   readonly addresses: AddressBook;
   readonly onEvent: (event: ServerEvent) => void;
 };
@@ -36,12 +38,12 @@ export class MembershipMonitor {
   }
 
   /** Returns why this node is not a member or has no leader, or undefined if all is well. */
-  explain(): string | undefined {
+  diagnose(): readonly DiagnosisLine[] | undefined {
     const { node } = this.#parts;
     const status = node.currentStatus();
-    if (status.isRemoved) return this.#describeRemoval();
-    if (status.isWaitingToBeAdded) return this.#describeWaiting();
-    return status.leaderId === undefined ? node.explain() : undefined;
+    if (status.isRemoved) return plainLines(this.#describeRemoval());
+    if (status.isWaitingToBeAdded) return plainLines(this.#describeWaiting());
+    return status.leaderId === undefined ? node.diagnose() : undefined;
   }
 
   /** Follows the events of the node as long as it runs. */

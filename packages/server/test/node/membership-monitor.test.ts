@@ -52,7 +52,7 @@ test("initial voters that bootstrap a cluster report nothing", async () => {
   const b = await start("b", ["a", "b"]);
   await clock.run(4000);
   expect([...a.notices, ...b.notices]).toEqual([]);
-  expect(b.monitor.explain()).toBeUndefined();
+  expect(b.monitor.diagnose()).toBeUndefined();
 });
 
 test("a node reports that it waits, has joined, was removed, and has joined again", async () => {
@@ -61,21 +61,21 @@ test("a node reports that it waits, has joined, was removed, and has joined agai
   await clock.run(4000);
   const detail = "b waits to be added to the cluster: quorate members add b --http b:8101";
   expect(b.notices).toEqual([{ type: "joining", detail }]);
-  expect(b.monitor.explain()).toBe(detail);
+  expect(b.monitor.diagnose()).toEqual([{ text: detail }]);
 
   for (const type of ["addLearner", "remove", "addLearner"] as const) {
     await clock.settle(a.raft.changeMembership([{ type, id: "b" }]));
     await clock.run(4000);
   }
   expect(b.notices.map(({ type }) => type)).toEqual(["joining", "joined", "removed", "joined"]);
-  expect(b.monitor.explain()).toBeUndefined();
+  expect(b.monitor.diagnose()).toBeUndefined();
 });
 
 test("the command that adds a node has --http even if the options have no such address", async () => {
   await start("a", ["a"]);
   const b = await start("b", [], { members: { a: "a:7101", b: "b:7101" } });
   await clock.run(4000);
-  expect(b.monitor.explain()).toMatch(/members add b --peer b:7101 --http HOST:PORT$/);
+  expect(b.monitor.diagnose()?.[0]?.text).toMatch(/members add b --peer b:7101 --http HOST:PORT$/);
 });
 
 test("an initial voter reports the missing initial voters after three seconds, and only once", async () => {

@@ -120,7 +120,7 @@ export class FakeService {
     return {
       node,
       version: "1.2.3",
-      explain: () => this.explanation,
+      diagnose: () => this.explanation?.split("\n").map((text) => ({ text })),
       events,
       changes: new ChangeStreams({ node, watches: events, clock: this.clock, maxStreams }),
       describeRejection,

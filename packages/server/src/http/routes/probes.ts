@@ -5,7 +5,7 @@
 // it has caught up with the leader and its vote counts.
 
 import { codeOf } from "@quorate/contracts";
-import { isInPlace } from "@quorate/raft/internal";
+import { isInPlace, joinLines } from "@quorate/raft/internal";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
 import { catchUp } from "../../node/catch-up.ts";
@@ -138,8 +138,8 @@ function knownReasons(service: Service): readonly string[] {
   if (leaderId === undefined) reasons.push("no leader is known");
   const { outdated } = service.node.machine;
   if (outdated !== undefined) reasons.push(outdated.message);
-  const explanation = service.explain();
-  if (explanation !== undefined) reasons.push(explanation);
+  const diagnosis = service.diagnose();
+  if (diagnosis !== undefined) reasons.push(joinLines(diagnosis));
   return reasons;
 }
 

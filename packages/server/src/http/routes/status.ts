@@ -7,12 +7,14 @@ import type { DatabaseStatus } from "@quorate/node";
 import {
   type ArchiveStatus,
   type BrokerStatus,
+  type DiagnosisLine,
   type ElectionCompleted,
   type Health,
   healthOf,
   type MemberHealth,
   type NodeStatus as RaftNodeStatus,
 } from "@quorate/raft";
+import { joinLines } from "@quorate/raft/internal";
 import { Hono } from "hono";
 import * as v from "valibot";
 import { operation } from "../operation.ts";
@@ -60,6 +62,8 @@ export type NodeStatus = Omit<StatusReport & Health, "leader" | "members"> & {
   readonly membership?: "joining" | "removed" | undefined;
   /** Why this node has no leader or is not a member. */
   readonly diagnosis?: string | undefined;
+  /** The lines of `diagnosis`, each tagged with the condition that it describes. */
+  readonly diagnosisLines?: readonly DiagnosisLine[] | undefined;
   /**
    * The range in use. It exceeds the configured range while the leader is idle or a machine is
    * overloaded.
@@ -108,6 +112,13 @@ export const conditionSchema: v.GenericSchema = v.object({
   peer: v.optional(text),
   rejectsWrites: v.optional(v.boolean()),
   lacksInitialVoters: v.optional(v.boolean()),
+  rivals: v.optional(v.array(text)),
+});
+
+const diagnosisLine = v.object({
+  text,
+  ...v.entriesFromList(["code", "reason"], v.optional(text)),
+  isHint: v.optional(v.boolean()),
 });
 
 const database = v.object({
@@ -152,6 +163,7 @@ const statusSchema = v.object({
     }),
   ),
   conditions: v.array(conditionSchema),
+  diagnosisLines: v.optional(v.array(diagnosisLine)),
   transport: v.optional(text),
   broker: v.optional(v.object({ name: text, connected: v.boolean(), lastError })),
   certificates: v.optional(v.record(text, certificate)),
@@ -179,6 +191,7 @@ function statusOf(service: Service): NodeStatus {
   const status = service.node.raft.currentStatus();
   const { role } = status;
   const { members, ...health } = healthOf(service.node);
+  const diagnosisLines = service.diagnose();
   return {
     ...statusReport(service.node),
     name: monitor.names.of(status.id),
@@ -204,7 +217,8 @@ function statusOf(service: Service): NodeStatus {
       monitor.certificates.size === 0 ? undefined : Object.fromEntries(monitor.certificates),
     lastElection: monitor.lastElection,
     membership: membershipOf(status),
-    diagnosis: service.explain(),
+    diagnosis: diagnosisLines && joinLines(diagnosisLines),
+    diagnosisLines,
     electionTimeoutMs: [
       minTimeoutMs + status.contactTimeoutMs - maxTimeoutMs,
       status.contactTimeoutMs,
