@@ -20,6 +20,8 @@ export type Condition = {
   readonly rejectsWrites?: boolean;
   /** True if the node would bootstrap a new cluster, but some initial voters do not respond. */
   readonly lacksInitialVoters?: boolean;
+  /** If this node is suspended to prevent a split brain, the nodes in the competing clusters. */
+  readonly rivals?: readonly string[];
 };
 
 /** A condition has begun. The node continues to run, and its health lists the condition. */

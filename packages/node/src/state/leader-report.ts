@@ -73,6 +73,7 @@ const conditionSchema = object<Condition>({
   peer: optional(text),
   rejectsWrites: optional(flag),
   lacksInitialVoters: optional(flag),
+  rivals: optional(listOf(text)),
 });
 const viewSchema = object<LeaderView>({
   id: text,

@@ -218,7 +218,7 @@ export class ForwardedProposals<Result> {
       const message =
         `this node lacks the result of index ${entry.index}: ` +
         "a snapshot of the leader has replaced it, or the leader's response came too late";
-      caller.reject(outcomeUnknown(message, entry));
+      caller.reject(outcomeUnknown(message, { ...entry, reason: "resultLost" }));
     }
   }
 

@@ -89,7 +89,7 @@ export class Proposals<Result> {
       this.#byIndex.delete(index);
       for (const { term, caller } of waiting) {
         const message = `a snapshot of the leader has replaced index ${index} (term ${term})`;
-        caller.reject(outcomeUnknown(message, { index, term }));
+        caller.reject(outcomeUnknown(message, { index, term, reason: "resultLost" }));
       }
     }
   }

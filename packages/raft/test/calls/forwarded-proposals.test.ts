@@ -122,7 +122,9 @@ describe("a result", () => {
     apply("command", 100_001);
     forwarded.expire(0);
     await respond(0, [2, 3]);
-    await expect(first.promise).rejects.toThrow("lacks the result of index 2");
+    await expect(first.promise).rejects.toMatchObject({
+      details: { index: 2, reason: "resultLost" },
+    });
     expect(await second.promise).toEqual({ index: 3, term: 1, result: "done" });
   });
 

@@ -96,6 +96,8 @@ test("wiped initial voters bootstrap no cluster once a later member has contacte
   await site.run(30_000);
   expectEmpty(wiped);
   expect(a.raft.explain()).toMatch(/[de] has the data of cluster/);
+  const cause = { code: "QUORATE_NOT_BOOTSTRAPPED", reason: "dataExists" };
+  expect(a.raft.diagnose()).toMatchObject([cause, { ...cause, isHint: true }]);
 });
 
 test("empty members that have met data bootstrap no cluster when its holder returns empty", async () => {

@@ -1,7 +1,7 @@
 // Proposes the commands of clients with `forward`, and follows them into the bundles that a
 // follower sends to its leader.
 
-import { isQuorateError, type Message } from "@quorate/contracts";
+import { isQuorateError, type Message, reasonOf } from "@quorate/contracts";
 import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
 import type { Proposed } from "@quorate/raft";
 import type { SimulatedNode } from "../builds/build.ts";
@@ -43,7 +43,7 @@ export class Forwarding {
     const proposed = node.propose(data, { forward: true, timeoutMs });
     this.#unsent.add(proposal);
     const onError = (error: unknown): void => {
-      if (isQuorateError(error)) this.#onEnd(proposal, error.outcome, error.message);
+      if (isQuorateError(error)) this.#onEnd(proposal, error.outcome, reasonOf(error));
     };
     proposed.then(() => this.#onEnd(proposal, "committed"), onError);
     return proposed;
@@ -79,14 +79,14 @@ export class Forwarding {
     return { ...settings, limits: { ...settings?.limits, maxUncommittedBytes } };
   }
 
-  #onEnd(proposal: Proposal, ending: Ending, message = ""): void {
+  #onEnd(proposal: Proposal, ending: Ending, reason?: string): void {
     const reached = this.#reached;
     this.#unsent.delete(proposal);
     const endings = this.#endings.get(proposal);
     if (endings === undefined) return;
     if (ending === "committed") reached.proposalsForwarded += 1;
     if (ending === "unknown") reached.forwardedUnknown += 1;
-    if (ending === "unknown" && message.includes("snapshot")) reached.forwardedInSnapshot += 1;
+    if (ending === "unknown" && reason === "resultLost") reached.forwardedInSnapshot += 1;
     if (ending === "unknown" || endings.has(ending)) return;
     endings.add(ending);
     if (endings.size > 1) reached.bundlesPartlyRejected += 1;

@@ -146,15 +146,18 @@ export class Operator {
    */
   #yieldsToRetired({ running }: Machine): boolean {
     const conditions = running?.node?.currentStatus().conditions ?? [];
-    const { detail = "" } = conditions.find(({ rejectsWrites }) => rejectsWrites) ?? {};
-    const rivals = this.#cluster.machines.filter(({ id }) => detail.includes(`${id} has the data`));
+    const suspension = conditions.find(({ rejectsWrites }) => rejectsWrites);
+    const rivals = this.#cluster.machines.filter(({ id }) => suspension?.rivals?.includes(id));
     return rivals.length > 0 && rivals.every(({ isRetired }) => isRetired);
   }
 
   /** True for an empty node that has met data which is lost now. Its hint asks for a restart. */
   #waitsForLostData({ running }: Machine): boolean {
     if (this.#cluster.machines.some(({ log }) => log.hasData)) return false;
-    return running?.node?.explain().includes("restart the empty nodes") === true;
+    const conditions = running?.node?.currentStatus().conditions ?? [];
+    return conditions.some(
+      ({ code, reason }) => code === "QUORATE_NOT_BOOTSTRAPPED" && reason === "dataExists",
+    );
   }
 
   /** True if a cluster has won its first election, and then lost a majority of its disks. */

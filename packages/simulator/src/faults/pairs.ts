@@ -26,7 +26,8 @@ export function isPairRecovering(cluster: Cluster): boolean {
   if (bucket === undefined || leader === undefined) return false;
   const { voters, outgoing, records = [] } = leader.configuration;
   if (outgoing !== undefined) return true;
-  const isPromotionBlocked = leader.running?.node?.explain().includes("No learner is promoted");
+  const conditions = leader.running?.node?.currentStatus().conditions ?? [];
+  const isPromotionBlocked = conditions.some(({ code }) => code === "QUORATE_MEMBERS_OUTDATED");
   if (records.some(({ promotes }) => promotes) && !isPromotionBlocked) return true;
   if (voters.length !== 2 || bucket.hasCache) return false;
   const isReady = leader.status?.witness?.isReady === true && world.nowMs > bucket.quietAtMs;

@@ -54,7 +54,13 @@ export const forwardingMutants: readonly Mutant[] = [
     isFast: true,
     workload: "forwarding",
     faults: { loss: 0.2, delay: 0.3 },
-    edits: [{ ...forwarding, find: "outcomeUnknown(message, entry)", replace: "busy(message)" }],
+    edits: [
+      {
+        ...forwarding,
+        find: 'outcomeUnknown(message, { ...entry, reason: "resultLost" })',
+        replace: "busy(message)",
+      },
+    ],
   },
   {
     name: "rejects a whole bundle if one of its commands fails",

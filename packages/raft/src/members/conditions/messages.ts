@@ -91,6 +91,7 @@ export function splitBrain(id: NodeId, competingVoters: readonly Contact[]): Con
   return {
     code: "QUORATE_CLUSTER_MISMATCH",
     rejectsWrites: true,
+    rivals: competingVoters.map(({ nodeId }) => nodeId).toSorted(),
     detail: `${id} rejects writes, because another cluster could serve the same callers: ${others}`,
     hint:
       "choose the cluster whose data you keep, which loses the writes of the others. " +
