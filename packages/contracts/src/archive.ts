@@ -1,65 +1,71 @@
-// The port for an archive: a store of objects outside the cluster, such as an S3 bucket. The leader
-// uploads committed entries and snapshots to it, and a restore reads them.
+// The interface for an archive, which is an object store outside the cluster, such as an S3 bucket.
+// The leader uploads committed entries and snapshots there so that they can be restored later.
 
 export type ArchiveCallOptions = {
-  /** Ends the call, which then rejects. An aborted `put` or `delete` may still take effect. */
+  /** Aborts the call, causing it to reject. An aborted `put` or `delete` may still take effect. */
   readonly signal?: AbortSignal | undefined;
 };
 
 export type ArchivePutOptions = ArchiveCallOptions & {
-  /** The total length of the chunks. */
+  /** The combined size of all the chunks. */
   readonly sizeBytes: number;
 };
 
 export type ArchiveListOptions = ArchiveCallOptions & {
-  /** Lists only the keys that sort after this string, which need not be the key of an object. */
+  /** Only list keys that sort after this string. It doesn't have to be an existing key. */
   readonly after?: string | undefined;
 };
 
 export type ArchiveObject = { readonly key: string; readonly sizeBytes: number };
 
 /**
- * Stores objects under keys. Several processes may use one archive at the same time.
+ * A key-value store for objects. Multiple processes may use the same archive concurrently.
  *
- * A key is a path such as `5f0c/log/0001`: names of letters, digits, `.`, `_` and `-`, with `/`
- * between them. No name begins with `.`, and no key is a folder of another key.
+ * Keys are slash-separated paths such as `5f0c/log/0001`. Each segment consists of letters, digits,
+ * `.`, `_` and `-`, and doesn't start with `.`. A key is never also the parent folder of another
+ * key.
  *
- * Calls reject with `QUORATE_ARCHIVE_FAILED`. Its reason is `denied` if only an operator can end
- * the failure, and `unreachable` otherwise. The archive stays usable after every failure. Between
- * calls, it keeps no process alive.
+ * Failed calls reject with `QUORATE_ARCHIVE_FAILED`. The reason is `denied` if an operator has to
+ * fix the problem, and `unreachable` otherwise. The archive must remain usable after any failure,
+ * and must not keep the process alive while it's idle.
  *
- * The directory or bucket must exist. If it does not, every call rejects, and none creates it.
+ * The directory or bucket must already exist. If it doesn't, every call rejects rather than
+ * creating it.
  */
 export type Archive = {
-  /** The place for messages, such as `s3://shop/production`. It contains no credentials. */
+  /**
+   * The location to show in messages, such as `s3://shop/production`. Must not include credentials.
+   */
   readonly name: string;
   /**
-   * Set it if the listing of one machine may miss what another has stored, even rarely. A node with
-   * the option `witness` then rejects this archive, and shows this reason. Default: none.
+   * Explains why this archive can't be used as a witness. Set it if a listing on one host could
+   * ever miss an object stored by another. Nodes with the `witness` option will then refuse the
+   * archive and show this explanation. Unset by default.
    */
   readonly whyNoWitness?: string | undefined;
   /**
-   * Stores an object, and resolves when it is durable. No `get` or `list` ever sees a part of it.
-   * A second `put` of a key has the same content as the first, and succeeds.
+   * Stores an object and resolves once it's durable. A partially written object must never be
+   * visible to `get` or `list`. Putting an existing key again must succeed; the content will be the
+   * same.
    *
-   * An object may be larger than the memory, so read `chunks` only as fast as they are stored. If
-   * `chunks` throws, nothing is stored, and the call rejects with that error.
+   * Objects may not fit in memory, so only consume `chunks` as fast as you can store them. If
+   * `chunks` throws, store nothing and reject with the same error.
    */
   put(key: string, chunks: AsyncIterable<Uint8Array>, options: ArchivePutOptions): Promise<void>;
   /**
-   * Yields the bytes of an object. The caller may keep the chunks, and may end the iteration early.
-   * The iteration rejects with `QUORATE_ARCHIVE_FAILED/missing` if there is no such object.
+   * Streams an object's contents. The caller may retain the chunks and may stop iterating early. If
+   * the object doesn't exist, the iterator rejects with `QUORATE_ARCHIVE_FAILED/missing`.
    */
   get(key: string, options?: ArchiveCallOptions): AsyncIterable<Uint8Array>;
   /**
-   * Yields the objects at any depth below `folder`, ascending by key. `folder` is empty, or ends
-   * with `/`. The result reflects every `put` and `delete` that resolved before this call. It may
-   * include or omit an object that is stored or deleted meanwhile.
+   * Recursively lists the objects under `folder` in ascending key order. `folder` is either empty
+   * or ends with `/`. The listing must reflect every `put` and `delete` that resolved before the
+   * call. Objects that are stored or deleted concurrently may or may not appear.
    *
-   * The iteration rejects unless the store has returned a complete listing. After an empty result,
-   * a node that has lost its disk begins a new cluster without its data.
+   * The iterator must reject if the listing is incomplete. If it wrongly came back empty, a node
+   * that had lost its disk would bootstrap a new cluster without its data.
    */
   list(folder: string, options?: ArchiveListOptions): AsyncIterable<ArchiveObject>;
-  /** Deletes an object. Succeeds if there is no such object. */
+  /** Deletes an object. Deleting an object that doesn't exist isn't an error. */
   delete(key: string, options?: ArchiveCallOptions): Promise<void>;
 };

@@ -1,30 +1,34 @@
-// The ports for time and randomness, and the clock of the process. Tests and simulators pass their
-// own implementations, which makes their runs repeatable.
+// Interfaces for time and randomness, along with the real system clock. Tests and simulators
+// substitute their own implementations to make runs deterministic.
 
 import { inEmptyContext } from "./internal/empty-context.ts";
 
 /** A source of time, timers and deferred callbacks. */
 export type Clock = {
-  /** Returns monotonic time in milliseconds from an arbitrary origin. It never decreases. */
+  /**
+   * Returns monotonic time in milliseconds since an arbitrary starting point. It never goes
+   * backwards.
+   */
   now(): number;
   /**
-   * Returns milliseconds since the Unix epoch.
+   * Returns the number of milliseconds since the Unix epoch.
    *
-   * The wall clock may be set forward or back at any time, so no timer depends on it. A comparison
-   * with `now` reveals that the monotonic clock stood still, as it does on a suspended machine.
+   * The wall clock can jump in either direction at any time, so timers never depend on it.
+   * Comparing it with `now` shows whether the monotonic clock has been stopped, as happens when the
+   * host is suspended.
    */
   wallTime(): number;
   /**
-   * Calls `callback` once, when `now` has reached `atMs` or later. Returns a function that cancels
-   * the timer. Cancelling twice is harmless.
+   * Calls `callback` once, at or after the time when `now` reaches `atMs`. Returns a function that
+   * cancels the timer and is safe to call more than once.
    */
   schedule(atMs: number, callback: () => void): () => void;
   /**
-   * Calls `callback` once, after the IO that is already waiting in this turn of the event loop. The
-   * call cannot be cancelled.
+   * Calls `callback` once, after any I/O that's already pending in this event loop turn has been
+   * handled. It can't be cancelled.
    *
-   * Like any call, it throws if the stack overflows. So set a flag such as `isDeferred` only after
-   * it has returned. Otherwise the flag would wait for a callback that never comes.
+   * Like any function, `defer` can throw on stack overflow, so only set a flag such as `isDeferred`
+   * after it returns. Otherwise you could end up waiting for a callback that was never scheduled.
    */
   defer(callback: () => void): void;
 };
@@ -32,17 +36,17 @@ export type Clock = {
 /** Returns a random number from 0 (inclusive) to 1 (exclusive), like `Math.random`. */
 export type Random = () => number;
 
-/** The longest delay that `setTimeout` accepts. A longer delay uses several timers in sequence. */
+/** The longest delay that `setTimeout` supports. Longer delays are handled by chaining timers. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 /**
- * Delays of at least this length get one spare millisecond. Without it, about every third timer
- * fires early and must be restarted, which wakes an idle process twice.
+ * Delays of at least this length are padded by one millisecond. Otherwise about one timer in three
+ * fires early and has to be rescheduled, which wakes an idle process twice.
  */
 const LONG_DELAY_MS = 200;
 
 /**
- * The clocks and timers of this process, in Node and in browsers. Callbacks see no store of an
- * `AsyncLocalStorage`, because one timer often works for many callers.
+ * The real system clock, for both Node.js and browsers. Callbacks don't inherit any
+ * `AsyncLocalStorage` context, because a single timer often does work on behalf of many callers.
  */
 export const systemClock: Clock = {
   now: () => performance.now(),
@@ -54,8 +58,8 @@ export const systemClock: Clock = {
       const spareMs = delayMs >= LONG_DELAY_MS ? 1 : 0;
       timer = setTimeout(onTimer, Math.min(delayMs + spareMs, MAX_TIMER_MS));
     };
-    // The runtime measures timers in whole milliseconds with its own clock, so a timer may fire
-    // before `now` has reached `atMs`.
+    // The runtime's timers use a separate clock with millisecond resolution, so they can fire
+    // slightly before `now` reaches `atMs`. Reschedule if that happens.
     const onTimer = (): void => {
       if (performance.now() < atMs) arm();
       else callback();
@@ -64,8 +68,8 @@ export const systemClock: Clock = {
     return () => clearTimeout(timer);
   },
   defer(callback) {
-    // `setImmediate` runs after the poll phase, which delivers all input that has arrived in this
-    // turn. Browsers have no `setImmediate`.
+    // `setImmediate` runs after the poll phase, so all input that arrived during this turn is
+    // delivered first. Browsers don't have it, so fall back to a timer there.
     if (typeof setImmediate === "function") inEmptyContext(() => setImmediate(callback));
     else setTimeout(callback, 0);
   },

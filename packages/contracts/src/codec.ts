@@ -1,45 +1,49 @@
-// The port that converts messages to bytes and back. Only transports use codecs.
+// The interface for serializing and deserializing messages. Codecs are only used by transports.
 
 import type { Envelope } from "./message.ts";
 
 /**
- * Encodes envelopes as bytes, and decodes them. Build a codec with `createCodec` of the adapter
- * kit. `codecConformance` checks these rules:
+ * Converts envelopes to and from bytes. To write your own codec, use `createCodec` from the adapter
+ * kit. The `codecConformance` suite checks the following rules:
  *
- * - Every envelope is decoded to what was encoded.
- * - Every message can be decoded on its own, by a new instance in another process. Messages are
- *   lost, duplicated and reordered, nodes restart, and one instance serves all peers. So no table,
- *   dictionary or counter may pass from one message to the next, in an instance or in a module.
- * - A call changes neither its argument nor the result of an earlier call.
- * - Bytes may be any view into a buffer, including a `Buffer`. Decoded bytes are plain
+ * - Decoding an encoded envelope returns the original.
+ * - Each message can be decoded on its own, by a new instance in another process. Messages can be
+ *   lost, duplicated or reordered, nodes restart, and one instance serves all peers, so don't carry
+ *   tables, dictionaries or counters between messages, in either instance or module state.
+ * - Calls don't modify their arguments or the results of earlier calls.
+ * - Input bytes may be any view into a buffer, including a `Buffer`. Decoded bytes are always plain
  *   `Uint8Array`s.
- * - Input that is not a message is rejected with `QUORATE_DECODE_FAILED`.
- * - The encoded size follows from the size of the content. A node measures it at its start, with
- *   random bytes and with the costliest repeated byte, and derives its limit for commands.
+ * - Input that isn't a valid message is rejected with `QUORATE_DECODE_FAILED`.
+ * - The encoded size is predictable from the size of the content. At startup, the node measures it
+ *   using random bytes and the worst-case repeated byte, and derives its command size limit from
+ *   that.
  */
 export type Codec = {
-  /** Identifies the format. Transports may reject a peer whose codec has another name. */
+  /** The name of the format. Transports may reject peers whose codec has a different name. */
   readonly name: string;
-  /** The version of the format that `encode` writes. `decode` accepts all versions up to it. */
+  /**
+   * The format version that `encode` writes. `decode` must accept this version and all earlier
+   * ones.
+   */
   readonly version: number;
   /**
-   * The size of the largest encoded envelope. Undefined only if there is no limit. A transport
-   * rejects a codec below its own limit.
+   * The maximum size of an encoded envelope. Only leave this undefined if there's no limit.
+   * Transports refuse a codec whose limit is lower than their own.
    */
   readonly maxBytes?: number;
   /**
-   * Returns bytes that neither the codec nor the caller modifies afterwards.
+   * Encodes an envelope. Neither the codec nor the caller may modify the returned bytes afterwards.
    *
-   * @throws QuorateError `QUORATE_TOO_LARGE` if the envelope exceeds the limit of the codec.
+   * @throws QuorateError `QUORATE_TOO_LARGE` if the envelope exceeds the codec's size limit.
    */
   encode(envelope: Envelope): Uint8Array;
   /**
-   * Decodes an envelope, with bounded time and memory for every input.
+   * Decodes an envelope. Time and memory use must be bounded for any input.
    *
-   * The data of entries may be views into `bytes`. Copy that data before you reuse `bytes`.
+   * Entry data in the result may point into `bytes`, so copy it before reusing that buffer.
    *
-   * @throws QuorateError `QUORATE_DECODE_FAILED` for every input that is not a well-formed envelope
-   * of a supported version.
+   * @throws QuorateError `QUORATE_DECODE_FAILED` if the input isn't a well-formed envelope in a
+   *   supported version.
    */
   decode(bytes: Uint8Array): Envelope;
 };

@@ -1,51 +1,67 @@
-// A node has two kinds of diagnostics: an event has happened, and a condition lasts.
+// Types for a node's two kinds of diagnostics: one-off events, and conditions, which stay active
+// until their cause is fixed.
 
 import { conditionCatalogue, incidentCatalogue } from "./condition-catalogue.ts";
 import { descriptionOf } from "./error-catalogue.ts";
 import { fullCodeOf, type QuorateError, reasonOf } from "./errors.ts";
 
-/** A state of a node that needs attention, such as a slow disk or a missing leader. */
+/** An ongoing problem that needs attention, such as a slow disk or a missing leader. */
 export type Condition = {
-  /** A `QUORATE_…` code. A condition that also makes calls fail has the code of their error. */
+  /**
+   * A `QUORATE_…` code. If the condition also causes calls to fail, their errors use the same code.
+   */
   readonly code: string;
-  /** Distinguishes the causes of one code, for example `disk` for `QUORATE_SLOW`. */
+  /** Distinguishes between different causes of the same code, such as `disk` for `QUORATE_SLOW`. */
   readonly reason?: string | undefined;
-  /** Describes the condition, with names and numbers. */
+  /** A human-readable description, including the names and values involved. */
   readonly detail: string;
-  /** The remedy, if the node has a more specific one than the catalogue has for the code. */
+  /**
+   * How to fix the problem. Only set if the node has more specific advice than the catalogue's
+   * default.
+   */
   readonly hint?: string | undefined;
-  /** The node that the condition concerns, if there is one. */
+  /** The ID of the node that the condition is about, if any. */
   readonly peer?: string;
-  /** True if this node rejects some or all writes, or would do so as the leader. */
+  /** True if this node is rejecting some or all writes, or would be if it were the leader. */
   readonly rejectsWrites?: boolean;
-  /** True if the node would bootstrap a new cluster, but some initial voters do not respond. */
+  /**
+   * True if the node is ready to bootstrap a new cluster, but some of the initial voters aren't
+   * responding.
+   */
   readonly lacksInitialVoters?: boolean;
   /** If this node is suspended to prevent a split brain, the nodes in the competing clusters. */
   readonly rivals?: readonly string[];
 };
 
-/** A condition has begun. The node continues to run, and its health lists the condition. */
+/**
+ * Emitted when a condition becomes active. The node keeps running and lists the condition in its
+ * health report.
+ */
 export type ConditionEvent = Condition & {
   readonly type: "condition";
   /**
-   * The end of a condition that the health cannot derive from the node's state. `restart` means
-   * that an option causes the condition. `certificateLoaded` is an event of the transport.
+   * Says when the condition ends, for cases where the health check can't tell from the node's
+   * state. Use `restart` for a condition caused by an option, or `certificateLoaded` for one that's
+   * cleared by that transport event.
    */
   readonly until?: "restart" | "certificateLoaded";
 };
 
-/** Something that has happened and needs attention, such as a repair. The health never lists it. */
+/**
+ * A one-off event that needs attention, such as a repair. Incidents never appear in the health
+ * report.
+ */
 export type Incident = Pick<Condition, "code" | "reason" | "detail" | "hint" | "peer">;
 
 export type IncidentEvent = Incident & { readonly type: "incident" };
 
-/** Returns the fields with which a condition or an incident reports an error. */
+/** Converts an error into the fields needed to report it as a condition or incident. */
 export function conditionOf(error: QuorateError): Condition {
   const { code, message: detail, hint } = error;
   return { code, reason: reasonOf(error), detail, hint };
 }
 
-/** Returns the remedy of a condition: its own, or else that of its code. */
+/** Returns a condition's hint, falling back to the catalogue's default for its code. */
 export function remedyOf(condition: Condition): string | undefined {
   const fullCode = fullCodeOf(condition);
   const description =

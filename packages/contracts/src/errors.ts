@@ -1,4 +1,5 @@
-// The error class of all packages, and functions that inspect any thrown value.
+// Defines the error class used by all Quorate packages, along with helpers for inspecting thrown
+// values.
 
 import {
   descriptionOf,
@@ -8,49 +9,58 @@ import {
 } from "./error-catalogue.ts";
 import { errorPage, siteAddress } from "./site.ts";
 
-/** The argument of the constructor of `QuorateError`. */
+/** The fields accepted by the `QuorateError` constructor. */
 export type ErrorFields<Code extends string = string> = {
   /**
-   * A stable identifier of the failure.
+   * A stable identifier for this kind of failure.
    *
-   * A code that begins with `QUORATE_` compiles only if `errorCatalogue` lists it. Nodes act on
-   * codes, so a mistyped code could hide a full disk, for example. To use a code of another
-   * catalogue, write `new QuorateError<string>(…)`.
+   * Codes that start with `QUORATE_` only compile if they're listed in `errorCatalogue`. Nodes make
+   * decisions based on error codes, so a typo could hide a problem such as a full disk. To use a
+   * code from a different catalogue, write `new QuorateError<string>(…)`.
    */
   readonly code: Code extends `QUORATE_${string}` ? ErrorCode : Code;
-  /** Distinguishes the causes of one code. It becomes `details.reason`. */
+  /** Distinguishes between different causes of the same code. Exposed as `details.reason`. */
   readonly reason?: ErrorReason<Code> | undefined;
-  /** Describes the failure, with names and numbers. */
+  /** A human-readable description of the failure, including the names and values involved. */
   readonly message: string;
-  /** The remedy. Default: the hint in `errorCatalogue`. */
+  /** How to fix the problem. Defaults to the hint in `errorCatalogue`. */
   readonly hint?: string | undefined;
-  /** True if the same call may succeed later. Default: the value in `errorCatalogue`, or false. */
+  /**
+   * True if retrying the same call could succeed. Defaults to the value in `errorCatalogue`, or
+   * false.
+   */
   readonly retryable?: boolean;
-  /** Default: the value in `errorCatalogue`, or `unknown`. Pass `none` only with a proof. */
+  /**
+   * Defaults to the value in `errorCatalogue`, or `unknown`. Only pass `none` if you can prove that
+   * the operation had no effect.
+   */
   readonly outcome?: Outcome;
-  /** Further details for programs, for example `{ leaderId: "n2" }`. */
+  /** Machine-readable details, such as `{ leaderId: "n2" }`. */
   readonly details?: Readonly<Record<string, unknown>>;
   readonly cause?: unknown;
 };
 
 /**
- * An expected failure, with a stable code and a remedy.
+ * An expected failure, with a stable code and a hint on how to fix it.
  *
- * Recognise errors by `code` or with `isQuorateError`. `instanceof` fails if two copies of this
- * package are installed side by side.
+ * Check for these errors using `code` or `isQuorateError`. Avoid `instanceof`, which doesn't work
+ * if more than one copy of this package is installed.
  */
 export class QuorateError<Code extends string = string> extends Error {
   /** A stable identifier, such as `QUORATE_NO_LEADER`. */
   readonly code: string;
-  /** The remedy, for people. Its wording may change in any release. */
+  /** Human-readable advice on how to fix the problem. The wording may change in any release. */
   readonly hint: string;
-  /** True if the same call may succeed later. Check `outcome` before you retry a write. */
+  /** True if retrying the same call could succeed. Check `outcome` before retrying a write. */
   readonly retryable: boolean;
   /** Whether the failed operation may have taken effect. */
   readonly outcome: Outcome;
-  /** Further details for programs, such as `leaderId`. `reason` names one cause of the code. */
+  /**
+   * Machine-readable details, such as `leaderId`. If present, `reason` identifies the specific
+   * cause.
+   */
   readonly details: Readonly<Record<string, unknown>>;
-  /** The address of the page that explains the code. Absent if there is no public page. */
+  /** The URL of the documentation for this error code, if it has a public page. */
   declare readonly docs?: string;
 
   constructor(fields: ErrorFields<Code>) {
@@ -68,14 +78,17 @@ export class QuorateError<Code extends string = string> extends Error {
   }
 }
 
-/** Returns the last error in the chain of causes. Its stack shows where the failure began. */
+/**
+ * Returns the innermost error in the `cause` chain, whose stack trace shows where the failure
+ * originated.
+ */
 export function rootCauseOf(error: Error): Error {
   return error instanceof Error && error.cause instanceof Error ? rootCauseOf(error.cause) : error;
 }
 
 /**
- * Returns the `code` of any thrown value, or undefined if the value has no code. System errors such
- * as `ENOSPC` have codes too.
+ * Returns the `code` of any thrown value, or undefined if it doesn't have one. This also works for
+ * system errors such as `ENOSPC`.
  */
 export function codeOf(error: unknown): string | undefined {
   if (typeof error !== "object" || error === null || !("code" in error)) return undefined;
@@ -83,8 +96,8 @@ export function codeOf(error: unknown): string | undefined {
 }
 
 /**
- * Returns `details.reason` of an error of Quorate, or `reason` of a condition, an event or an HTTP
- * problem. Returns undefined unless that is one word, such as `secretMismatch`.
+ * Returns `details.reason` from a Quorate error, or `reason` from a condition, event or HTTP
+ * problem response. Returns undefined unless the reason is a single word, such as `secretMismatch`.
  */
 export function reasonOf(failure: unknown): string | undefined {
   if (!isQuorateError(failure)) return undefined;
@@ -93,8 +106,9 @@ export function reasonOf(failure: unknown): string | undefined {
 }
 
 /**
- * Returns the code with its reason, as logs and guides write them: for example
- * `QUORATE_TLS_FAILED/required`. Returns only the code without a reason, and "" without a code.
+ * Returns the code and reason in the format used in logs and documentation, such as
+ * `QUORATE_TLS_FAILED/required`. Returns just the code if there's no reason, or "" if there's no
+ * code.
  */
 export function fullCodeOf(failure: unknown): string {
   const code = codeOf(failure) ?? "";
@@ -102,13 +116,13 @@ export function fullCodeOf(failure: unknown): string {
   return reason === undefined ? code : `${code}/${reason}`;
 }
 
-/** Returns the message of an error, or any other thrown value as a string. */
+/** Returns an error's message. Any other thrown value is converted to a string. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
 /**
- * Returns true for an error with a `QUORATE_…` code, including errors created by another copy of
+ * Returns true if `error` has a `QUORATE_…` code, even if it was created by a different copy of
  * this package.
  */
 export function isQuorateError(error: unknown): error is QuorateError {

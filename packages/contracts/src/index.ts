@@ -1,8 +1,9 @@
-// The ports between Raft and its environment, the errors of all packages, and the system clock. To
-// implement a port, use the helpers in ./adapter-kit and the test suites in ./conformance.
+// The interfaces between Raft and its environment, plus the shared error types and the system
+// clock. To implement an interface, use the helpers in ./adapter-kit and the test suites in
+// `@quorate/conformance`.
 
-// The ports use these types of the core. They are exported here so that an adapter needs to depend
-// on this package only.
+// Re-export the core types that appear in these interfaces, so that adapters only need to depend on
+// this package.
 export type {
   Configuration,
   Entry,

@@ -1,180 +1,191 @@
-// The port for the persistent state of a node: its identity, term, vote and log.
+// The interface for storing a node's persistent state: its identity, term, vote and log.
 //
-// Raft's safety depends on one guarantee: the data of a resolved `write` survives a crash and a
-// loss of power.
+// Raft's safety depends on one guarantee: once `write` resolves, the data must survive a crash or
+// power failure.
 
 import type { Entry, EntryId, HardState, LogSummary } from "@quorate/core";
 
 /**
- * The node to which a store belongs. A node writes the identity once and checks it at every
- * start, because a node must never use the votes and entries of another node.
+ * Identifies the node that owns a store. The node writes this once and verifies it on every
+ * startup, because it must never use another node's votes or log entries.
  */
 export type StoreIdentity = {
   readonly clusterName: string;
   readonly nodeId: string;
   /**
-   * A random id, chosen when the store is created. A node that lost its disk restarts with a new
-   * incarnation.
+   * A random ID generated when the store is created. If a node loses its disk, it comes back with a
+   * different incarnation.
    */
   readonly incarnation: string;
 };
 
-/** The maximum size of the argument of `LogStorage.writeMetadata`, in bytes of UTF-8. */
+/** The maximum length, in UTF-8 bytes, of the string passed to `LogStorage.writeMetadata`. */
 export const maxMetadataBytes: number = 60 * 1024;
 
-/** The result of `LogStorage.load`. */
+/** The persisted state returned by `LogStorage.load`. */
 export type StoredState = {
-  /** Undefined for a store that was never initialised. */
+  /** The node that owns the store, or undefined if `initialise` has never been called. */
   readonly identity: StoreIdentity | undefined;
-  /** `{ term: 0, votedFor: undefined }` if none was written yet. */
+  /**
+   * The current term and vote, or `{ term: 0, votedFor: undefined }` if they've never been written.
+   */
   readonly hardState: HardState;
   readonly log: LogSummary;
-  /** All stored entries of kind `configuration`, ascending by index. */
+  /** All `configuration` entries in the log, in ascending index order. */
   readonly configurations: readonly Entry[];
-  /**
-   * The string most recently passed to `writeMetadata`. Undefined if metadata was never written.
-   */
+  /** The last string passed to `writeMetadata`, or undefined if it has never been called. */
   readonly metadata: string | undefined;
 };
 
 /**
- * One atomic change that truncates the log, appends entries, and replaces the hard state.
+ * A single atomic update that can truncate the log, append entries and replace the hard state.
  *
- * After a crash, the store contains either the whole write, or no part of it and no later write.
+ * After a crash, a write must be either fully present or entirely absent. If it's absent, all later
+ * writes must be absent too.
  */
 export type LogWrite = {
-  /** The new term and vote. If it is omitted, the stored term and vote are kept. */
+  /** The new term and vote. If omitted, the stored values are left unchanged. */
   readonly hardState?: HardState | undefined;
   /**
-   * Deletes the entry at this index and all later entries, before `entries` are appended. The
-   * maximum is `lastIndex + 1`, which deletes nothing.
+   * Deletes all entries from this index onwards before appending `entries`. The maximum value is
+   * `lastIndex + 1`, which doesn't delete anything.
    */
   readonly truncateFrom?: number | undefined;
   /**
-   * Consecutive entries, possibly none. The first entry follows the last entry that remains after
-   * the truncation.
+   * Zero or more consecutive entries to append. The first must directly follow the last entry left
+   * after truncation.
    */
   readonly entries: readonly Entry[];
 };
 
-/** A range of the log, both ends inclusive. */
+/** An inclusive range of log entries. */
 export type LogRange = {
   readonly firstIndex: number;
   readonly lastIndex: number;
   /**
-   * The limit for the total length of the entries' `data`. The first entry is returned even if it
-   * exceeds the limit.
+   * Limits the combined size of the returned entries' `data`. The first entry is always returned,
+   * even if it exceeds the limit.
    */
   readonly maxBytes: number;
 };
 
-/** The guarantees of an adapter. They are shown to users and checked by the conformance suite. */
+/**
+ * The guarantees that an adapter provides. These are shown to users and verified by the conformance
+ * suite.
+ */
 export type LogStorageSupports = {
-  /** True if a resolved write survives a crash of the process and a loss of power. */
+  /** True if a write survives process crashes and power failures once it has resolved. */
   readonly durable: boolean;
   /**
-   * True if the store reserves disk space in advance. Such a store sets `isDiskLow` before the
-   * disk is full, delays writes instead of failing them, and can be opened on a full disk.
+   * True if the store reserves disk space in advance. It must then set `isDiskLow` before the disk
+   * fills up, delay writes rather than failing them, and be able to open on a full disk.
    *
-   * Default false: a write to a full disk fails.
+   * Defaults to false, which means that writes fail when the disk is full.
    */
   readonly reservesSpace?: boolean;
 };
 
 /**
- * Stores the identity, term, vote and log of one node.
+ * Persists a single node's identity, term, vote and log.
  *
- * Calls take effect in the order in which they are made, even if several are in flight.
+ * Calls must take effect in the order they're made, even when several are in flight.
  *
- * After a write has failed, every call rejects with `QUORATE_STORAGE_FAILED` until the store is
- * opened again. A store must not retry a failed flush, because the operating system may have
- * discarded the data that it could not write.
+ * Once a write fails, every call must reject with `QUORATE_STORAGE_FAILED` until the store is
+ * reopened. Never retry a failed fsync, because the operating system may already have discarded the
+ * data it couldn't write.
  *
- * Entries and their bytes are shared without copying. Neither the caller nor the store modifies
- * them afterwards.
+ * Entries and their data are shared rather than copied, so neither the caller nor the store may
+ * modify them.
  */
 export type LogStorage = {
   readonly supports: LogStorageSupports;
   /**
-   * True while the remaining space suffices only for terms, votes and the writes in flight. A
-   * leader then accepts no new commands. Only stores with `reservesSpace` have this property.
+   * True when there's only enough disk space left for terms, votes and in-flight writes. A leader
+   * stops accepting new commands while this is set. Only provided by stores that support
+   * `reservesSpace`.
    */
   readonly isDiskLow?: boolean;
   /**
-   * The free space of the store's disk, if it was measured during the latest megabytes of writes.
-   * With ample space, a node takes fewer snapshots of a log of large entries.
+   * The free space on the store's disk, if it has been measured within the last few megabytes of
+   * writes. When there's plenty of space, the node snapshots less often for logs with large
+   * entries.
    */
   readonly freeBytes?: number | undefined;
-  /** The directory of the store's files, if it has one. The cluster page shows its disk use. */
+  /** The directory containing the store's files, if any. The dashboard shows its disk usage. */
   readonly directory?: string;
   /**
-   * Opens the store and returns its state. Called once, before any other method.
+   * Opens the store and returns its persisted state. Called once, before any other method.
    *
-   * Rejects with `QUORATE_LOG_CORRUPT` if the data is corrupted, and with `QUORATE_DATA_LOCKED` if
-   * another process has the store open. After that error, a node calls `load` again for up to 30 s.
+   * Rejects with `QUORATE_LOG_CORRUPT` if the data is corrupted, or `QUORATE_DATA_LOCKED` if
+   * another process has the store open. If the store is locked, the node retries `load` for up to
+   * 30 s.
    */
   load(): Promise<StoredState>;
   /**
-   * Persists the identity of a new store, before or after the first writes. Rejects with
+   * Persists a new store's identity. May be called before or after the first writes. Rejects with
    * `QUORATE_STORAGE_REJECTED/alreadyInitialised` if the store already has an identity.
    */
   initialise(identity: StoreIdentity): Promise<void>;
   /**
-   * Resolves when this write **and all earlier writes** are durable. A store may combine waiting
-   * writes into one disk operation (group commit).
+   * Applies a write, and resolves once it **and all earlier writes** are durable. The store may
+   * batch queued writes into a single disk operation (group commit).
    *
-   * Rejects with `QUORATE_STORAGE_REJECTED/invalidWrite`, changes nothing, and leaves the store
-   * usable if the write does not continue the log that the earlier writes produce:
+   * The write must be a valid continuation of the log left by earlier writes. In any of the
+   * following cases, it's rejected with `QUORATE_STORAGE_REJECTED/invalidWrite`, nothing changes,
+   * and the store remains usable:
    *
-   * - The indexes of the entries are not consecutive.
-   * - An entry has a lower term than the entry or the base before it.
+   * - The entries' indexes aren't consecutive.
+   * - An entry has a lower term than the preceding entry or base.
    * - `truncateFrom` is at or before the base, or greater than `lastIndex + 1`.
    *
-   * On a full disk the write fails, unless the store has `reservesSpace`. Such a store delays
-   * writes until there is space or until it is closed, and continues to serve reads.
+   * If the disk is full, the write fails, unless the store supports `reservesSpace`. In that case
+   * it waits until space is available or the store is closed, and reads keep working in the
+   * meantime.
    */
   write(write: LogWrite): Promise<void>;
   /**
-   * Atomically replaces the metadata, a string of at most `maxMetadataBytes` that the node keeps
-   * beside its log. Resolves when the metadata is durable.
+   * Atomically replaces the metadata, and resolves once it's durable. The metadata is a string of
+   * up to `maxMetadataBytes` that the node stores alongside its log.
    *
-   * The metadata changes about once a minute. Store it separately, so that it does not enlarge
-   * other writes.
+   * It only changes about once a minute, so store it separately rather than including it in every
+   * write.
    */
   writeMetadata(metadata: string): Promise<void>;
   /**
-   * Returns the entries of a range. The result reflects every earlier call of `write`, durable or
-   * not, and no later call.
+   * Returns the entries in a range. The result must reflect all earlier `write` calls, even those
+   * that aren't durable yet, and none that were made later.
    *
-   * Rejects with `QUORATE_OUT_OF_RANGE` if the range is not inside the log.
+   * Rejects with `QUORATE_OUT_OF_RANGE` if any part of the range is outside the log.
    */
   read(range: LogRange): Promise<readonly Entry[]>;
   /**
-   * Deletes the log up to and including `base`, which a durable snapshot now covers. The term, the
-   * vote and the identity are kept.
+   * Deletes the log up to and including `base`, which is now covered by a durable snapshot. The
+   * term, vote and identity aren't affected.
    *
-   * - If the log has an entry with the index and term of `base`, the later entries are kept.
-   * - If `base` is after the last entry or has another term, the log becomes empty and continues
-   *   after `base`.
-   * - If `base.index` is at or before the current base, nothing changes, whatever the term.
+   * - If the log contains an entry matching `base`'s index and term, the entries after it are kept.
+   * - If `base` is beyond the last entry or its term doesn't match, the whole log is discarded and
+   *   resumes after `base`.
+   * - If `base.index` is at or before the current base, nothing changes, regardless of the term.
    *
-   * Resolves when the compaction and all earlier writes are durable. The disk space may be freed
-   * later. Reads at or before `base.index` reject with `QUORATE_OUT_OF_RANGE`.
+   * Resolves once the compaction and all earlier writes are durable, although disk space may be
+   * reclaimed later. Reads at or before `base.index` then reject with `QUORATE_OUT_OF_RANGE`.
    *
-   * While earlier writes wait for space, a store may delete durable entries up to `base` ahead of
-   * those writes. After a crash, the base of the log may then be one of the deleted entries.
+   * If earlier writes are blocked waiting for disk space, the store may delete durable entries up
+   * to `base` without waiting for them. After a crash, the log's base may then be any of the
+   * deleted entries.
    */
   compact(base: EntryId): Promise<void>;
   /**
-   * Returns the path of a file of this store that another program has deleted, moved or replaced.
-   * The node then acknowledges nothing more, and reports `QUORATE_STORAGE_LOST`.
+   * Checks whether another program has deleted, moved or replaced any of the store's files, and
+   * returns the affected path. If so, the node stops acknowledging anything and reports
+   * `QUORATE_STORAGE_LOST`.
    *
-   * Called every 1 to 3 s, before each vote, and after a failure of the store. Must not throw.
+   * Called every 1 to 3 s, before each vote, and after the store fails. Must not throw.
    */
   findLostFile?(): string | undefined;
   /**
-   * Waits for all writes in flight, including metadata, and releases all resources. Idempotent.
-   * Later calls of other methods reject with `QUORATE_CLOSED`.
+   * Waits for all in-flight writes, including metadata, and then releases all resources. Safe to
+   * call more than once. Any other method called afterwards rejects with `QUORATE_CLOSED`.
    */
   close(): Promise<void>;
 };

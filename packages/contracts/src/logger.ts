@@ -1,6 +1,8 @@
-// The port for the log of an application.
+// The interface that Quorate uses to write to the application's logger.
 
-/** The part of pino's interface that Quorate uses. An error is in the field `err`. */
+/**
+ * The subset of pino's logger interface that Quorate uses. Errors are passed in the `err` field.
+ */
 export type Logger = {
   debug(fields: object, message: string): void;
   info(fields: object, message: string): void;

@@ -1,15 +1,15 @@
-// The messages between nodes: those of Raft, calls that a follower forwards to its leader, and
-// announcements. The core receives only the messages of Raft. The node handles calls and
-// announcements itself.
+// Defines the messages that nodes exchange: Raft messages, calls forwarded from a follower to the
+// leader, and announcements. Only Raft messages are passed to the core; the node handles the rest
+// itself.
 
 import type { Message as RaftMessage } from "@quorate/core";
 
 export type Header = Pick<RaftMessage, "from" | "to" | "term">;
 
-/** A call that the sender forwards to the node that it takes for the leader. */
+/** A call that's being forwarded to the node that the sender believes is the leader. */
 export type PeerCallRequest = Header & {
   readonly type: "callRequest";
-  /** Chosen by the sender. The response carries the same id. */
+  /** An ID chosen by the sender and echoed in the response. */
   readonly requestId: number;
   readonly data: Uint8Array;
 };
@@ -18,26 +18,27 @@ export type PeerCallRequest = Header & {
 export type PeerCallResponse = Header & {
   readonly type: "callResponse";
   readonly requestId: number;
-  /** The index and the term of the last entry that the sender knows to be committed. */
+  /** The index and term of the last entry that the sender knows is committed. */
   readonly commitIndex: number;
   readonly commitTerm: number;
   readonly data: Uint8Array;
 };
 
 /**
- * Introduces the sender with its cluster id, its store and its addresses. A node accepts other
- * messages from a sender only after it has checked the announcement of that sender.
+ * Introduces a node to a peer by giving its cluster ID, store and addresses. A node doesn't accept
+ * any other messages from a sender until it has verified the sender's announcement.
  */
 export type Announcement = Header & {
   readonly type: "announcement";
-  /** Encoded by the node. Transports and codecs do not interpret it. */
+  /** The payload, which is encoded by the node and opaque to transports and codecs. */
   readonly data: Uint8Array;
 };
 
 export type Stamped = {
   /**
-   * Links the message to an announcement of its sender. The stamp differs between processes, and
-   * between the generations of a store. Nodes set it; transports and codecs only carry it.
+   * Ties a message to one of its sender's announcements. Each process and each generation of a
+   * store has a different stamp. It's set by the node, so transports and codecs only need to pass
+   * it through.
    */
   readonly stamp?: number | undefined;
 };
@@ -47,10 +48,12 @@ export type UnstampedMessage = RaftMessage | PeerCallRequest | PeerCallResponse 
 /** Any message that a node can receive from another node. */
 export type Message = UnstampedMessage & Stamped;
 
-/** The discriminator of `Message`. */
+/** The possible values of a message's `type` field. */
 export type MessageType = Message["type"];
 
-/** A message with the identity of its sender. Every message on the wire is inside an envelope. */
+/**
+ * Wraps a message with its sender's identity. Every message is sent over the wire in an envelope.
+ */
 export type Envelope = {
   readonly clusterName: string;
   /** The incarnation of the sender's store. */

@@ -1,21 +1,27 @@
-// The port that stores snapshots of the state machine. Thesis chapter 5.
+// The interface for storing state machine snapshots (thesis chapter 5).
 //
-// Snapshots are written and read in chunks. A snapshot becomes visible only when it is complete and
+// Snapshots are written and read in chunks, and only become visible once they're complete and
 // durable.
 
 import type { Configuration } from "@quorate/core";
 
-/** The last entry that a snapshot includes, and the configuration as of that entry. */
+/**
+ * Identifies the last entry included in a snapshot, along with the cluster configuration as of that
+ * entry.
+ */
 export type SnapshotPosition = {
   /**
-   * The id of the cluster whose log contains the entry, in 1 to 256 characters. Index and term
-   * alone could also match the log of another cluster. A store returns the id unchanged.
+   * The ID of the cluster that the snapshot came from (1 to 256 characters). It's needed because
+   * another cluster's log could have the same index and term. Stores must return it unchanged.
    */
   readonly clusterId: string;
-  /** At least 1. */
+  /** The index of the last entry in the snapshot. Always at least 1. */
   readonly index: number;
   readonly term: number;
-  /** Store it whole, such as in JSON. The loss of a field such as `ticket` allows two leaders. */
+  /**
+   * Store the entire configuration, for example as JSON. Dropping a field such as `ticket` could
+   * allow two leaders to be elected.
+   */
   readonly configuration: Configuration;
 };
 
@@ -23,103 +29,106 @@ export type SnapshotPosition = {
 export type StoredSnapshot = SnapshotPosition & {
   readonly sizeBytes: number;
   /**
-   * The CRC-32 of the whole content, as `crc32` of the adapter kit computes it.
+   * The CRC-32 of the entire snapshot, as computed by the adapter kit's `crc32`.
    *
-   * A store may omit the checksum if it would have to read the whole content to compute it, as with
-   * a database file. Only `read` can then detect corruption. The node computes the checksum while
-   * it sends such a snapshot, because the core requires it in the last chunk.
+   * A store can omit this if computing it would mean reading the whole snapshot, as with a database
+   * file. In that case, corruption can only be detected by `read`, and the node computes the
+   * checksum while sending the snapshot, because the core needs it for the final chunk.
    */
   readonly checksum?: number;
 };
 
-/** A snapshot whose checksum is known, because all its bytes passed through a writer. */
+/**
+ * A snapshot that's guaranteed to have a checksum, because all of its data went through a writer.
+ */
 export type ChecksummedSnapshot = StoredSnapshot & { readonly checksum: number };
 
 /**
- * Writes a new snapshot, which becomes visible when `commit` has resolved. After `commit` or
- * `abort`, `write` and `commit` reject with `QUORATE_CLOSED`.
+ * Writes a new snapshot, which becomes visible once `commit` resolves. After the writer has been
+ * committed or aborted, `write` and `commit` reject with `QUORATE_CLOSED`.
  */
 export type SnapshotWriter = {
-  /** The number of bytes written so far. An interrupted transfer resumes at this offset. */
+  /** The number of bytes written so far. An interrupted transfer resumes from this offset. */
   readonly sizeBytes: number;
   /**
-   * Appends a chunk. Neither the caller nor the store modifies the chunk afterwards. Wait for each
-   * call before you make the next.
+   * Appends a chunk, which neither the caller nor the store may modify afterwards. Wait for each
+   * call to resolve before making the next one.
    */
   write(chunk: Uint8Array): Promise<void>;
   /**
-   * Persists the snapshot and makes it the latest snapshot. If the call rejects, the written data
-   * is deleted and the previous snapshot stays the latest.
+   * Persists the snapshot and makes it the latest one. If the call rejects, the data written so far
+   * is deleted and the previous snapshot remains the latest.
    *
-   * - Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the written data does not match `expected`.
-   * - Rejects with `QUORATE_SNAPSHOT_STALE` if another writer has committed a snapshot with the
-   *   same or a higher index.
+   * - Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the data doesn't match `expected`.
+   * - Rejects with `QUORATE_SNAPSHOT_STALE` if another writer has already committed a snapshot with
+   *   the same or a higher index.
    */
   commit(expected?: {
     readonly sizeBytes: number;
     readonly checksum: number;
   }): Promise<StoredSnapshot>;
-  /** Deletes the written data. Idempotent; does nothing after `commit`. */
+  /**
+   * Deletes the data written so far. Safe to call more than once, and does nothing after `commit`.
+   */
   abort(): Promise<void>;
 };
 
 /**
- * An open snapshot. It stays readable until it is closed, even after a newer snapshot has replaced
- * it.
+ * An open snapshot. It remains readable until it's closed, even if a newer snapshot replaces it.
  */
 export type SnapshotReader = {
   readonly snapshot: StoredSnapshot;
   /**
-   * Returns `lengthBytes` bytes, beginning at `offsetBytes`. Returns fewer bytes, or none, if the
-   * snapshot ends earlier.
+   * Reads `lengthBytes` bytes starting at `offsetBytes`. Returns fewer bytes, possibly none, if the
+   * range extends past the end of the snapshot.
    *
-   * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the stored bytes are corrupted, and with
-   * `QUORATE_CLOSED` if the reader or the store is closed. A store that overwrites its snapshot in
-   * place rejects with `QUORATE_SNAPSHOT_STALE` if it could not keep the bytes for this reader.
+   * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the stored data is corrupted, or `QUORATE_CLOSED` if
+   * the reader or store is closed. A store that overwrites snapshots in place rejects with
+   * `QUORATE_SNAPSHOT_STALE` if it couldn't preserve the data for this reader.
    *
-   * Corruption stops a leader that is sending the snapshot, unless the error is `retryable`. The
-   * leader then reports it as a condition, and later opens a new reader.
+   * If a leader hits corruption while sending a snapshot, it stops, unless the error is
+   * `retryable`. In that case it reports a condition and tries again later with a new reader.
    */
   read(offsetBytes: number, lengthBytes: number): Promise<Uint8Array>;
-  /** Idempotent. */
+  /** Releases the reader. Safe to call more than once. */
   close(): Promise<void>;
 };
 
 /**
- * Stores the snapshots of one node.
+ * Stores a single node's snapshots. Implementations must follow these rules:
  *
- * - The previous snapshot is deleted only after the new snapshot is durable.
- * - After a crash, the latest snapshot is either the previous or the new snapshot, and it is
- *   complete.
- * - Several snapshots may be written and read at the same time. For example, a node may take its
- *   own snapshot while it receives another from the leader.
- * - After a write has failed, every call rejects with `QUORATE_STORAGE_FAILED` until the store is
- *   opened again.
- * - On a full disk, or without a free file descriptor, a store may instead delete the unfinished
- *   snapshot, reject with `QUORATE_STORAGE_FULL`, and stay usable.
+ * - The previous snapshot isn't deleted until the new one is durable.
+ * - After a crash, the latest snapshot is a complete copy of either the previous one or the new
+ *   one.
+ * - Multiple snapshots can be read and written concurrently. For example, a node may take its own
+ *   snapshot while receiving one from the leader.
+ * - Once a write fails, every call rejects with `QUORATE_STORAGE_FAILED` until the store is
+ *   reopened.
+ * - If it runs out of disk space or file descriptors, the store may instead delete the unfinished
+ *   snapshot, reject with `QUORATE_STORAGE_FULL` and remain usable.
  */
 export type SnapshotStore = {
   /**
-   * Deletes unfinished snapshots, then verifies and returns the latest snapshot. Called once,
+   * Cleans up any unfinished snapshots, then verifies and returns the latest one. Called once,
    * before any other method.
    *
-   * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the snapshot is corrupted, and with
-   * `QUORATE_DATA_LOCKED` if another process has the store open. After that error, a node calls
-   * `load` again for up to 30 s.
+   * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the snapshot is corrupted, or `QUORATE_DATA_LOCKED`
+   * if another process has the store open. If the store is locked, the node retries `load` for up
+   * to 30 s.
    */
   load(): Promise<StoredSnapshot | undefined>;
   /**
-   * Begins a snapshot. Rejects with `QUORATE_SNAPSHOT_STALE` unless its index is higher than that
-   * of the latest snapshot.
+   * Starts writing a new snapshot. Rejects with `QUORATE_SNAPSHOT_STALE` unless its index is higher
+   * than the latest snapshot's.
    */
   create(position: SnapshotPosition): Promise<SnapshotWriter>;
-  /** Opens the latest snapshot. Resolves to undefined if the store has no snapshot. */
+  /** Opens the latest snapshot for reading, or resolves to undefined if there isn't one. */
   openLatest(): Promise<SnapshotReader | undefined>;
   /** See `LogStorage.findLostFile`. */
   findLostFile?(): string | undefined;
   /**
-   * Aborts unfinished snapshots and releases all resources. Idempotent. Later calls reject with
-   * `QUORATE_CLOSED`.
+   * Aborts any unfinished snapshots and releases all resources. Safe to call more than once. Any
+   * other method called afterwards rejects with `QUORATE_CLOSED`.
    */
   close(): Promise<void>;
 };

@@ -1,5 +1,5 @@
-// The port that users implement to replicate their own state. Thesis 2.1, and chapter 5 for
-// snapshots.
+// The interface that applications implement to replicate their own state. See thesis 2.1, and
+// chapter 5 for snapshots.
 
 import type { EntryId } from "@quorate/core";
 
@@ -11,68 +11,73 @@ export type CommittedCommand = {
 };
 
 /**
- * A serialised state: one array of bytes, or its chunks. The boundaries between chunks have no
- * meaning, and chunks may be empty.
+ * The serialized state, as either a single byte array or a sequence of chunks. Chunk boundaries
+ * aren't significant, and chunks may be empty.
  */
 export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
 
 /**
- * A deterministic state machine. Every node applies the same commands in the same order, and must
- * arrive at the same state. No method is called while `apply` or `restore` is in progress.
+ * A deterministic state machine. Every node applies the same commands in the same order and must
+ * end up in the same state. No other method is called while `apply` or `restore` is running.
  *
- * Return expected errors, such as "no such key", as results. If `apply` throws, the node stops, and
- * so does every other node that applies the command. Throw a `QuorateError` to give that failure
- * its own code and remedy.
+ * Return expected errors, such as "no such key", as results rather than throwing them. If `apply`
+ * throws, the node stops, as will every other node that applies the same command. You can throw a
+ * `QuorateError` to give the failure its own code and hint.
  *
- * The machine may keep, change and reuse all bytes that it receives or returns. Results must be
- * plain data or errors. Any other result fails its call with `QUORATE_STATE_INVALID/result`.
+ * The state machine is free to retain, modify or reuse any bytes that it receives or returns.
+ * Results must be plain data or errors; anything else fails the call with
+ * `QUORATE_STATE_INVALID/result`.
  */
 export type StateMachine<Query, QueryResult, Result> = {
   /**
-   * Applies the commands in order and returns one result for each command. It may depend only on
-   * the state and the commands: not on a clock or random numbers. If it returns a promise, queries
-   * wait for that promise, so it must not await a call of its own node. A single result must not be
-   * a promise or an iterator.
+   * Applies the commands in order and returns one result per command. The outcome must depend only
+   * on the current state and the commands, so don't use the clock or random numbers.
+   *
+   * This method can be async, but it must not await a call to its own node, because queries are
+   * blocked until it finishes. Individual results can't be promises or iterators.
    */
   apply(commands: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
   /**
-   * Serves a query from the current state, without changing the state. A result that is a promise
-   * or an iterator is rejected with `QUORATE_STATE_INVALID`.
+   * Answers a query from the current state, which it must not modify. Returning a promise or
+   * iterator fails the query with `QUORATE_STATE_INVALID`.
    */
   query(query: Query): QueryResult;
   /**
-   * Returns the complete current state. Nodes that have applied the same commands must return
-   * equal bytes. The leader compares them, and reports `QUORATE_SNAPSHOTS_DIFFER`.
+   * Serializes the entire current state. Nodes that have applied the same commands must produce
+   * identical bytes, because the leader compares them and reports `QUORATE_SNAPSHOTS_DIFFER` if
+   * they don't match.
    *
-   * The node copies all chunks before it applies the next command, and is blocked meanwhile.
+   * The node copies all of the chunks before applying the next command, and is blocked while it
+   * does so.
    */
   snapshot(): SnapshotContent;
   /**
-   * Replaces the whole state with a snapshot, whose last entry is `last`. Rejects if the bytes are
-   * not a valid snapshot.
+   * Replaces the entire state with a snapshot. `last` is the last entry that the snapshot includes.
+   * Should reject if the data isn't a valid snapshot.
    *
-   * A node with a snapshot store calls it at every start. At the first start, the chunks are the
-   * machine's own `snapshot`, and `last.index` is 0.
+   * If the node has a snapshot store, this is called on every startup. The first time, it receives
+   * the output of the state machine's own `snapshot` method, with `last.index` set to 0.
    *
-   * The chunks may have other boundaries than the chunks of `snapshot`. To read a small state at
-   * once, pass them to `json`, `text` or `buffer` of `node:stream/consumers`.
+   * Chunk boundaries may differ from the ones that `snapshot` produced. To read a small state in
+   * one go, pass the chunks to `json`, `text` or `buffer` from `node:stream/consumers`.
    */
   restore(chunks: AsyncIterable<Uint8Array>, last: EntryId): Promise<void>;
   /**
-   * Turns off the node's copies, and passes many commands to each `apply` instead of one. It is for
-   * a large state, or for one disk write for many commands. Default false.
+   * Disables the node's defensive copying, and passes commands to `apply` in batches instead of one
+   * at a time. Use this if your state is large, or to persist many commands with a single disk
+   * write. Defaults to false.
    *
-   * If the program then breaks one of these rules, the nodes diverge without an error:
+   * You must then follow these rules, or the nodes will silently diverge:
    *
-   * - `apply` runs one command after the other, wherever the batches are cut.
-   * - Neither the machine nor a caller changes a command, a query, a result or a chunk after it was
-   *   passed on. Bytes may be a view of a larger buffer.
-   * - The chunks of `snapshot` describe the state at the time of its call, although the node calls
-   *   `apply` between two chunks. That needs a persistent or copy-on-write data structure.
-   * - `restore` reads all chunks, wherever they are cut.
+   * - `apply` runs commands sequentially, and its behaviour doesn't depend on how they're batched.
+   * - Neither the state machine nor its callers modify a command, query, result or chunk after
+   *   handing it over. Byte arrays may be views into a larger buffer.
+   * - The chunks from `snapshot` reflect the state at the time it was called, even though the node
+   *   calls `apply` between chunks. This requires a persistent or copy-on-write data structure.
+   * - `restore` reads all of the chunks, and doesn't depend on where they're split.
    *
-   * A node reads one snapshot at a time, even while an asynchronous `apply` is in progress. If it
-   * stops early, it calls `return` on the iterator, at the latest before `restore`.
+   * The node reads one snapshot at a time, and may do so while an async `apply` is running. If it
+   * stops early, it calls `return` on the iterator, always before any call to `restore`.
    */
   readonly zeroCopy?: boolean | undefined;
 };

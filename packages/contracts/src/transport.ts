@@ -1,20 +1,20 @@
-// The port that carries messages between nodes. Raft tolerates lost, duplicated and reordered
-// messages, so a transport needs no acknowledgements and no retries.
+// The interface for sending messages between nodes. Raft tolerates lost, duplicated and reordered
+// messages, so transports don't need to implement acknowledgements or retries.
 
 import type { ConditionEvent, IncidentEvent } from "./conditions.ts";
 import type { Codec } from "./codec.ts";
 import type { Message, MessageType } from "./message.ts";
 
 /**
- * A class of messages with its own queue. Lanes keep urgent messages from waiting behind bulk data:
- * `append` must not delay `control`, and `snapshot` must delay neither.
+ * A traffic class with its own queue. Lanes prevent urgent messages from getting stuck behind bulk
+ * data: `append` must not delay `control`, and `snapshot` must not delay either of the others.
  */
 export type Lane = "control" | "append" | "snapshot";
 
-/** All lanes, the most urgent first. */
+/** All lanes, from highest to lowest priority. */
 export const lanes: readonly Lane[] = ["control", "append", "snapshot"];
 
-/** The lane of each message type. */
+/** Maps each message type to the lane that it's sent on. */
 export const laneOf: Readonly<Record<MessageType, Lane>> = {
   preVoteRequest: "control",
   preVoteResponse: "control",
@@ -34,7 +34,9 @@ export const laneOf: Readonly<Record<MessageType, Lane>> = {
   callResponse: "append",
 };
 
-/** The identity that a transport presents to its peers. Peers of another cluster are rejected. */
+/**
+ * The identity that a transport presents to its peers. Peers from a different cluster are rejected.
+ */
 export type TransportIdentity = {
   readonly clusterName: string;
   readonly nodeId: string;
@@ -42,50 +44,55 @@ export type TransportIdentity = {
   readonly incarnation: string;
 };
 
-/** The reason why a peer cannot be reached: an error code, and a description for people. */
+/** Explains why a peer is unreachable, with an error code and a human-readable description. */
 export type PeerFailure = {
   readonly peer: string;
   readonly code: string;
   readonly reason?: string | undefined;
   readonly detail: string;
   /**
-   * True if the settings of the two nodes do not permit a connection: their secrets,
-   * certificates, cluster names or versions. The peer may be running, so the node's condition
-   * advises to correct the settings, and not to recover the cluster.
+   * True if the connection failed because the two nodes have incompatible secrets, certificates,
+   * cluster names or versions. The peer may well be running, so the node advises fixing the
+   * configuration rather than recovering the cluster.
    */
   readonly isRejection?: boolean;
 };
 
-/** A certificate that a node presents. */
+/** Describes a certificate that the node presents on its connections. */
 export type LoadedCertificate = {
-  /** SHA-256, as `openssl x509 -fingerprint -sha256` prints it. */
+  /** The SHA-256 fingerprint, in the format printed by `openssl x509 -fingerprint -sha256`. */
   readonly fingerprint: string;
-  /** The earliest expiry of any certificate in the chain, in milliseconds since 1970. */
+  /**
+   * The earliest expiry time of any certificate in the chain, in milliseconds since the Unix epoch.
+   */
   readonly validUntilMs: number;
-  /** The subject of the authority that signed the certificate. */
+  /** The subject of the CA that signed the certificate. */
   readonly issuer: string;
-  /** The subjects of the authorities that the node trusts on the same connections. */
+  /** The subjects of the CAs that the node trusts on these connections. */
   readonly authorities: readonly string[];
 };
 
-/** An event of a transport. Report each change of state once, not each failed attempt. */
+/**
+ * An event reported by a transport. Report each state change once, rather than reporting every
+ * failed attempt.
+ */
 export type TransportEvent =
   /**
-   * A link to a peer was established: at first, after a disconnect, or after a change of address.
-   * Earlier messages may be lost, so the node sends its announcement again. Followers send each
-   * other nothing else, so only this event tells them that a peer has restarted.
+   * A connection to a peer was established, whether for the first time, after a disconnect or after
+   * an address change. Earlier messages may have been lost, so the node resends its announcement.
+   * Followers don't otherwise talk to each other, so this event is how they find out that a peer
+   * has restarted.
    */
   | { readonly type: "peerConnected"; readonly peer: string }
   | ({ readonly type: "peerDisconnected" } & PeerFailure)
   /**
-   * A connection attempt failed or a message was rejected. Typical causes are a timeout, an unknown
-   * host name, and a wrong cluster name or node id.
+   * A connection attempt failed or a message was rejected. Typical causes include a timeout, an
+   * unknown host name, or the wrong cluster name or node ID.
    */
   | ({ readonly type: "peerUnreachable" } & PeerFailure)
   /**
-   * The connection to a message broker was established, at first or after a disconnect. A transport
-   * that uses a broker cannot detect which peers are connected, so it reports this event instead of
-   * `peerConnected`.
+   * The transport connected or reconnected to its message broker. Broker-based transports can't
+   * tell which peers are connected, so they report this instead of `peerConnected`.
    */
   | { readonly type: "brokerConnected"; readonly broker: string }
   | {
@@ -95,7 +102,7 @@ export type TransportEvent =
       readonly reason?: string | undefined;
       readonly detail: string;
     }
-  /** A connection attempt to the broker failed, or the broker denied a required permission. */
+  /** An attempt to connect to the broker failed, or the broker denied a required permission. */
   | {
       readonly type: "brokerUnreachable";
       readonly broker: string;
@@ -104,9 +111,10 @@ export type TransportEvent =
       readonly detail: string;
     }
   /**
-   * The transport received data of another protocol, and discarded it. If the codec rejected the
-   * data, pass on the code and the message of its error, and repeat the event every few seconds
-   * while such data arrives. The node then names the codec, and does not advise a recovery.
+   * The transport received data in an unrecognized protocol and discarded it. If it was the codec
+   * that rejected the data, include the codec error's code and message, and repeat the event every
+   * few seconds for as long as the data keeps arriving. This lets the node point to the codec as
+   * the problem instead of advising a recovery.
    */
   | {
       readonly type: "garbageReceived";
@@ -116,29 +124,32 @@ export type TransportEvent =
       readonly detail: string;
     }
   /**
-   * The transport rejected an incoming connection that uses the right protocol, for example because
-   * of a wrong cluster name or node id.
+   * The transport rejected an incoming connection even though it used the right protocol, for
+   * example because it had the wrong cluster name or node ID.
    */
   | {
       readonly type: "peerRejected";
-      /** The node id that the remote node sent. */
+      /** The node ID that the remote side claimed. */
       readonly peer: string;
-      /** The origin of the connection, for example an address. */
+      /** Where the connection came from, such as a remote address. */
       readonly from: string;
       readonly code: string;
       readonly reason?: string | undefined;
       readonly detail: string;
     }
   /**
-   * The certificate that this node presents from now on. Its remaining validity is a useful
+   * The node has started presenting this certificate. The time until it expires makes a useful
    * metric.
    */
   | ({ readonly type: "certificateLoaded" } & LoadedCertificate)
-  /** The transport works but needs attention, for example because a certificate expires soon. */
+  /**
+   * The transport is working but needs attention, for example because a certificate is about to
+   * expire.
+   */
   | (ConditionEvent & Required<Pick<ConditionEvent, "until">>)
-  /** Something has happened that needs attention, such as a port that is still in use. */
+  /** A one-off problem that needs attention, such as finding that the port is still in use. */
   | IncidentEvent
-  /** Messages were dropped. `count` is their number since the previous event of this kind. */
+  /** Messages were dropped. `count` is the number dropped since the previous event of this kind. */
   | {
       readonly type: "messagesDropped";
       readonly peer: string;
@@ -148,158 +159,170 @@ export type TransportEvent =
     };
 
 /**
- * Why messages were dropped. Messages to an unreachable peer may be dropped without a separate
- * event.
+ * Why messages were dropped. Transports don't have to report messages that are dropped because the
+ * peer is unreachable.
  */
 export type DropReason =
-  /** Messages are sent faster than the peer receives them. */
+  /** Messages are being sent faster than the peer can receive them. */
   | "queueFull"
-  /** The message exceeds `maxMessageBytes` or the limit of its lane. */
+  /** The message exceeds `maxMessageBytes` or its lane's size limit. */
   | "tooLarge"
-  /** The codec rejected the message. This is a bug in the sender. */
+  /** The codec couldn't encode the message, which indicates a bug in the sender. */
   | "notEncodable";
 
 /**
- * Receives messages and events from a transport. Both functions return immediately and never throw.
+ * Receives messages and events from a transport. Both callbacks return immediately and never throw.
  */
 export type TransportReceiver = {
   readonly identity: TransportIdentity;
   /**
-   * True if the options name all members. The node then needs no discovery through a broker, so the
-   * transport must not require the permissions for it.
+   * True if all members are listed in the node's options. The node won't use broker-based discovery
+   * in that case, so the transport must not require the broker permissions for it.
    */
   readonly hasNamedMembers?: boolean | undefined;
   /**
-   * Delivers a message. `incarnation` identifies the sender's store, so that the receiver can
-   * detect a node that has lost its disk.
+   * Delivers an incoming message. `incarnation` identifies the sender's store, which lets the
+   * receiver detect a node that has lost its disk.
    */
   onMessage(message: Message, incarnation: string): void;
   onEvent(event: TransportEvent): void;
 };
 
 /**
- * The address book of a transport. It maps the node id of each peer to the address (`host:port`) at
- * which the peer listens. The address is undefined if the transport's options contain it, or if the
- * transport needs no addresses.
+ * A transport's address book, mapping each peer's node ID to the `host:port` that it listens on.
+ * The address is undefined if it's already in the transport's options, or if the transport doesn't
+ * use addresses.
  */
 export type PeerDirectory = ReadonlyMap<string, string | undefined>;
 
-/** The result of `Discovery.identify`. The found node may be the calling node itself. */
+/** The node found by `Discovery.identify`, which may turn out to be the caller itself. */
 export type FoundNode = {
   readonly nodeId: string;
-  /** The address (`host:port`) at which the found node can reach the calling node. */
+  /** The `host:port` at which the discovered node can reach the caller. */
   readonly ownAddress: string;
   /**
-   * True if the found node has the caller's node id and incarnation, but is not the caller. One
-   * of the two then runs on a copy of the other's store. Comparing addresses is not enough,
-   * because one node can have several.
+   * True if the discovered node has the same node ID and incarnation as the caller but isn't the
+   * caller, which means that one of them is running on a copy of the other's store. Comparing
+   * addresses wouldn't detect this reliably, because a node can have more than one.
    */
   readonly isCopy: boolean;
 };
 
 /**
- * Finds nodes whose ids are not known in advance.
+ * Discovers nodes whose IDs aren't known in advance.
  *
- * The methods work between `start` and `close` of the transport. They settle within a few seconds,
- * and reject only with a `QuorateError`.
+ * These methods can only be used while the transport is running. They settle within a few seconds,
+ * and only ever reject with a `QuorateError`.
  *
- * With `usesBroker`, an address has the form `process@host`, where `process` is random for each
- * started transport. Every name resolves to the nodes of this cluster that respond through the
- * broker, the caller included. Like DNS, a broker may omit nodes without an error.
+ * If `usesBroker` is set, addresses have the form `process@host`, where `process` is chosen at
+ * random each time a transport starts. Any name then resolves to all of the cluster's nodes that
+ * respond through the broker, including the caller. As with DNS, the results may be silently
+ * incomplete.
  */
 export type Discovery = {
-  /** True if the nodes are found through a broker, so that they need no `peers`. */
+  /** True if nodes find each other through a broker, which makes the `peers` option unnecessary. */
   readonly usesBroker?: boolean | undefined;
   /**
-   * Returns the current addresses (`host:port`) of a name. The name is `host:port` or the name of
-   * an SRV record. A name that does not exist has no addresses.
+   * Resolves a name to its current `host:port` addresses. The name can be a `host:port` or an SRV
+   * record name. Returns an empty list if the name doesn't exist.
    *
-   * Rejects with `QUORATE_LOOKUP_FAILED` if the lookup fails, even in part.
+   * Rejects with `QUORATE_LOOKUP_FAILED` if any part of the lookup fails.
    */
   resolve(name: string): Promise<readonly string[]>;
   /**
-   * Returns the node that listens at an address.
+   * Finds out which node is listening at an address.
    *
-   * Rejects with `QUORATE_PEER_UNREACHABLE` if nothing responds, and with another code if the
-   * response does not come from a node of this cluster.
+   * Rejects with `QUORATE_PEER_UNREACHABLE` if there's no response, or with a different code if the
+   * response isn't from a node in this cluster.
    */
   identify(address: string): Promise<FoundNode>;
 };
 
 /**
- * Carries messages between the nodes of one cluster.
+ * Carries messages between the nodes of a cluster. Implementations must follow these rules:
  *
- * - Messages may be lost, reordered and, after a reconnect, duplicated. They are never altered.
- * - Messages that are sent to one peer in one turn of the event loop should leave in one write.
- * - A transport with connections dials each peer, and redials after every failure, even while there
- *   is nothing to send. It reports each new connection with `peerConnected`.
- * - No failure of a peer or of the network causes an uncaught exception or an unhandled rejection.
- * - Messages from every node with the same cluster name are delivered, even if the sender is not
- *   a peer. The resources for such senders are bounded, and are never taken from peers.
- * - If two processes use the same node id, the messages of both are delivered. The transport cannot
- *   tell which process is the member, so preferring either could lock the member out.
+ * - Messages may be lost, reordered or (after a reconnect) duplicated, but never altered.
+ * - Messages sent to the same peer during one event loop turn should be batched into a single
+ *   write.
+ * - A connection-based transport dials every peer and redials after any failure, even if it has
+ *   nothing to send. It reports each new connection with a `peerConnected` event.
+ * - Peer and network failures never cause an uncaught exception or unhandled rejection.
+ * - Messages from any node with the same cluster name are delivered, even if the sender isn't a
+ *   known peer. Unknown senders get a bounded amount of resources, and never at the expense of
+ *   peers.
+ * - If two processes use the same node ID, messages from both are delivered. The transport can't
+ *   tell which is the real member, so picking one could lock the real member out.
  */
 export type Transport = {
-  /** A short name, such as `tcp`, that the status of the node shows. Default: none. */
+  /** An optional short name, such as `tcp`, to show in the node's status. */
   readonly name?: string | undefined;
   /**
-   * The size of the largest encoded message that `send` can carry. The lane `control` may have a
-   * lower limit of at least 16 KiB. The value never changes: if `start` finds that the network
-   * carries less, it rejects.
+   * The maximum size of an encoded message. The `control` lane may have a lower limit, but no less
+   * than 16 KiB. This value must never change, so `start` should reject if it finds that the
+   * network can't carry messages this large.
    */
   readonly maxMessageBytes: number;
   /**
-   * The codec with which `send` encodes. Undefined only if messages are not encoded. A node
-   * measures the codec before `start`, and accepts only commands that fit into `maxMessageBytes`
-   * after encoding. A transport that wraps another must pass on both properties.
+   * The codec that `send` uses. Only leave this undefined if messages aren't encoded at all. The
+   * node measures the codec before calling `start`, so that it only accepts commands that will fit
+   * in `maxMessageBytes` once encoded. A transport that wraps another one must forward both
+   * properties.
    */
   readonly codec?: Codec | undefined;
   /**
-   * True if the transport's own options lead beyond loopback, such as to a remote broker. Empty
-   * nodes then bootstrap a cluster only with `bootstrapUntil`. Undefined if the transport uses no
-   * network.
+   * True if the transport's own options point to a non-loopback address, such as a remote broker.
+   * In that case, empty nodes only bootstrap a cluster if `bootstrapUntil` is set. Undefined if the
+   * transport doesn't use the network.
    */
   readonly isRemote?: boolean | undefined;
-  /** Risks in the options, such as missing encryption. A service prints them before it starts. */
+  /**
+   * Warnings about risky settings, such as missing encryption. Services print these before
+   * starting.
+   */
   readonly warnings?: readonly string[] | undefined;
-  /** Undefined if the transport has no addresses, or requires all node ids in advance. */
+  /**
+   * Peer discovery. Undefined if the transport doesn't use addresses or needs all node IDs in
+   * advance.
+   */
   readonly discovery?: Discovery | undefined;
   /**
-   * Starts to listen and to deliver messages. Called once. Rejects if the address cannot be used,
+   * Starts listening and delivering messages. Called once. Rejects if the address can't be used,
    * for example with `QUORATE_ADDRESS_IN_USE`.
    */
   start(receiver: TransportReceiver): Promise<void>;
   /**
-   * Replaces the address book. Until the first call, the transport's options define the peers.
+   * Replaces the address book. Until this is first called, the peers come from the transport's
+   * options.
    *
-   * Messages to nodes outside the address book are dropped. Receiving is not affected, so
-   * connections from a removed node stay open. An entry for this node itself is ignored. The old
-   * address of a moved peer is no longer used, even if a process still listens there.
+   * Messages to nodes that aren't in the address book are dropped. Receiving isn't affected, so
+   * incoming connections from a removed node stay open. Any entry for this node itself is ignored.
+   * When a peer moves, its old address is no longer used, even if something is still listening
+   * there.
    *
-   * A message that is sent directly after its peer was added or has moved is delivered if the peer
-   * is reachable. Earlier failed attempts to connect do not delay the message.
+   * A message sent immediately after a peer is added or moved must be delivered if the peer is
+   * reachable, without being delayed by earlier failed connection attempts.
    *
-   * This method may be called at any time, even before `start` or during a delivery. It never
-   * throws: an invalid address is reported with the event `peerUnreachable`.
+   * This method can be called at any time, including before `start` or during message delivery. It
+   * never throws; invalid addresses are reported with a `peerUnreachable` event instead.
    */
   setPeers(peers: PeerDirectory): void;
   /**
-   * Sends a message to `message.to`. It never blocks, never throws, and never delivers the message
-   * during the call. If the bounded queue is full, the message is dropped and counted in the event
-   * `messagesDropped`.
+   * Sends a message to `message.to`. This method never blocks, throws or delivers the message
+   * synchronously. The send queue is bounded, and if it's full, the message is dropped and counted
+   * in a `messagesDropped` event.
    *
    * Does nothing before `start`, after `close`, or if the message is addressed to this node.
    */
   send(message: Message): void;
-  /** Stops delivering messages and releases all resources. Idempotent. */
+  /** Stops delivering messages and releases all resources. Safe to call more than once. */
   close(): Promise<void>;
 };
 
 /**
- * A transport that still needs a codec, such as `nats({ servers })`. `start` and `openDatabase`
- * supply one. `RaftNode.start` and `startNode` do not.
+ * A transport that hasn't been given a codec yet, such as `nats({ servers })`. `start` and
+ * `openDatabase` supply a codec automatically, but `RaftNode.start` and `startNode` don't.
  */
 export type TransportWithoutCodec = {
-  /** Returns a transport with the same options and this codec. */
+  /** Returns a transport that has the same options and uses the given codec. */
   withCodec(codec: Codec): Transport;
 };

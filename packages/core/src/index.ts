@@ -1,6 +1,7 @@
-// Raft as a deterministic function of its inputs: no IO, clock, randomness or promises.
+// A deterministic implementation of Raft. It doesn't do any I/O or use promises, and it gets the
+// time and random numbers from its caller.
 
-// The core, its options and its restored state
+// The Raft class, its options and its restored state
 export { Raft } from "./raft.ts";
 export type {
   CompleteOptions,
@@ -14,7 +15,7 @@ export type {
 export { emptyState } from "./state/restored-state.ts";
 export { InvariantViolation, RaftOptionsError } from "./data/errors.ts";
 
-// Data types of Raft
+// Raft data types
 export type * from "./data/types.ts";
 export type { ReadLease } from "./data/read-lease.ts";
 export { decodeConfiguration, encodeConfiguration } from "./data/configuration.ts";

@@ -1,5 +1,6 @@
-// The parts of the core that other Quorate packages share. They check no arguments and follow
-// semantic versioning. This entry point loads only `data/`, and none of the rules of Raft.
+// Core internals that are shared with other Quorate packages. These exports follow semantic
+// versioning, but don't validate their arguments. This entry point only loads `data/`, so importing
+// it doesn't pull in the Raft algorithm itself.
 
 export { incarnationOf, isJoint, membersOf, votersOf } from "./data/configuration.ts";
 export { ENTRY_OVERHEAD_BYTES, maxEntriesPerMessage } from "./data/message.ts";

@@ -1,5 +1,6 @@
-// The interface of the core. Every input is a method, and `ready()` returns all outputs. This file
-// passes each input to its rule in rules/; the messages are dispatched at its end.
+// The core's public API. Each input is a method call, and `ready()` collects all the resulting
+// outputs. The algorithm itself lives in rules/, and this file just routes each input to the right
+// rule. Incoming messages are routed by `dispatch`, near the end of the file.
 
 import { admitResponse } from "./additions/incarnations.ts";
 import { checkPause } from "./additions/leader-pace.ts";
@@ -102,22 +103,24 @@ import { Server } from "./state/server.ts";
 import { explain, type RaftStatus, statusOf } from "./status.ts";
 
 /**
- * One server of a Raft cluster, as a deterministic function of its inputs.
+ * A single Raft server, whose behaviour is completely determined by its inputs.
  *
- * The caller passes in time, messages, proposals and completed writes. It then calls
- * {@link Raft.ready} and performs the outputs. Every `now` is in monotonic milliseconds. An
- * optional `now` defaults to the time of the latest input.
+ * The caller (the *driver*) passes in the current time, incoming messages, proposals and completed
+ * writes. It then calls {@link Raft.ready} and carries out the work that it returns. All `now`
+ * arguments are milliseconds on a monotonic clock. Where `now` is optional, it defaults to the time
+ * of the most recent input.
  *
- * No method blocks, and messages from peers never cause an exception. A violated invariant throws
- * an `InvariantViolation`, and the server must not be used after that.
+ * Methods never block, and messages from peers never cause an exception. If an invariant is
+ * violated, the method throws an `InvariantViolation` and the server must not be used again.
  */
 export class Raft {
   readonly #server: Server;
   #lastReadId = 0;
 
   /**
-   * Starts a server from its persistent state, or as a new server. Throws a `RaftOptionsError` if
-   * an option is invalid. Its code is `QUORATE_LOG_CORRUPT` if `restored` is impossible.
+   * Creates a server from its persisted state, or a brand new server if `restored` is omitted.
+   * Throws a `RaftOptionsError` if an option is invalid, or one with the code `QUORATE_LOG_CORRUPT`
+   * if `restored` is inconsistent.
    */
   constructor(options: RaftOptions, restored: RestoredState = emptyState) {
     const complete = completeOptions(options);
@@ -125,12 +128,15 @@ export class Raft {
     this.#server = new Server(complete, restored);
   }
 
-  /** Advances the time and handles expired timeouts. Time never moves back, even if `now` does. */
+  /**
+   * Advances the clock and handles any expired timeouts. The clock never goes backwards, even if
+   * `now` does.
+   */
   tick(now: number): void {
     this.#input(now, onTick);
   }
 
-  /** Returns when `tick` must be called next. */
+  /** Returns the time at which `tick` next needs to be called. */
   nextDeadline(): number {
     const server = this.#server;
     if (server.role.name === "leader") return leaderDeadline(server, server.role);
@@ -138,9 +144,10 @@ export class Raft {
   }
 
   /**
-   * Handles a message that arrived at `now`. An invalid message is ignored with a reason. After a
-   * pause of the process, pass in the received messages before calling `tick`, so that the pause
-   * causes no election.
+   * Handles a message that arrived at `now`. If the message is ignored, the result says why.
+   *
+   * If the process has been paused, pass in any queued messages before calling `tick`. Otherwise
+   * the pause could trigger an unnecessary election.
    */
   step(message: Message, now: number): StepResult {
     const reason = this.#input(now, (server) => dispatch(server, message));
@@ -154,7 +161,10 @@ export class Raft {
     return { handled: false, reason };
   }
 
-  /** Appends a command to the log if this server leads. `Ready.committed` reports its commit. */
+  /**
+   * Appends a command to the log if this server is the leader. The entry appears in
+   * `Ready.committed` once it has been committed.
+   */
   propose(data: Uint8Array): ProposeResult {
     if (!ArrayBuffer.isView(data)) {
       throw invalid(`a command is ${typeof data}`, "encode it as a Uint8Array");
@@ -162,12 +172,15 @@ export class Raft {
     return this.#input(undefined, (server) => proposeCommand(server, data));
   }
 
-  /** Returns all pending outputs. It may be called again before earlier outputs are performed. */
+  /**
+   * Returns all pending outputs. It's safe to call this again while the driver is still working
+   * through earlier ones.
+   */
   ready(now?: number): Ready {
     return this.#input(now, takeReady);
   }
 
-  /** Reports that the write with this sequence number and all earlier writes are durable. */
+  /** Reports that all writes up to and including this sequence number are durable. */
   persisted(sequence: number, now?: number): void {
     this.#input(now, (server) => onPersisted(server, sequence));
   }
@@ -180,15 +193,19 @@ export class Raft {
     });
   }
 
-  /** The last entry that this server knows to be committed; index and term 0 if there is none. */
+  /**
+   * The last entry that this server knows is committed. Its index and term are 0 if there isn't
+   * one.
+   */
   get lastCommitted(): EntryId {
     const { commitIndex: index, log } = this.#server;
     return { index, term: log.termAt(index) ?? 0 };
   }
 
   /**
-   * Passes in `lastCommitted` of another server of this cluster. A driver that forwards writes can
-   * send it with each response, so that a follower waits for no notice to apply its own write.
+   * Reports the `lastCommitted` entry of another server in the same cluster. If your driver
+   * forwards writes to the leader, it can include this in each response, so that the follower can
+   * apply the write without waiting for a commit notice.
    */
   reportCommitted(entry: EntryId): void {
     if (!Number.isInteger(entry?.index) || !Number.isInteger(entry.term)) {
@@ -197,12 +214,15 @@ export class Raft {
     this.#input(undefined, (server) => server.commitNotices.onReported(server, entry));
   }
 
-  /** Returns the status of a proposal that this server accepted. */
+  /** Returns the status of a proposal that this server previously accepted. */
   proposalStatus(proposal: EntryId): ProposalStatus {
     return proposalStatus(this.#server, proposal);
   }
 
-  /** Passes in the result of a `LogRead`: at least one entry, consecutive from its first index. */
+  /**
+   * Supplies the result of a `LogRead`. `entries` must contain at least one entry, and be
+   * consecutive starting at the requested `firstIndex`.
+   */
   logRead(logReadId: number, entries: readonly Entry[]): void {
     this.#input(undefined, (server) => {
       const purpose = server.logReadPurposes.get(logReadId);
@@ -216,11 +236,12 @@ export class Raft {
   // Reads
 
   /**
-   * Requests the index that the state machine must have applied to serve a linearizable read. With
-   * `forward`, a follower requests that index from its leader. Thesis 6.4.
+   * Requests a read index, which the state machine must reach before it can serve a linearizable
+   * read (thesis 6.4). If `forward` is set, a follower gets the index from its leader.
    *
-   * With `lease`, a follower also asks for a {@link Raft.lease}, and commits then wait for this
-   * follower while the lease lasts. A leader's lease costs nothing, so each read leaves one.
+   * If `lease` is set, a follower also asks for a {@link Raft.lease}, and commits have to wait for
+   * that follower until the lease expires. A leader's lease doesn't cost anything, so the leader
+   * gets one with every confirmed read.
    */
   readIndex(
     options: { readonly forward?: boolean; readonly lease?: boolean } = {},
@@ -233,11 +254,12 @@ export class Raft {
   }
 
   /**
-   * The latest lease of this server, which may have expired, or undefined. Reads under a lease are
-   * linearizable if the clocks differ in speed by less than `reads.maxClockDrift`.
+   * This server's most recent read lease, if any. It may already have expired. Lease reads are
+   * linearizable as long as the servers' clock rates differ by less than `reads.maxClockDrift`.
    *
-   * Every input can raise its index, so get it anew for each read. If other threads read, pass it
-   * to them before any message or committed entry leaves.
+   * Any input can raise the lease's index, so fetch the lease again for every read. If other
+   * threads serve reads, publish the new lease to them before sending any messages or applying any
+   * committed entries.
    */
   get lease(): ReadLease | undefined {
     return this.#server.lease.current(this.#server);
@@ -246,8 +268,9 @@ export class Raft {
   // Leadership
 
   /**
-   * Starts an election without waiting for the election timeout, but not before the last leader's
-   * lease has expired. Does nothing on a leader or on a server without a vote.
+   * Starts an election without waiting for the election timeout. If the previous leader's lease is
+   * still active, the election starts when it expires. Does nothing if this server is already the
+   * leader or isn't a voter.
    */
   campaign(now?: number): void {
     this.#input(now, (server) => {
@@ -256,8 +279,9 @@ export class Raft {
   }
 
   /**
-   * Ends this server's leadership or campaign, and forbids another until {@link Raft.resume}. It is
-   * for dangers that Raft cannot see, such as a second cluster. The server still handles messages.
+   * Makes this server step down or abandon its campaign, and stops it from campaigning again until
+   * {@link Raft.resume} is called. Use this for hazards that Raft can't detect itself, such as a
+   * second cluster. The server continues to handle messages.
    */
   suspend(): void {
     this.#input(undefined, (server) => {
@@ -268,24 +292,24 @@ export class Raft {
     });
   }
 
-  /** Lets a suspended server campaign again. */
+  /** Allows a suspended server to campaign again. */
   resume(): void {
     this.#server.isSuspended = false;
   }
 
   /**
-   * Transfers leadership to `to`, or to the most up-to-date voter. Proposals are rejected until
-   * another server leads or the event `transferAborted` occurs. That takes at most an election
-   * timeout plus the measured delays of the target. Thesis 3.10.
+   * Transfers leadership to `to`, or to the most up-to-date voter if `to` is omitted (thesis 3.10).
+   * Proposals are rejected until another server takes over or a `transferAborted` event is emitted.
+   * This takes at most one election timeout plus the target's measured network and disk delays.
    */
   transferLeadership(to?: NodeId, now?: number): TransferResult {
     return this.#input(now, (server) => beginTransfer(server, to));
   }
 
   /**
-   * Reports that the connection to `peer` has closed. Pass in its last messages first. With
-   * adaptive timing, a follower of `peer` then campaigns early, but not before the leader's lease
-   * has expired. A false report is safe.
+   * Reports that the connection to `peer` has closed. Pass in any remaining messages from the peer
+   * first. If `peer` is the leader and adaptive timing is on, this server campaigns early, although
+   * not before the leader lease expires. A false report doesn't affect safety.
    */
   reportDisconnect(peer: NodeId, now: number): void {
     this.#input(now, (server) => {
@@ -295,11 +319,12 @@ export class Raft {
   }
 
   /**
-   * Announces that this leader may send nothing for `ms` milliseconds, so that its followers wait
-   * that much longer. The announcement lasts until the next call or the end of the term. Pass 0 to
-   * end it.
+   * Announces that this leader may not send anything for `ms` milliseconds, so that its followers
+   * extend their election timeouts by that much. The announcement stays in effect until the next
+   * call or the end of the term. Pass 0 to cancel it.
    *
-   * A follower announces nothing. Until the next call, it waits that much longer for its leader.
+   * On a follower, this doesn't announce anything. Instead, the follower extends its own election
+   * timeout by `ms` until the next call.
    */
   expectPause(ms: number, now: number): void {
     this.#input(now, (server) => {
@@ -310,8 +335,8 @@ export class Raft {
   }
 
   /**
-   * Makes a leader's next heartbeat due now, even if the leader is idle. `lastContactMs` in the
-   * status then shows which peers still run. Does nothing on other servers.
+   * Makes the leader send a heartbeat right away, even if it's idle, so that `lastContactMs` in the
+   * status shows which peers are still up. Does nothing if this server isn't the leader.
    */
   checkPeers(now: number): void {
     this.#input(now, (server) => {
@@ -324,22 +349,25 @@ export class Raft {
   // Membership
 
   /**
-   * Changes the members of the cluster. The new configuration is used from this call on. The change
-   * is complete when the configuration in use is committed and not joint. Thesis chapter 4.
+   * Proposes a membership change (thesis chapter 4). If accepted, the new configuration takes
+   * effect immediately. The change is complete once the current configuration is committed and is
+   * no longer joint.
    */
   proposeConfiguration(request: ChangeRequest): ChangeResult {
     return this.#input(undefined, (server) => proposeChange(server, request));
   }
 
-  /** The configuration that this server uses: the latest in its log, committed or not. */
+  /**
+   * The current configuration, which is the latest one in the log whether or not it's committed.
+   */
   get latestConfiguration(): PlacedConfiguration {
     return this.#server.configurations.current;
   }
 
   /**
-   * The configurations that servers may use now: the latest committed one and all later ones,
-   * oldest first. Accept messages from all their members, because a leader continues until its own
-   * removal is committed. Thesis 4.2.2.
+   * The configurations that any server could still be using, oldest first: the latest committed one
+   * and everything after it. The driver should accept messages from the members of all of them,
+   * because a leader keeps leading until its own removal is committed (thesis 4.2.2).
    */
   get configurationsInUse(): readonly PlacedConfiguration[] {
     const { configurations, commitIndex } = this.#server;
@@ -347,9 +375,9 @@ export class Raft {
   }
 
   /**
-   * Reports that a peer's committed configuration, as of `index`, does not contain this server. If
-   * no leader contacts this server, its status then says that it was removed. It still campaigns,
-   * because a report may be outdated, but always with pre-votes.
+   * Reports that a peer's committed configuration at `index` doesn't include this server. Unless a
+   * leader gets in touch, this server's status will then show it as removed. Because the report
+   * could be out of date, the server still campaigns, but always uses pre-vote.
    */
   reportRemoval(index: number): void {
     this.#input(undefined, (server) => server.removal.report(index));
@@ -358,9 +386,9 @@ export class Raft {
   // Bootstrapping a cluster
 
   /**
-   * Allows or forbids the first election of a cluster; it is allowed by default. While it is
-   * forbidden, this server does not campaign with an empty log. It still votes and follows a
-   * leader.
+   * Controls whether this server can start a cluster's first election, which it can by default.
+   * When bootstrapping is disallowed, the server won't campaign while its log is empty, but it
+   * still votes and follows a leader.
    */
   allowBootstrap(isAllowed: boolean): void {
     this.#input(undefined, (server) => {
@@ -370,9 +398,9 @@ export class Raft {
   }
 
   /**
-   * Replaces `options.configuration` while the log is empty, for a server that discovers its
-   * initial voters after the start. Keep the initial voters of a server that has voted, or that
-   * vote could bootstrap two clusters. Throws a `RaftOptionsError` if the log has an entry.
+   * Replaces `options.configuration`, for servers that only discover their initial voters after
+   * starting. Don't change the initial voters once the server has voted, or the same vote could
+   * help bootstrap two different clusters. Throws a `RaftOptionsError` if the log isn't empty.
    */
   setInitialVoters(configuration: Configuration): void {
     this.#input(undefined, (server) => {
@@ -380,7 +408,7 @@ export class Raft {
       if (server.log.lastIndex > 0) {
         throw invalid("the log is not empty", "change the members with proposeConfiguration");
       }
-      // Votes that were granted for other initial voters must not count.
+      // Abandon any campaign, so that votes collected under the old initial voters don't count.
       server.endCampaign();
       server.configurations.rebase({ index: 0, configuration }, { keepsTail: false });
       server.reportConfiguration();
@@ -388,39 +416,43 @@ export class Raft {
   }
 
   /**
-   * Reports the initial voters with which each server, including this server, would bootstrap a
-   * cluster if it lost its disk. Omit servers that would bootstrap no cluster. A leader rejects a
-   * change with `listsTooFew` if the initial voters of a member would be less than a majority of
-   * the new voters.
+   * Reports the initial voters that each server, including this one, would bootstrap a cluster with
+   * if it lost its disk. Leave out servers that would never bootstrap. The leader rejects a
+   * membership change with `listsTooFew` if any member's initial voters would no longer be a
+   * majority of the voters.
    */
   reportInitialVoters(initialVotersByMember: ReadonlyMap<NodeId, readonly NodeId[]>): void {
     this.#server.bootstrap.reportInitialVoters(initialVotersByMember);
   }
 
   /**
-   * The members whose reported initial voters are less than a majority of the voters. Learners that
-   * wait for a promotion count as voters here, because such a member prevents their promotion.
+   * The members whose reported initial voters aren't a majority of the voters. Learners that are
+   * waiting for promotion count as voters here, because these members would block the promotion.
    */
   get membersThatListTooFew(): readonly NodeId[] {
     return this.#server.bootstrap.membersThatListTooFew(this.#server);
   }
 
-  // Two voters and a witness, with the option `witness`. See additions/witness.ts.
+  // Two-voter clusters with a witness (the `witness` option). See additions/witness.ts.
 
   /**
-   * Returns the ticket that the driver should try to win now, because the other voter seems to have
-   * failed. Call it after each `ready()`, because it also updates the failure detector.
+   * Returns a ticket for the driver to claim if the other voter appears to have failed. Call this
+   * after every `ready()`, because it also updates the failure detector.
    */
   pollTicketToClaim(): string | undefined {
     const server = this.#server;
     const { role, witness } = server;
     const ticket = witness.pollTicketToClaim(server, role.name === "leader" ? role : undefined);
     if (ticket === undefined) return undefined;
-    // A winner that cannot lead would stop both voters.
+    // Only claim the ticket if this server is able to lead. Otherwise winning it would leave
+    // neither voter able to make progress.
     return server.mayCampaign && !server.disk.hasStalled(server) ? ticket : undefined;
   }
 
-  /** Reports that this process has won a ticket. No other process must ever win the same ticket. */
+  /**
+   * Reports that this process has won a ticket. The driver must guarantee that no other process
+   * ever wins the same ticket.
+   */
   reportTicketWon(ticket: string, now: number): void {
     this.#input(now, (server) => {
       server.witness.won = ticket;
@@ -429,14 +461,14 @@ export class Raft {
     });
   }
 
-  /** For a leader: the second of two voters, or the learner that waits to become it. */
+  /** On a leader, the other voter in a pair, or the learner that's waiting to become that voter. */
   get partner(): NodeId | undefined {
     return this.#server.witness.partner(this.#server);
   }
 
   /**
-   * Gives a leader a ticket for itself and its {@link Raft.partner}. Never offer a ticket twice.
-   * Undefined withdraws an offer that the leader has not used yet.
+   * Offers the leader a ticket to share with its {@link Raft.partner}. Never offer the same ticket
+   * twice. Pass undefined to withdraw an offer that the leader hasn't used yet.
    */
   offerTicket(offer: TicketOffer | undefined): void {
     if (offer?.ticket !== undefined && !isId(offer.ticket)) {
@@ -445,14 +477,18 @@ export class Raft {
     this.#server.witness.offer = offer;
   }
 
-  /** Makes a leader drop a ticket that a voter could not win. A needless call is safe. */
+  /**
+   * Tells the leader to drop a ticket that one of the voters wouldn't be able to win. It's safe to
+   * call this unnecessarily.
+   */
   dropTicket(ticket: string): void {
     this.#server.witness.unusable = ticket;
   }
 
   /**
-   * Returns false while the promotion of this learner should wait for an offer, and makes it the
-   * {@link Raft.partner}. An earlier promotion is safe, but both voters then need each other.
+   * Returns true if the learner can be promoted now. Returns false if the promotion should wait for
+   * a ticket offer, in which case the learner may become the {@link Raft.partner}. Promoting it
+   * sooner is safe, but the cluster then can't make progress unless both voters are up.
    */
   requestPromotionTicket(id: NodeId): boolean {
     const { role, witness } = this.#server;
@@ -462,19 +498,25 @@ export class Raft {
   // Snapshots
 
   /**
-   * Replaces the log with a durable snapshot from the leader. Call it before restoring the state
-   * machine. Returns false if the snapshot is outdated: do not restore the state machine then.
+   * Replaces the log with a snapshot from the leader. Call this once the snapshot is durable, but
+   * before restoring the state machine. If it returns false, the snapshot is out of date and you
+   * must not restore from it.
    */
   snapshotInstalled(position: SnapshotPosition): boolean {
     return this.#input(undefined, (server) => onSnapshotInstalled(server, position));
   }
 
-  /** Compacts the log up to `index`, which a durable snapshot must cover. Returns the base. */
+  /**
+   * Compacts the log up to `index`, which must be covered by a durable snapshot. Returns the log's
+   * new base.
+   */
   compact(index: number): EntryId {
     return this.#input(undefined, (server) => compactTo(server, index));
   }
 
-  /** Returns the configuration as of `index`, for a snapshot that ends there. */
+  /**
+   * Returns the configuration as of `index`, to be stored with a snapshot that ends at that index.
+   */
   configurationAt(index: number): Configuration {
     return this.#server.configurations.asOf(index).configuration;
   }
@@ -486,23 +528,26 @@ export class Raft {
     return this.#server.options;
   }
 
-  /** The latest term that this server knows. */
+  /** The latest term that this server has seen. */
   get term(): number {
     return this.#server.term;
   }
 
-  /** True while this server is the leader of its term. A later term may have another leader. */
+  /**
+   * True if this server is the leader in its current term. Another server may already have been
+   * elected in a later term.
+   */
   get isLeader(): boolean {
     return this.#server.role.name === "leader";
   }
 
-  /** Returns the status as of `now`. */
+  /** Returns this server's status as of `now`. */
   status(now?: number): RaftStatus {
     this.#advance(now);
     return statusOf(this.#server);
   }
 
-  /** Explains in words why there is no leader, or why the commit index does not advance. */
+  /** Returns a human-readable explanation of why there's no leader or the commit index is stuck. */
   explain(now?: number): string {
     this.#advance(now);
     return explain(this.#server);
@@ -511,7 +556,7 @@ export class Raft {
   #advance(now: number | undefined): void {
     const server = this.#server;
     if (now === undefined) return;
-    // After NaN or Infinity, no deadline would work again.
+    // A single NaN or Infinity would corrupt the clock and permanently break every deadline.
     if (!Number.isFinite(now)) {
       throw invalid(`now is ${String(now)}`, "pass monotonic milliseconds");
     }
@@ -552,15 +597,19 @@ function onPersisted(server: Server, sequence: number): void {
   durability.completed(sequence, server.now);
   for (const message of durability.takeReleased()) server.send(message);
   if (wasStoringVote && !durability.isStoringVote) disk.onVoteStored(server);
-  // A server's own vote and a leader's own entries count only once they are durable.
+  // A candidate's vote for itself and a leader's own entries only count once they're durable, so
+  // this write may have completed an election or a commit.
   countOwnVote(server);
   if (server.role.name === "leader") advanceCommit(server, server.role);
   evictBacklog(server);
 }
 
-/** Ends a turn: does the work that is batched over all inputs since the last call of `ready()`. */
+/**
+ * Does the work that's batched across all inputs since the last `ready()` call, then returns the
+ * accumulated outputs.
+ */
 function takeReady(server: Server): Ready {
-  // A leader may step down here, so the role is checked again below.
+  // Concluding a membership change can make the leader step down, so the role is rechecked below.
   if (server.role.name === "leader") concludeChange(server, server.role);
   forwardReads(server);
   if (server.role.name !== "leader") commitReported(server);
@@ -582,7 +631,7 @@ function lead(server: Server, leader: Leader): void {
   continueTransfer(server, leader);
 }
 
-/** Passes a message to its rule. Returns why the message was ignored, or undefined. */
+/** Routes a message to its handler. Returns the reason if the message was ignored. */
 function dispatch(server: Server, message: Message): IgnoredReason | undefined {
   if (!isWellFormed(message)) return "malformed";
   if (message.to !== server.id || message.from === server.id) return "notForMe";
@@ -614,7 +663,10 @@ function dispatch(server: Server, message: Message): IgnoredReason | undefined {
   }
 }
 
-/** Passes a response to its rule. Only responses of the leader's own term count. Thesis 3.3. */
+/**
+ * Routes a follower's response to its handler. The leader only acts on responses from its current
+ * term (thesis 3.3).
+ */
 function onFollowerResponse(server: Server, message: FollowerResponse): IgnoredReason | undefined {
   if (message.term > server.term) {
     server.adoptTerm(message.term);

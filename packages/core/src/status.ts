@@ -1,4 +1,5 @@
-// The status of a server as data, and an explanation in words of what it waits for.
+// Reports a server's status, both as structured data and as a human-readable explanation of what
+// the server is waiting for.
 
 import { hasLostStore, isReplaced } from "./additions/incarnations.ts";
 import { required } from "./data/errors.ts";
@@ -11,69 +12,87 @@ import type { ReplicationMode } from "./state/progress.ts";
 import type { Leader } from "./state/roles.ts";
 import type { Server } from "./state/server.ts";
 
-/** A leader's view of one peer. */
+/** The leader's view of one peer. */
 export type PeerStatus = {
   readonly id: NodeId;
   readonly mode: ReplicationMode;
-  /** Highest index known to be durable on the peer. */
+  /** The highest index known to be durable on the peer. */
   readonly matchIndex: number;
   readonly nextIndex: number;
   readonly inflightMessages: number;
   readonly inflightBytes: number;
   /** Milliseconds since the peer's last response. */
   readonly lastContactMs: number;
-  /** Milliseconds for which the leader has waited for a response. Idle time does not count. */
+  /**
+   * How long the leader has been waiting for a response, in milliseconds. Excludes time that the
+   * leader spent idle.
+   */
   readonly silentMs: number;
-  /** The duration of the peer's latest writes in milliseconds; undefined unless they are slow. */
+  /** How long the peer's recent writes took, in milliseconds. Undefined unless its disk is slow. */
   readonly slowWriteMs: number | undefined;
-  /** An unexpected store from which the peer responds. It counts only after a readmission. */
+  /**
+   * Set if the peer is responding with an unexpected incarnation. Those responses are ignored until
+   * the peer is readmitted.
+   */
   readonly mismatchedIncarnation: string | undefined;
 };
 
-/** The status of one server. */
+/** A server's status at a point in time. */
 export type RaftStatus = {
   readonly id: NodeId;
   readonly role: Role;
   readonly term: number;
   readonly votedFor: NodeId | undefined;
   readonly leaderId: NodeId | undefined;
-  /** The configuration in use: the newest in the log, committed or not. */
+  /**
+   * The current configuration, which is the latest one in the log whether or not it's committed.
+   */
   readonly configuration: Configuration;
-  /** The log index of the configuration. It is committed if `commitIndex` is not lower. */
+  /**
+   * The configuration's log index. The configuration is committed once `commitIndex` reaches it.
+   */
   readonly configurationIndex: number;
-  /** True if this server was removed from the cluster and not added again. */
+  /** True if this server was removed from the cluster and hasn't been added back. */
   readonly isRemoved: boolean;
   readonly commitIndex: number;
-  /** Last index that the driver has reported as applied. */
+  /** The last index that the driver has reported as applied. */
   readonly lastApplied: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
   readonly firstIndex: number;
-  /** Last index that is durable on this server. */
+  /** The last index that's durable on this server. */
   readonly durableIndex: number;
-  /** Milliseconds since the leader's last message. Undefined unless following a leader. */
+  /**
+   * Milliseconds since the leader's last message, or undefined if this server isn't following one.
+   */
   readonly leaderHeardMsAgo: number | undefined;
   /**
-   * How stale this server's state may be, in milliseconds. This is the time since a follower had
-   * contact with its leader, or a leader with a majority. Undefined without a leader.
+   * How stale this server's state could be, in milliseconds. On a follower, this is the time since
+   * it last heard from the leader. On a leader, it's the time since it last heard from a majority.
+   * Undefined if there's no leader.
    */
   readonly stateAgeMs: number | undefined;
   /**
-   * Milliseconds without contact after which a leader or a peer counts as silent. This is the
-   * maximum election timeout with its current extension.
+   * How many milliseconds a leader or peer can go without contact before it's considered
+   * unresponsive. This is the maximum election timeout plus any current extension.
    */
   readonly contactTimeoutMs: number;
-  /** Milliseconds that a candidate adds to its timeout after slow votes; 0 after a commit. */
+  /**
+   * Extra milliseconds that a candidate adds to its election timeout because votes have been slow.
+   * Resets to 0 after a commit.
+   */
   readonly electionBackoffMs: number;
-  /** The duration of this server's latest writes in milliseconds, if they are slow. */
+  /**
+   * How long this server's recent writes took, in milliseconds. Undefined unless its disk is slow.
+   */
   readonly slowWriteMs: number | undefined;
-  /** The target of this leader's transfer, if a transfer is in progress. */
+  /** The target of the leadership transfer in progress, if any. */
   readonly transferringTo: NodeId | undefined;
-  /** Every other member. Empty unless this server leads. */
+  /** The status of every other member. Empty unless this server is the leader. */
   readonly peers: readonly PeerStatus[];
 };
 
-/** Returns the current status. */
+/** Returns the server's current status. */
 export function statusOf(server: Server): RaftStatus {
   const { role, log } = server;
   return {
@@ -136,7 +155,10 @@ function peersOf(server: Server, leader: Leader): readonly PeerStatus[] {
   }));
 }
 
-/** Explains in a few lines why there is no leader, or why the commit index does not advance. */
+/**
+ * Returns a short, human-readable explanation of why there's no leader or the commit index is
+ * stuck.
+ */
 export function explain(server: Server): string {
   if (server.removal.isRemoved) {
     return `${server.id} was removed from the cluster. Stop it, or add it again.`;
@@ -216,7 +238,7 @@ function explainCandidate(
   return `${id} requests ${request}: ${needed}.\n${responses}${verdict}`;
 }
 
-/** Returns "2 of 3", or for a joint configuration "2 of 3 old and 3 of 5 new". */
+/** Describes the quorum, such as "2 of 3", or "2 of 3 old and 3 of 5 new" during a joint change. */
 function describeQuorum({ voters, outgoing }: Configuration): string {
   const share = (ids: readonly NodeId[]) => `${majorityOf(ids)} of ${ids.length}`;
   return outgoing === undefined ? share(voters) : `${share(outgoing)} old and ${share(voters)} new`;

@@ -1,5 +1,6 @@
-// The errors that several parts of a node report, and the clean-up after a failure. An error
-// without a hint gets the hint of its code from the catalogue in `@quorate/contracts`.
+// Errors that are shared by several parts of a node, and helpers for cleaning up after a failure.
+// If an error doesn't specify a hint, it gets the default for its code from the catalogue in
+// `@quorate/contracts`.
 
 import {
   codeOf,
@@ -39,7 +40,7 @@ export function notLeader(
   });
 }
 
-/** Returns the error for a call that arrives while the leader transfers its leadership. */
+/** Returns the error for a call that arrives during a leadership transfer. */
 export function transferring({ id, transferringTo }: RaftStatus): QuorateError {
   const message = `${id} is handing its leadership to ${transferringTo ?? "another node"}`;
   const hint = "retry with backoff: the next leader takes over within an election timeout";
@@ -64,8 +65,9 @@ export function outcomeUnknown(
 }
 
 /**
- * Returns the error for a forwarded request of a term that this process has not led last. It may be
- * a duplicate of a request that has run before a restart, so it must not be rejected.
+ * Returns the error for a forwarded request whose term isn't the last one in which this process was
+ * leader. The request could be a duplicate of one that ran before a restart, so we have to report
+ * an unknown outcome rather than a definite rejection.
  */
 export function mayHaveRun(id: NodeId, term: number): QuorateError {
   return outcomeUnknown(`${id} no longer knows the requests of term ${term}`);
@@ -75,7 +77,10 @@ export function busy(what: string): QuorateError {
   return new QuorateError({ code: "QUORATE_BUSY", message: `too many ${what} are waiting` });
 }
 
-/** `limitCause` is the node's `commandLimitCause`. */
+/**
+ * Returns the error for an oversized command or call. Pass the node's `commandLimitCause` as
+ * `limitCause`.
+ */
 export function commandTooLarge(
   what: "command" | "call",
   details: { readonly sizeBytes: number; readonly limitBytes: number },
@@ -110,7 +115,7 @@ export function storageLost(file: string): QuorateError {
   return new QuorateError({ code: "QUORATE_STORAGE_LOST", message, details: { file } });
 }
 
-/** Returns the error for a state that is older than a stale read allows. */
+/** Returns the error for a stale read when the node's state is older than `maxAgeMs` allows. */
 export function tooOld(id: NodeId, details: { ageMs: number; maxAgeMs: number }): QuorateError {
   const { ageMs, maxAgeMs } = details;
   const age = Number.isFinite(ageMs) ? `${Math.round(ageMs)} ms` : "an unknown time";
@@ -119,8 +124,9 @@ export function tooOld(id: NodeId, details: { ageMs: number; maxAgeMs: number })
 }
 
 /**
- * Returns the error for calls to a node that was closed, or that has failed because of `cause`.
- * `cause` may be the reason of the node's `signal`, which is no `QuorateError` after `close()`.
+ * Returns the error for a call to a node that has been closed, or that failed with `cause`. You can
+ * pass the abort reason from the node's `signal` as `cause`; after a normal `close()` it isn't a
+ * `QuorateError`.
  */
 export function stopped(nodeId: NodeId, outcome: Outcome, cause?: unknown): QuorateError {
   if (!isQuorateError(cause)) {
@@ -132,7 +138,10 @@ export function stopped(nodeId: NodeId, outcome: Outcome, cause?: unknown): Quor
   return copyError(cause, { message, outcome, cause });
 }
 
-/** The leader `leaderId` lacks entries that this node has committed up to `commitIndex`. */
+/**
+ * Describes a leader (`leaderId`) that's missing entries which this node has committed, up to
+ * `commitIndex`.
+ */
 export type LostWrites = { readonly leaderId: NodeId; readonly commitIndex: number };
 
 export function writesLost(details: LostWrites): QuorateError {
@@ -143,8 +152,9 @@ export function writesLost(details: LostWrites): QuorateError {
 }
 
 /**
- * Returns the error for a log that lacks entries which this node had acknowledged. The node must
- * stop: with its shorter log, it could vote for a leader that lacks committed entries.
+ * Returns the error for a log that's missing entries which this node previously acknowledged. The
+ * node has to stop, because with a shorter log it could vote for a candidate that's missing
+ * committed entries.
  */
 export function lostEntries(leaderId: NodeId, { id, lastIndex }: RaftStatus): QuorateError {
   return new QuorateError({
@@ -159,11 +169,11 @@ export function lostEntries(leaderId: NodeId, { id, lastIndex }: RaftStatus): Qu
   });
 }
 
-/** The peer `peer` has recognised the store of `nodeId` as an older copy. */
+/** Describes how `peer` detected that the store on `nodeId` is an outdated copy. */
 export type OlderCopy = {
   readonly nodeId: NodeId;
   readonly peer: NodeId;
-  /** True if the copy may have voted or acknowledged entries before it was recognised. */
+  /** True if the outdated copy may have voted or acknowledged entries before it was detected. */
   readonly writesMayBeLost: boolean;
 };
 
@@ -179,7 +189,10 @@ export function storeOutdated(details: OlderCopy): QuorateError {
   return new QuorateError({ code: "QUORATE_STORE_OUTDATED", message, details });
 }
 
-/** Returns the error for a store whose original was found running at the address `originalAt`. */
+/**
+ * Returns the error for a copied data directory whose original node is still running at
+ * `originalAt`.
+ */
 export function copyOfMember(originalAt: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_DUPLICATE_ID",
@@ -191,11 +204,14 @@ export function copyOfMember(originalAt: string): QuorateError {
   });
 }
 
-/** Converts a thrown value to a `QuorateError`. A missing code or hint comes from `fallback`. */
+/**
+ * Converts any thrown value to a `QuorateError`. If it doesn't have a code or hint, those of the
+ * `fallback` code are used.
+ */
 export function failureOf(error: unknown, fallback: string): QuorateError {
   if (error instanceof QuorateError) return error;
-  // An error from a second installed copy of `@quorate/contracts` has a code and a hint. An
-  // invariant violation of the core has only a code.
+  // Errors from a duplicate install of `@quorate/contracts` fail the `instanceof` check but still
+  // have a code and a hint. Invariant violations from the core only have a code.
   const hasHint = isQuorateError(error) && typeof error.hint === "string";
   const hint = hasHint ? error.hint : (errorCatalogue[fallback]?.hint ?? "");
   return new QuorateError({
@@ -203,7 +219,8 @@ export function failureOf(error: unknown, fallback: string): QuorateError {
     reason: reasonOf(error),
     message: messageOf(error),
     hint,
-    // A familiar code proves nothing about an error that is not ours.
+    // A third-party error could have a code that looks like one of ours, so don't infer the outcome
+    // from the code.
     outcome: isQuorateError(error) && error.outcome === "none" ? "none" : "unknown",
     cause: error,
   });
@@ -216,15 +233,16 @@ export function failedEvent(failure: QuorateError): NodeFailed {
 
 type Closable = { close(): Promise<void> } | undefined;
 
-/** Closes the resources concurrently, and resolves with their errors. Never rejects. */
+/** Closes the resources concurrently and resolves with any errors they threw. Never rejects. */
 export async function closeAll(resources: readonly Closable[]): Promise<readonly unknown[]> {
   const closings = await Promise.allSettled(resources.map(async (resource) => resource?.close()));
   return closings.flatMap((closing) => (closing.status === "rejected" ? [closing.reason] : []));
 }
 
 /**
- * Closes the resources after a failure, and resolves with `error` for the caller to throw. Errors
- * of the clean-up are added as its property `suppressed`, so that they do not hide the cause.
+ * Closes the resources after a failure, then resolves with `error` so that the caller can rethrow
+ * it. Any cleanup errors are attached as its `suppressed` property, so that they don't mask the
+ * original failure.
  */
 export async function closeAfter(error: unknown, resources: readonly Closable[]): Promise<unknown> {
   const suppressed = await closeAll(resources);
@@ -232,7 +250,7 @@ export async function closeAfter(error: unknown, resources: readonly Closable[])
   return suppressed.length > 0 && isExtensible ? Object.assign(error, { suppressed }) : error;
 }
 
-/** Returns the error of a read at its deadline. `minIndex` is 0 unless its caller has set it. */
+/** Returns the error for a read that timed out. `minIndex` is 0 if the caller didn't set it. */
 export function readTimeout(
   id: string,
   { timeoutMs, minIndex, lastApplied }: Record<"timeoutMs" | "minIndex" | "lastApplied", number>,

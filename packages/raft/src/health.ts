@@ -1,4 +1,5 @@
-// The health and the metrics of a node. This entry point does not load the driver.
+// A separate entry point for health checks and metrics, which can be imported without loading the
+// driver.
 
 export { healthOf } from "./monitor/health.ts";
 export { metricsOf, registerMetrics } from "./monitor/metrics.ts";

@@ -1,40 +1,41 @@
-// The check of keys and the errors that every archive needs.
+// Key validation and error construction shared by all archive adapters.
 
 import { messageOf, QuorateError } from "../errors.ts";
 import { checkArgument, is, object, oneOf, type Schema, string, text } from "./schema.ts";
 
 export type ArchiveFailure = {
-  /** The `name` of the archive. */
+  /** The archive's `name` property. */
   readonly archive: string;
   readonly action: "put" | "get" | "list" | "delete";
-  /** The key, or the folder of `list`. */
+  /** The object key or, for `list`, the folder being listed. */
   readonly key: string;
   readonly reason: "unreachable" | "denied" | "missing";
-  /** The original error, or a description. */
+  /** The underlying error, or a description of what went wrong. */
   readonly cause?: unknown;
-  /** Replaces the default remedy of the reason. */
+  /** Overrides the default hint for `reason`. */
   readonly hint?: string | undefined;
 };
 
-/** Accepts the key of an object. A key such as `../x` would leave the archive. */
+/** Validates an object key, so that a key such as `../x` can't escape from the archive. */
 export const archiveKey: Schema = /* @__PURE__ */ is(
   "a key such as folder/name, whose names do not begin with a dot",
   (value) => typeof value === "string" && isFolder(`${value}/`),
 );
 
-/** Accepts the first argument of `Archive.list`. */
+/** Validates the `folder` argument to `Archive.list`. */
 export const archiveFolder: Schema = /* @__PURE__ */ is(
   "an empty string, or a folder with a slash at its end",
   (value) => typeof value === "string" && isFolder(value),
 );
 
-/** Returns `QUORATE_ARCHIVE_FAILED` for a call of an archive. */
+/** Creates a `QUORATE_ARCHIVE_FAILED` error describing a failed archive operation. */
 export function archiveFailed(failure: ArchiveFailure): QuorateError {
   const reasons = oneOf("unreachable", "denied", "missing");
   checkArgument(object({ archive: text, key: string, reason: reasons }), "failure", failure);
   const { archive, action, key, reason, cause, hint } = failure;
   const why = reason === "missing" ? "there is no such object" : messageOf(cause ?? reason);
-  // The folder of a listing may not exist, and an operator would search for it.
+  // Don't name the folder when a listing fails. It may not exist, and an operator would waste time
+  // looking for it.
   const subject = action === "list" ? "the objects" : key;
   const message = `cannot ${action} ${subject} in the archive ${archive}: ${why}`;
   const details = { archive, key };

@@ -1,21 +1,22 @@
-// Allocates short byte arrays as views of larger buffers. For a short array, allocating a separate
+// Allocates small byte arrays as views into larger buffers, because giving a small array its own
 // buffer costs ten times as much as filling it.
 
 const BUFFER_BYTES = 8192;
 const MAX_SHARED_BYTES = BUFFER_BYTES / 4;
 
 /**
- * Allocates arrays that share buffers. Each array keeps its whole buffer in memory, so use one pool
- * only for arrays of similar lifetime.
+ * Allocates byte arrays from shared buffers. A single live array keeps its entire buffer from being
+ * garbage collected, so only share a pool between arrays with similar lifetimes.
  */
 export class BytePool {
   #buffer = new ArrayBuffer(0);
   #usedBytes = 0;
 
-  /** Returns an array of zeros that overlaps no other array of the pool. */
+  /** Returns a zero-filled array that doesn't overlap any other array from this pool. */
   allocate(sizeBytes: number): Uint8Array {
     if (sizeBytes > MAX_SHARED_BYTES) return new Uint8Array(sizeBytes);
-    // This also replaces a buffer that was transferred to another thread: its length is 0.
+    // A buffer that has been transferred to another thread has length 0, so this check replaces it
+    // too.
     if (this.#usedBytes + sizeBytes >= this.#buffer.byteLength) {
       this.#buffer = new ArrayBuffer(BUFFER_BYTES);
       this.#usedBytes = 0;
@@ -26,7 +27,8 @@ export class BytePool {
   }
 
   copy(source: Uint8Array): Uint8Array {
-    // Faster than `allocate`, because this constructor does not fill the buffer with zeros first.
+    // For large arrays, the copy constructor is faster than `allocate` because it skips
+    // zero-filling the buffer.
     if (source.length > MAX_SHARED_BYTES) return new Uint8Array(source);
     const part = this.allocate(source.length);
     part.set(source);

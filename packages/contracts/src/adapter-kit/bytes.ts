@@ -1,10 +1,10 @@
-// Functions on byte arrays that Node's `Buffer` has, but browsers lack.
+// Byte array helpers that stand in for Node.js's `Buffer`, which isn't available in browsers.
 
 import * as schema from "./schema.ts";
 
 const partsSchema = schema.listOf(schema.bytes);
 
-/** Returns a new array with the bytes of all parts, in order. */
+/** Concatenates `parts` into a newly allocated array. */
 export function concatBytes(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   schema.checkArgument(partsSchema, "parts", parts);
   const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));

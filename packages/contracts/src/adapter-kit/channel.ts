@@ -1,5 +1,5 @@
-// Calls between two threads. The messages of one turn travel as one batch, and the other thread
-// handles them in the order in which they were sent.
+// An RPC channel between two threads. Messages sent during the same event loop turn are delivered
+// as one batch, and the receiving thread handles them in the order they were sent.
 
 import * as schema from "./schema.ts";
 import type { Clock } from "../clock.ts";
@@ -9,7 +9,9 @@ import { aborted } from "../internal/aborted.ts";
 import { RecentMap } from "../internal/recent-map.ts";
 import { decodeError, type EncodedError, encodeError } from "../internal/thrown.ts";
 
-/** One end of the boundary between two threads. It delivers copies, in order and without loss. */
+/**
+ * One end of a link between two threads. Messages are copied, arrive in order and are never lost.
+ */
 export type Port = {
   post(batch: readonly ChannelMessage[], transfer?: readonly ArrayBuffer[]): void;
   listen(onBatch: (batch: readonly ChannelMessage[]) => void): void;
@@ -22,16 +24,16 @@ export type ChannelMessage =
   | readonly [type: "result", id: number, result: unknown]
   | readonly [type: "error", id: number, error: EncodedError];
 
-/** The functions that a thread offers. Arguments and results are plain data. */
+/** The methods that one thread exposes to the other. Arguments and results must be plain data. */
 type Methods = Readonly<Record<string, (argument: never, signal?: AbortSignal) => unknown>>;
 
 type ChannelParts = {
   readonly port: Port;
   readonly clock: Pick<Clock, "defer">;
   readonly methods: Methods;
-  /** Called if a method fails on a notification, which has no caller to receive the error. */
+  /** Called when a notification handler fails, since there's no caller to return the error to. */
   readonly onError: (error: unknown) => void;
-  /** May add messages to a batch that is leaving. */
+  /** Called just before each batch is sent, so that extra messages can be added to it. */
   readonly completeBatch?: (batch: readonly ChannelMessage[]) => readonly ChannelMessage[];
 };
 
@@ -42,17 +44,22 @@ const partsSchema = schema.object({
   onError: schema.callback,
 });
 
-/** `outcome` is reported if the call is aborted, or if the channel closes. Default `unknown`. */
+/**
+ * Per-call options. `outcome` is what the error reports if the call is aborted or the channel
+ * closes. It defaults to `unknown`.
+ */
 type Bounds = { readonly signal?: AbortSignal | undefined; readonly outcome?: Outcome };
 
 type Caller = PromiseWithResolvers<unknown>;
 type PendingCall = { readonly caller: Caller; readonly outcome: Outcome };
 
-/** One thread's end of the channel. `Remote` has the methods of the other thread. */
+/**
+ * One thread's end of the channel. `Remote` describes the methods that the other thread exposes.
+ */
 export class Channel<Remote extends Methods> {
   readonly #parts: ChannelParts;
   readonly #calls = new RecentMap<PendingCall>();
-  /** The calls of the other thread that are in progress, and that it may abort. */
+  /** In-progress calls from the other thread that it may still abort, keyed by call ID. */
   readonly #abortable = new Map<number, AbortController>();
   #unsent: ChannelMessage[] = [];
   #nextId = 0;
@@ -69,7 +76,10 @@ export class Channel<Remote extends Methods> {
     });
   }
 
-  /** Calls a method of the other thread. The argument must not change before this turn ends. */
+  /**
+   * Calls a method on the other thread. The argument isn't copied until the batch is sent, so don't
+   * modify it for the rest of this event loop turn.
+   */
   call<Name extends keyof Remote & string>(
     method: Name,
     argument: Parameters<Remote[Name]>[0],
@@ -81,7 +91,7 @@ export class Channel<Remote extends Methods> {
     this.#calls.set(id, { caller, outcome });
     this.#send(["call", method, argument, id, signal !== undefined]);
     if (signal !== undefined) this.#abortOn(signal, id, { caller, outcome });
-    // Both threads run the same version of this package.
+    // The cast is safe because both threads run the same version of this package.
     return caller.promise as Promise<Awaited<ReturnType<Remote[Name]>>>;
   }
 
@@ -92,7 +102,7 @@ export class Channel<Remote extends Methods> {
     this.#send(["notify", method, argument]);
   }
 
-  /** Like `notify`, but waits for the next batch, so that it does not wake the other thread. */
+  /** Like `notify`, but piggybacks on the next batch to avoid waking the other thread. */
   notifyLater<Name extends keyof Remote & string>(
     method: Name,
     argument: Parameters<Remote[Name]>[0],
@@ -100,7 +110,10 @@ export class Channel<Remote extends Methods> {
     this.#unsent.push(["notify", method, argument]);
   }
 
-  /** Sends the waiting messages now. The buffers in `transfer` move to the other thread. */
+  /**
+   * Sends all queued messages immediately. Ownership of the buffers in `transfer` moves to the
+   * other thread.
+   */
   flush(transfer?: readonly ArrayBuffer[]): void {
     const batch = this.#parts.completeBatch?.(this.#unsent) ?? this.#unsent;
     this.#unsent = [];
@@ -109,7 +122,7 @@ export class Channel<Remote extends Methods> {
     }
   }
 
-  /** Sends the waiting messages at the end of this turn. */
+  /** Schedules queued messages to be sent at the end of this event loop turn. */
   flushSoon(): void {
     if (this.#isDeferred) return;
     this.#parts.clock.defer(() => {
@@ -119,7 +132,9 @@ export class Channel<Remote extends Methods> {
     this.#isDeferred = true;
   }
 
-  /** Rejects the pending calls and all later ones, and ignores further messages. */
+  /**
+   * Closes the channel. Pending and future calls are rejected, and incoming messages are ignored.
+   */
   close(error: (outcome: Outcome) => QuorateError): void {
     this.#closedError ??= error;
     for (const { caller, outcome } of this.#calls.values()) {
@@ -190,7 +205,7 @@ export class Channel<Remote extends Methods> {
   }
 
   #invoke(method: string, argument: unknown, signal?: AbortSignal): unknown {
-    // The types of `call` and `notify` have checked the argument.
+    // The cast is safe because `call` and `notify` type-check the argument on the sending side.
     return this.#parts.methods[method]?.(argument as never, signal);
   }
 

@@ -1,10 +1,11 @@
-// The checksum of frames and snapshots: CRC-32 as in zlib, PNG and Ethernet. Node's own function
-// is many times faster than the loop here, which browsers need.
+// The CRC-32 checksum used for frames and snapshots (the same variant as zlib, PNG and Ethernet).
+// We use Node.js's native implementation where possible because it's many times faster, and fall
+// back to JavaScript in browsers.
 
 import * as schema from "./schema.ts";
 
 type Runtime = { getBuiltinModule?(name: "node:zlib"): { crc32?: typeof crc32 } };
-// An import would break the bundles for browsers.
+// Look up `node:zlib` at run time, because a static import would break browser bundles.
 const runtime = (globalThis as { process?: Runtime }).process;
 const fastestCrc32 = runtime?.getBuiltinModule?.("node:zlib").crc32 ?? portableCrc32;
 
@@ -18,14 +19,14 @@ const table: Uint32Array = Uint32Array.from({ length: 256 }, (_, byte) => {
 });
 
 /**
- * Returns the CRC-32 of the bytes, as an unsigned number.
+ * Returns the CRC-32 of `bytes` as an unsigned integer.
  *
- * @param previous The checksum of the preceding bytes. `crc32(b, crc32(a))` is the checksum of `a`
- *   followed by `b`.
+ * @param previous The checksum of the preceding data, for computing a checksum incrementally.
+ *   `crc32(b, crc32(a))` is the checksum of `a` followed by `b`.
  */
 export function crc32(bytes: Uint8Array, previous = 0): number {
   schema.checkArgument(schema.bytes, "bytes", bytes);
-  // For an empty array, Node 22 returns 0 instead of `previous`.
+  // Work around Node.js 22, which returns 0 instead of `previous` for an empty array.
   if (bytes.length === 0) return previous >>> 0;
   return fastestCrc32(bytes, previous >>> 0);
 }

@@ -1,5 +1,5 @@
-// Builds a codec from a format. It adds the size limit, the validation of decoded envelopes, and
-// the error codes that the port requires.
+// Turns a serialization format into a full codec by adding the size limit, envelope validation and
+// error codes that the `Codec` interface requires.
 
 import type { Codec } from "../codec.ts";
 import { isQuorateError, messageOf, QuorateError } from "../errors.ts";
@@ -15,26 +15,27 @@ import {
 import type { Envelope } from "../message.ts";
 import { findMalformed, findMalformedHeader } from "./message-fields.ts";
 
-/** The options of every codec that `createCodec` builds. */
+/** Options accepted by every codec built with `createCodec`. */
 export type CodecOptions = {
   /**
-   * The size of the largest envelope that is encoded or decoded. Default 8 MiB, at least 1 KiB.
+   * The maximum size of an encoded envelope, enforced when encoding and decoding. Defaults to 8
+   * MiB, and must be at least 1 KiB.
    *
-   * It must not be lower than the transport's limit on any node. Otherwise this codec rejects
-   * messages that other nodes send.
+   * Don't set this lower than the transport's limit on any node, or the codec will reject messages
+   * from other nodes.
    */
   readonly maxBytes?: number;
 };
 
-/** Converts envelopes to bytes and back, without validation. */
+/** Serializes and deserializes envelopes. Validation is left to `createCodec`. */
 export type CodecFormat = {
   readonly name: string;
   readonly version: number;
-  /** Returns bytes that are not modified afterwards. */
+  /** Serializes an envelope. The returned bytes must not be modified afterwards. */
   write(envelope: Envelope): Uint8Array;
   /**
-   * Returns the envelope that the bytes describe. Its values may have any type, because the codec
-   * validates them. May throw any error if the bytes have another format.
+   * Deserializes an envelope. There's no need to check field types, because the codec validates the
+   * result. May throw any error if the bytes aren't in this format.
    */
   read(bytes: Uint8Array): unknown;
 };
@@ -45,16 +46,16 @@ const optionsSchema: Schema = exactObject<CodecOptions>({
 });
 
 /**
- * Builds a `Codec`. The format must modify neither its input nor the bytes that it has returned.
+ * Creates a `Codec` from a serialization format. The format must not modify its input or any bytes
+ * it has already returned.
  *
- * - `encode` throws `QUORATE_TOO_LARGE` for an envelope larger than `maxBytes`.
- * - `encode` throws `QUORATE_ARGUMENT_INVALID/notEncodable` for an id that is empty, is longer than
- *   256 characters, or has U+FEFF, U+FFFD or half a surrogate pair.
- * - `decode` throws `QUORATE_DECODE_FAILED` for any input that is not a well-formed envelope.
- *   Its message names the codec. `details.field` or `details.offset` locates the problem.
+ * - `encode` throws `QUORATE_TOO_LARGE` if the envelope is larger than `maxBytes`.
+ * - `encode` throws `QUORATE_ARGUMENT_INVALID/notEncodable` if an ID is empty, is longer than 256
+ *   characters, or contains U+FEFF, U+FFFD or an unpaired surrogate.
+ * - `decode` throws `QUORATE_DECODE_FAILED` if the input isn't a well-formed envelope. The error
+ *   message names the codec, and `details.field` or `details.offset` says where the problem is.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` is not a whole number of at
- *   least 1024.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` isn't an integer of at least 1024.
  */
 export function createCodec(format: CodecFormat, options: CodecOptions = {}): Codec {
   checkArgument(port("a format", "write", "read"), "format", format);
@@ -85,17 +86,17 @@ export function createCodec(format: CodecFormat, options: CodecOptions = {}): Co
         const { field, problem } = malformed;
         throw withCodecName(format, decodeFailed(`${field} ${problem}`, { field }));
       }
-      // `findMalformed` has checked every field.
+      // The cast is safe because `findMalformed` has validated every field.
       return envelope as Envelope;
     },
   };
 }
 
 /**
- * Checks that a codec can encode the largest message of a transport. A leader fills its messages to
- * that size, so a codec that rejects one of them would stop all writes.
+ * Checks that a codec can encode messages as large as the transport allows. The leader fills
+ * messages up to the transport's limit, so a codec with a lower limit would block all writes.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID`
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if the codec's limit is too low.
  */
 export function checkCodecLimit(codec: Codec, maxMessageBytes: number): void {
   checkArgument(port("a codec", "encode", "decode"), "codec", codec);
@@ -117,8 +118,8 @@ type DecodeDetails = Readonly<{
 }>;
 
 /**
- * Creates `QUORATE_DECODE_FAILED`, for bytes that are not a well-formed envelope. `problem`
- * completes the sentence "Not a Raft message: …".
+ * Creates a `QUORATE_DECODE_FAILED` error for input that isn't a well-formed envelope. `problem`
+ * should complete the sentence "Not a Raft message: …".
  */
 export function decodeFailed(
   problem: string,
@@ -143,8 +144,9 @@ function read(format: CodecFormat, bytes: Uint8Array): unknown {
 }
 
 /**
- * Without a handshake, this error is the only sign that a peer uses another codec. The name comes
- * first, because transports truncate the message.
+ * Adds the codec's name to a decoding error. On transports without a handshake, this error is the
+ * only clue that a peer uses a different codec. The name goes first because transports truncate
+ * long messages.
  */
 function withCodecName({ name }: CodecFormat, error: QuorateError): QuorateError {
   const { message, details, cause } = error;
@@ -152,7 +154,10 @@ function withCodecName({ name }: CodecFormat, error: QuorateError): QuorateError
   return new QuorateError({ code, message: `Codec ${name}: ${message}`, details, cause });
 }
 
-/** Checks the ids of an envelope, which come from users. The core creates all other fields. */
+/**
+ * Validates the user-supplied IDs in an envelope. The other fields are generated by the core, so
+ * they don't need checking.
+ */
 function checkHeader(envelope: Envelope): void {
   const malformed = findMalformedHeader(envelope);
   if (malformed === undefined) return;

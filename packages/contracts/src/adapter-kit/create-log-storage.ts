@@ -1,5 +1,5 @@
-// Builds a log storage from two functions that load the content and store changes. The whole log is
-// also kept in memory, which suits logs that snapshots keep short.
+// Builds a `LogStorage` from just two functions: one that loads the log and one that persists
+// changes. The entire log is also held in memory, so this works best when snapshots keep it short.
 
 import * as schema from "./schema.ts";
 import type { LogStorage, LogStorageSupports } from "../log-storage.ts";
@@ -14,33 +14,34 @@ import {
 import { StoreLifecycle } from "./store-lifecycle.ts";
 
 /**
- * The persistence behind `createLogStorage`.
+ * The persistence layer that you supply to `createLogStorage`.
  *
- * Every error of `store` becomes `QUORATE_STORAGE_FAILED`. So does an error of `load`, unless it
- * has a `QUORATE_…` code.
+ * Errors from `store` are always reported as `QUORATE_STORAGE_FAILED`. Errors from `load` are too,
+ * unless they already have a `QUORATE_…` code.
  */
 export type LogDisk = {
   /**
-   * Returns the stored content, or undefined for a new store. Rejects with `QUORATE_LOG_CORRUPT` if
-   * the content is corrupted.
+   * Returns the persisted content, or undefined if the store is new. Rejects with
+   * `QUORATE_LOG_CORRUPT` if the content is corrupted.
    */
   load(): Promise<LogContent | undefined>;
   /**
-   * Stores the changes atomically, and resolves when they are durable.
+   * Persists the changes atomically, and resolves once they're durable.
    *
-   * `content` is the whole content after the changes. Read it before the first `await`, because
-   * later writes modify it. Calls never overlap, and no call follows a call that has rejected.
+   * `content` is the full log with the changes already applied. Later writes modify it in place, so
+   * read it before your first `await`. Calls never overlap, and if one rejects there won't be any
+   * more.
    */
   store(changes: readonly LogChange[], content: LogContent): Promise<void>;
   /** See `LogStorage.findLostFile`. */
   findLostFile?(): string | undefined;
-  /** Releases all resources. It is called even if `load` has failed. */
+  /** Releases all resources. Called even if `load` failed. */
   close?(): Promise<void>;
 };
 
 /**
- * Builds a `LogStorage` on a disk. It validates and orders the calls, and passes all changes that
- * wait for the disk to one call of `store` (group commit).
+ * Creates a `LogStorage` on top of a `LogDisk`. It validates and orders calls, and batches changes
+ * that queue up behind a disk write into a single `store` call (group commit).
  */
 export function createLogStorage(
   disk: LogDisk,
@@ -50,11 +51,14 @@ export function createLogStorage(
   schema.checkArgument(schema.object({ durable: schema.flag }), "supports", supports);
   const lifecycle = new StoreLifecycle<LogContent>("the disk of the log");
   const waiting: LogChange[] = [];
-  /** The scheduled call of `store` for the waiting changes. Undefined if no change is waiting. */
+  /**
+   * The upcoming `store` call that will persist the queued changes, or undefined if nothing is
+   * queued.
+   */
   let nextStore: Promise<void> | undefined;
   /**
-   * The end of the chain of `store` calls. After a failure it stays rejected, which stops the
-   * chain.
+   * The tail of the promise chain of `store` calls. Once a call fails, the chain stays rejected, so
+   * nothing more is written to the disk.
    */
   let lastStore = Promise.resolve();
   let closing: Promise<void> | undefined;
@@ -67,7 +71,8 @@ export function createLogStorage(
       throw lifecycle.fail(error);
     }
   };
-  // The content changes before the first `await`, so calls take effect in call order.
+  // Apply the change in memory before the first `await`, so that calls take effect in the order
+  // they were made.
   const submit = async (change: LogChange): Promise<void> => {
     const content = lifecycle.use();
     changeLog(content, change);

@@ -1,5 +1,5 @@
-// Builds a snapshot store on a disk that stores blocks. It adds the parts that every adapter needs:
-// the order of calls, validation, checksums, and the handling of failures.
+// Builds a `SnapshotStore` on top of simple block storage. It takes care of what every adapter
+// would otherwise have to implement: call ordering, validation, checksums and failure handling.
 
 import { codeOf, QuorateError } from "../errors.ts";
 import { serialQueue } from "../internal/serial-queue.ts";
@@ -17,52 +17,64 @@ import { outOfRange, snapshotCorrupt, storeClosed, writeRejected } from "./store
 import { StoreLifecycle } from "./store-lifecycle.ts";
 
 /**
- * The persistence behind `createSnapshotStore`. Calls of `begin`, `open` and `install` never
- * overlap.
+ * The persistence layer that you supply to `createSnapshotStore`. Calls to `begin`, `open` and
+ * `install` never overlap.
  *
- * An error makes the whole store fail, with two exceptions. `QUORATE_STORAGE_FULL` only discards
- * the draft that was being written, and `QUORATE_SNAPSHOT_CORRUPT` only rejects one read.
+ * Any error puts the whole store into a failed state, with two exceptions: `QUORATE_STORAGE_FULL`
+ * only discards the draft being written, and `QUORATE_SNAPSHOT_CORRUPT` only fails the current
+ * read.
  */
 export type SnapshotDisk = {
-  /** The latest snapshot that was found, and verified, when the disk was loaded. */
+  /**
+   * The latest snapshot found while loading the disk, if any. It must already have been verified.
+   */
   readonly found: ChecksummedSnapshot | undefined;
-  /** The size of every block except the last. Default: each written chunk is a block. */
+  /**
+   * The size of every block except the last. By default, each chunk that's written becomes one
+   * block.
+   */
   readonly blockBytes?: number;
-  /** Begins a new snapshot. Several drafts may exist at the same time. */
+  /** Starts a new snapshot. Multiple drafts may be in progress at once. */
   begin(position: SnapshotPosition): Promise<SnapshotDraft>;
   /**
-   * Opens the latest snapshot. The reader's `read` receives only non-empty ranges inside the
-   * content.
+   * Opens the latest snapshot. The reader's `read` method is only called with non-empty ranges that
+   * are within bounds.
    */
   open(): Promise<SnapshotReader | undefined>;
   /** See `LogStorage.findLostFile`. */
   findLostFile?(): string | undefined;
-  /** Releases all resources. It is called after all drafts and readers have ended. */
+  /** Releases all resources. Called once all drafts and readers are finished. */
   close?(): Promise<void>;
 };
 
-/** An unfinished snapshot. It ends with `install` or with `discard`. */
+/**
+ * A snapshot that's still being written. Every draft is eventually either installed or discarded.
+ */
 export type SnapshotDraft = {
-  /** Stores the next block, and may keep its buffer. Blocks are numbered from 0. */
+  /**
+   * Stores the next block. Block numbers start at 0, and it's safe to retain the block's buffer.
+   */
   append(block: Uint8Array, blockNumber: number): Promise<void>;
-  /** Does slow work before `install`, such as a sync. Unlike `install`, it delays no other call. */
+  /**
+   * Called before `install`. Do slow work such as fsync here, because `install` blocks other calls
+   * to the store and this method doesn't.
+   */
   finish?(stored: ChecksummedSnapshot): Promise<void>;
-  /** Makes the draft the latest snapshot, atomically and durably. */
+  /** Atomically and durably makes this draft the latest snapshot. */
   install(stored: ChecksummedSnapshot): Promise<void>;
   /**
-   * Deletes the blocks. An error is ignored, because loading the disk must delete unfinished
-   * snapshots anyway.
+   * Deletes the draft's blocks. Errors are ignored, because unfinished snapshots have to be cleaned
+   * up the next time the disk is loaded anyway.
    */
   discard(): Promise<void>;
 };
 
 /**
- * Builds a `SnapshotStore` on a disk.
+ * Creates a `SnapshotStore` on top of a `SnapshotDisk`.
  *
- * @param path Names the store in error messages.
- *
- * @param load Opens the disk. The store's `load` calls it once. `closing` aborts when the store
- * begins to close.
+ * @param path Identifies the store in error messages.
+ * @param load Opens the disk. Called once, by the store's own `load` method. The `closing` signal
+ *   is aborted when the store starts to close.
  */
 export function createSnapshotStore(
   path: string,
@@ -81,7 +93,7 @@ class DiskSnapshotStore implements SnapshotStore {
   readonly #load: (closing: AbortSignal) => Promise<SnapshotDisk>;
   readonly #lifecycle: StoreLifecycle<SnapshotDisk>;
   readonly #inTurn = serialQueue();
-  /** One function for each open writer and reader, which aborts or closes it. */
+  /** Cleanup functions for all open writers and readers, so that `close` can shut them down. */
   readonly #closers = new Set<() => Promise<void>>();
   #latestIndex = 0;
 
@@ -91,7 +103,10 @@ class DiskSnapshotStore implements SnapshotStore {
     this.#lifecycle = new StoreLifecycle(path);
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /**
+   * Stops Vue from wrapping this object in a reactive proxy, which would break access to private
+   * fields.
+   */
   get [Symbol.toStringTag](): string {
     return "DiskSnapshotStore";
   }
@@ -125,9 +140,9 @@ class DiskSnapshotStore implements SnapshotStore {
 
   close(): Promise<void> {
     return this.#lifecycle.close(async (disk) => {
-      // Wait for the calls that are already queued.
+      // Let any calls that are already queued finish first.
       await this.#inTurn(async () => undefined);
-      // Aborting a writer waits for a commit that has begun.
+      // If a writer is in the middle of a commit, aborting it waits for the commit to finish.
       await Promise.all([...this.#closers].map((close) => close()));
       await disk.close?.();
     });
@@ -140,7 +155,8 @@ class DiskSnapshotStore implements SnapshotStore {
       if (this.#closers.has(abort)) await draft.discard().catch(() => undefined);
       this.#closers.delete(abort);
     };
-    // Runs a call of the writer after its earlier calls. A failure ends the writer.
+    // Runs the writer's calls one at a time. If any call fails, the draft is discarded and the
+    // writer can't be used again.
     const step = <Result>(work: () => Promise<Result>): Promise<Result> =>
       inTurn(async () => {
         this.#lifecycle.use();
@@ -160,7 +176,8 @@ class DiskSnapshotStore implements SnapshotStore {
       await this.#inTurn(async () => {
         if (this.#lifecycle.failure !== undefined) throw this.#lifecycle.failure;
         this.#checkNotStale(stored.index);
-        // An install that fails may still have taken effect, so the draft must not be discarded.
+        // Never discard the draft after this point, because even a failed install may have taken
+        // effect.
         await this.#orFail(draft.install(stored)).finally(() => this.#closers.delete(abort));
         this.#latestIndex = stored.index;
       });
@@ -198,7 +215,7 @@ class DiskSnapshotStore implements SnapshotStore {
       }
       const inside = Math.min(lengthBytes, snapshot.sizeBytes - offsetBytes);
       if (inside <= 0) return new Uint8Array(0);
-      // Corruption affects only this snapshot. The store stays usable, so that a new snapshot can
+      // Corruption only affects this snapshot. Keep the store usable so that a new snapshot can
       // replace the corrupted one.
       const reading = this.#orFail(source.read(offsetBytes, inside), "QUORATE_SNAPSHOT_CORRUPT");
       reads.add(reading);
@@ -208,7 +225,9 @@ class DiskSnapshotStore implements SnapshotStore {
     return { snapshot, read, close };
   }
 
-  /** Makes the whole store fail if `work` rejects with any code but `toleratedCode`. */
+  /**
+   * Marks the whole store as failed if `work` rejects, unless the error's code is `toleratedCode`.
+   */
   #orFail<Result>(work: Promise<Result>, toleratedCode = "QUORATE_STORAGE_FULL"): Promise<Result> {
     return work.catch((error: unknown) => {
       throw codeOf(error) === toleratedCode ? error : this.#lifecycle.fail(error);
@@ -226,7 +245,7 @@ class DiskSnapshotStore implements SnapshotStore {
   }
 }
 
-/** Cuts chunks of any size into the blocks of a draft. */
+/** Regroups arbitrarily sized chunks into blocks and appends them to a draft. */
 class Blocks {
   sizeBytes = 0;
   checksum = 0;

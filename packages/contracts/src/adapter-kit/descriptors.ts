@@ -1,5 +1,6 @@
-// A lack of file descriptors. Any code in the process can cause it, and it usually passes. A file
-// that could not be opened is unchanged, so a store must not fail for this reason.
+// Handles running out of file descriptors. Any code in the process can cause this, and it's usually
+// temporary. Failing to open a file doesn't damage it, so stores shouldn't treat the error as
+// fatal.
 
 import { systemClock } from "../clock.ts";
 import { codeOf } from "../errors.ts";
@@ -10,12 +11,15 @@ const RETRY_MS = 50;
 export const descriptorRemedy: string =
   "Close unused connections and files of this process, or raise its limit (ulimit -n).";
 
-/** Returns true for the error of a process or a system that has no free file descriptor. */
+/** Returns true if `error` means that the process or the system has run out of file descriptors. */
 export function lacksDescriptor(error: unknown): boolean {
   return codeOf(error) === "EMFILE" || codeOf(error) === "ENFILE";
 }
 
-/** Retries `open` while it finds no free file descriptor, until `signal` aborts. */
+/**
+ * Calls `open`, retrying for as long as it fails because no file descriptors are available. Gives
+ * up when `signal` is aborted.
+ */
 export async function whenDescriptorIsFree<Result>(
   open: () => Promise<Result>,
   signal: AbortSignal,

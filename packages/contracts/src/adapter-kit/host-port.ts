@@ -1,8 +1,8 @@
-// Parses and formats `host:port`, and tells the addresses of this machine from all others.
+// Parses and formats `host:port` addresses, and distinguishes local addresses from remote ones.
 
 import { checkArgument, number, object, string } from "./schema.ts";
 
-/** A host name or IP address, and a port. An IPv6 address has no brackets. */
+/** A host name or IP address, plus a port. IPv6 addresses are stored without brackets. */
 export type HostPort = { readonly host: string; readonly port: number };
 
 const hostPortSchema = object<HostPort>({ host: string, port: number });
@@ -12,8 +12,8 @@ const HOST_PORT =
 const LOOPBACK = /^(?:localhost|::1|\[::1\]|127(?:\.(?:25[0-5]|2[0-4]\d|1?\d?\d)){3})$/i;
 
 /**
- * Parses `HOST:PORT` or `[IPV6]:PORT`, and returns undefined for any other string. `minPort` is 0
- * where the system may choose the port.
+ * Parses `HOST:PORT` or `[IPV6]:PORT`, and returns undefined for anything else. Pass a `minPort` of
+ * 0 to allow port 0, which lets the operating system choose the port.
  */
 export function parseHostPort(text: string, minPort: 0 | 1 = 1): HostPort | undefined {
   checkArgument(string, "text", text);
@@ -23,19 +23,22 @@ export function parseHostPort(text: string, minPort: 0 | 1 = 1): HostPort | unde
   return host !== undefined && port >= minPort && port <= 65_535 ? { host, port } : undefined;
 }
 
-/** Returns `HOST:PORT`, with brackets around an IPv6 address. */
+/** Formats an address as `HOST:PORT`, putting brackets around IPv6 addresses. */
 export function formatHostPort(address: HostPort): string {
   checkArgument(hostPortSchema, "address", address);
   const { host, port } = address;
   return `${formatHost(host)}:${port}`;
 }
 
-/** Returns a host as a URL contains it, with brackets around an IPv6 address. */
+/** Formats a host for use in a URL, putting brackets around IPv6 addresses. */
 export function formatHost(host: string): string {
   return host.includes(":") ? `[${host}]` : host;
 }
 
-/** True if only this machine can reach a host, a `host:port` or a URL. */
+/**
+ * Returns true if `address` is only reachable from the local host. Accepts a bare host, `host:port`
+ * or a URL.
+ */
 export function isLoopback(address: string): boolean {
   checkArgument(string, "address", address);
   const isUrl = address.includes("://") && URL.canParse(address);
@@ -44,8 +47,8 @@ export function isLoopback(address: string): boolean {
 }
 
 /**
- * True for a `host:port` or a URL beyond loopback. False for a plain name, which only a network in
- * memory or a broker can deliver to.
+ * Returns true if `address` is a non-loopback `host:port` or URL. Bare names don't count as remote,
+ * because they're only meaningful to an in-memory network or a message broker.
  */
 export function isRemoteAddress(address: string | undefined): boolean {
   if (address === undefined) return false;
@@ -54,8 +57,8 @@ export function isRemoteAddress(address: string | undefined): boolean {
 }
 
 /**
- * Returns true for hosts that stand for all interfaces, such as 0.0.0.0. A server can listen on
- * them, but a client cannot connect to them.
+ * Returns true for wildcard hosts such as 0.0.0.0. A server can bind to a wildcard to listen on all
+ * interfaces, but clients can't connect to it.
  */
 export function isWildcard(host: string): boolean {
   return host === "0.0.0.0" || host === "::" || host === "*";

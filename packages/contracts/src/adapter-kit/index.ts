@@ -1,4 +1,4 @@
-// Building blocks for adapters: the parts that every codec, storage or transport needs.
+// Shared building blocks for writing your own codec, storage or transport adapter.
 
 export { type AdapterOrigin, portable } from "./portable.ts";
 
@@ -27,7 +27,7 @@ export {
 } from "@quorate/core/internal";
 export { envelopeFields, headerFields, messageFields } from "./message-fields.ts";
 
-// Storages
+// Storage
 export { createLogStorage, type LogDisk } from "./create-log-storage.ts";
 export {
   createSnapshotStore,

@@ -1,5 +1,6 @@
-// The rules of a log. Every log storage validates its calls with the `check…` functions. A storage
-// that keeps its log in memory can also leave changes and reads to `changeLog` and `readLog`.
+// Implements the rules that every log must follow. Log storage adapters validate their calls with
+// the `check…` functions. Adapters that keep the log in memory can also delegate writes and reads
+// to `changeLog` and `readLog`.
 
 import type { Entry, EntryId, HardState } from "@quorate/core";
 import * as schema from "./schema.ts";
@@ -9,19 +10,19 @@ import { alreadyInitialised, outOfRange, writeRejected } from "./store-errors.ts
 
 const contentSchema = schema.object({ base: schema.anyObject, entries: schema.anyObject });
 
-/** Everything that a log storage stores. */
+/** The complete contents of a log store. */
 export type LogContent = {
   identity: StoreIdentity | undefined;
   hardState: HardState;
-  /** The position before the first entry. */
+  /** The index and term immediately before the first entry in the log. */
   base: EntryId;
   readonly entries: Entry[];
   metadata: string | undefined;
 };
 
 /**
- * A call that changes the content. The key is the name of the method of `LogStorage`, and the value
- * is its argument. That method describes the effect, and `changeLog` applies it.
+ * Describes one modification to the log, for `changeLog` to apply. The key is the name of a
+ * `LogStorage` method and the value is its argument. See that method for the exact effect.
  */
 export type LogChange =
   | { readonly initialise: StoreIdentity }
@@ -29,7 +30,7 @@ export type LogChange =
   | { readonly writeMetadata: string }
   | { readonly compact: EntryId };
 
-/** Returns the content of a new store. */
+/** Returns the initial content for a new, empty store. */
 export function emptyLog(): LogContent {
   const hardState = { term: 0, votedFor: undefined };
   return {
@@ -42,11 +43,10 @@ export function emptyLog(): LogContent {
 }
 
 /**
- * Applies a change to the content, as `LogStorage` specifies it.
+ * Applies a change to `content` in place, following the `LogStorage` contract.
  *
  * @throws QuorateError `QUORATE_STORAGE_REJECTED/invalidWrite` or
- * `QUORATE_STORAGE_REJECTED/alreadyInitialised`, without changing
- *   the content.
+ *   `QUORATE_STORAGE_REJECTED/alreadyInitialised`. In both cases, `content` is left unchanged.
  */
 export function changeLog(content: LogContent, change: LogChange): void {
   schema.checkArgument(contentSchema, "content", content);
@@ -59,9 +59,9 @@ export function changeLog(content: LogContent, change: LogChange): void {
 }
 
 /**
- * Returns the entries of a range, as `LogStorage.read` specifies it.
+ * Returns the entries in `range`, following the `LogStorage.read` contract.
  *
- * @throws QuorateError `QUORATE_OUT_OF_RANGE` if the range is not inside the log.
+ * @throws QuorateError `QUORATE_OUT_OF_RANGE` if any part of the range is outside the log.
  */
 export function readLog(content: LogContent, range: LogRange): readonly Entry[] {
   schema.checkArgument(contentSchema, "content", content);
@@ -79,7 +79,7 @@ export function readLog(content: LogContent, range: LogRange): readonly Entry[] 
   return found;
 }
 
-/** Returns the result of `LogStorage.load` for this content. */
+/** Converts `content` into the state that `LogStorage.load` should return. */
 export function storedStateOf(content: LogContent): StoredState {
   schema.checkArgument(contentSchema, "content", content);
   const { identity, hardState, base, entries, metadata } = content;
@@ -91,20 +91,29 @@ export function storedStateOf(content: LogContent): StoredState {
   return { identity, hardState, log, configurations, metadata };
 }
 
-/** The maximum size of `votedFor`, in bytes of UTF-8. */
+/** The maximum length of `votedFor` in UTF-8 bytes. */
 export const maxVotedForBytes = 512;
 
-/** The extent of the log after all earlier calls, durable or not. */
+/**
+ * The bounds of the log, taking into account all earlier calls, including those that aren't durable
+ * yet.
+ */
 export type LogBounds = {
   readonly base: EntryId;
   readonly lastIndex: number;
-  /** Receives only indexes from `base.index` to `lastIndex`, both inclusive. */
+  /**
+   * Returns the term at `index`. Only called with indexes from `base.index` to `lastIndex`
+   * inclusive.
+   */
   termAt(index: number): number | undefined;
 };
 
 const boundsSchema = schema.port("the bounds of a log", "termAt");
 
-/** Throws `QUORATE_STORAGE_REJECTED/invalidWrite` unless the write continues the log. */
+/**
+ * Checks that a write is a valid continuation of the log, and throws
+ * `QUORATE_STORAGE_REJECTED/invalidWrite` if it isn't.
+ */
 export function checkWrite(log: LogBounds, write: LogWrite): void {
   schema.checkArgument(boundsSchema, "log", log);
   schema.checkArgument(schema.anyObject, "write", write);
@@ -135,8 +144,8 @@ export function checkWrite(log: LogBounds, write: LogWrite): void {
 }
 
 /**
- * Throws `QUORATE_STORAGE_REJECTED/invalidWrite` unless the index and term of a base are whole
- * numbers, 0 or more.
+ * Checks that a log base's index and term are non-negative integers, and throws
+ * `QUORATE_STORAGE_REJECTED/invalidWrite` if they aren't.
  */
 export function checkBase(base: EntryId): void {
   schema.checkArgument(schema.anyObject, "base", base);
@@ -146,7 +155,7 @@ export function checkBase(base: EntryId): void {
   }
 }
 
-/** Throws `QUORATE_OUT_OF_RANGE` unless the log has all entries of the range. */
+/** Throws `QUORATE_OUT_OF_RANGE` unless the log contains every entry in `range`. */
 export function checkRange(log: LogBounds, range: LogRange): void {
   schema.checkArgument(boundsSchema, "log", log);
   schema.checkArgument(schema.anyObject, "range", range);

@@ -1,5 +1,5 @@
-// The fields of all messages as data, so that a codec needs no code for each type of message. The
-// compiler checks these tables against the types in ../message.ts.
+// Describes every message's fields as data, so that codecs don't need separate code for each
+// message type. The compiler checks these tables against the types in ../message.ts.
 
 import {
   type FieldsByType,
@@ -12,13 +12,16 @@ import {
 } from "@quorate/core/internal";
 import type { Envelope, Header, Stamped, UnstampedMessage } from "../message.ts";
 
-/** The fields that every message has, except `type`. */
+/** The fields common to all messages, not including `type`. */
 export const headerFields: FieldsOf<Header & Stamped, never> = {
   ...raftHeaderFields,
   stamp: "count?",
 };
 
-/** The other fields of each type of message. Binary formats depend on their order. */
+/**
+ * The fields specific to each message type. Don't reorder them, because binary formats depend on
+ * the order.
+ */
 export const messageFields: FieldsByType<UnstampedMessage> = {
   ...raftMessageFields,
   callRequest: { requestId: "count", data: "bytes" },
@@ -26,18 +29,21 @@ export const messageFields: FieldsByType<UnstampedMessage> = {
   announcement: { data: "bytes" },
 };
 
-/** The fields of an envelope, except `message`. */
+/** The envelope's own fields, not including `message`. */
 export const envelopeFields: FieldsOf<Envelope, "message"> = {
   clusterName: "name",
   incarnation: "name",
 };
 
-/** Returns the first invalid field of any value, or undefined for a well-formed envelope. */
+/**
+ * Validates an untrusted value as an envelope. Returns the first invalid field, or undefined if the
+ * envelope is well formed.
+ */
 export function findMalformed(envelope: unknown): Malformed | undefined {
   if (typeof envelope !== "object" || envelope === null) {
     return { field: "envelope", problem: "is not an object" };
   }
-  // Any object can be read as a record of unknown values.
+  // The cast is safe because any object can be treated as a record of unknown values.
   const values = envelope as Readonly<Record<string, unknown>>;
   const { message } = values;
   if (typeof message !== "object" || message === null) {
@@ -48,7 +54,7 @@ export function findMalformed(envelope: unknown): Malformed | undefined {
   );
 }
 
-/** Like `findMalformed`, but checks only the fields that all messages have. */
+/** Like `findMalformed`, but only checks the fields common to all messages. */
 export function findMalformedHeader(envelope: Envelope): Malformed | undefined {
   const { message } = envelope;
   if (!Object.hasOwn(messageFields, message.type)) {

@@ -1,45 +1,62 @@
-// An object cannot move to a worker thread. So an adapter records the call that has created it, and
-// the worker repeats that call.
+// Lets adapters be used from a worker thread. An adapter object can't be sent to another thread, so
+// it records the factory call that created it and the worker repeats that call.
 
 import { checkArgument, is, object, text } from "./schema.ts";
 
-/** The call that has created an adapter. */
+/** Describes the factory call that created an adapter. */
 export type AdapterOrigin = {
-  /** `import.meta` of the file that exports the function. */
+  /** The `import.meta` of the module that exports the factory function. */
   readonly meta: object;
-  /** The name of that file without its extension. Another name in `meta` reveals a bundle. */
+  /**
+   * The module's file name, without the extension. If `meta` has a different name, the module has
+   * been bundled.
+   */
   readonly file: string;
-  /** The name of the function. */
+  /** The name under which the factory function is exported. */
   readonly export: string;
-  /** Its argument. A worker accepts plain data, and other portable adapters inside it. */
+  /**
+   * The argument passed to the factory. To be sent to a worker, it can only contain plain data and
+   * other portable adapters.
+   */
   readonly options?: unknown;
 };
 
-/** A registered symbol, because an adapter and its node may have two copies of this package. */
+/**
+ * This is a global symbol because the adapter and the node may be using different copies of this
+ * package.
+ */
 const ORIGIN = Symbol.for("quorate.adapterOrigin");
 
 const adapterSchema = is("an adapter", (value) => Object(value) === value);
 const originSchema = object({ meta: object({}), file: text, export: text });
 
 /**
- * Marks `adapter` so that a node with the option `worker` accepts it, and returns it. The function
- * must open nothing, because its first result stays unused. Throws `QUORATE_ARGUMENT_INVALID`.
+ * Marks `adapter` as usable by nodes that have the `worker` option set, and returns it. The factory
+ * function must not open any resources, because the worker calls it again and the original adapter
+ * is never used.
+ *
+ * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if `adapter` or `origin` is invalid.
  *
  * @example
+ * ```ts
  * export function myCodec(options) {
  *   const origin = { meta: import.meta, file: "my-codec", export: "myCodec", options };
  *   return portable(createCodec(format, options), origin);
  * }
+ * ```
  */
 export function portable<Adapter extends object>(adapter: Adapter, origin: AdapterOrigin): Adapter {
   checkArgument(adapterSchema, "adapter", adapter);
   checkArgument(originSchema, "origin", origin);
-  // Not enumerable: the worker would silently drop the changes of `{ ...adapter, write }`.
-  // A function: an inspection of the adapter would otherwise print the secrets in its options.
+  // The property is non-enumerable so that a modified copy such as `{ ...adapter, write }` isn't
+  // portable, since the worker would silently lose the override. The origin is wrapped in a
+  // function so that logging the adapter doesn't print any secrets in its options.
   return Object.defineProperty(adapter, ORIGIN, { value: () => origin, configurable: true });
 }
 
-/** Returns the call that has created a portable adapter, and undefined for any other value. */
+/**
+ * Returns the factory call that created a portable adapter, or undefined if `value` isn't portable.
+ */
 export function originOf(value: unknown): AdapterOrigin | undefined {
   return Object.getOwnPropertyDescriptor(Object(value), ORIGIN)?.value();
 }

@@ -1,27 +1,34 @@
-// Lets a start wait for the directory or the port that another process still holds.
+// Lets a starting node wait for another process to release its data directory or port.
 //
-// Many deploys start the new process before they stop the old one, as `pm2 reload` does. If the new
-// process gave up at once, the deploy would stop the old one anyway, and so every node in turn.
+// Many deployment tools, such as `pm2 reload`, start the new process before stopping the old one.
+// If the new process failed immediately, the tool would still stop the old one, and a rolling
+// deploy would take down every node in turn.
 
 import { type Clock, systemClock } from "../clock.ts";
 import type { Incident } from "../conditions.ts";
 import { codeOf, fullCodeOf, isQuorateError, type QuorateError } from "../errors.ts";
 import { anyObject, callback, checkArgument } from "./schema.ts";
 
-/** A process manager lets the processes overlap for some seconds, and a close takes up to 15 s. */
+/**
+ * Long enough to cover the few seconds that a process manager runs both processes, plus a graceful
+ * shutdown of up to 15 s.
+ */
 const MAX_WAIT_MS = 30_000;
 const FIRST_PAUSE_MS = 50;
 const MAX_PAUSE_MS = 500;
 
 export type PredecessorOptions = {
   readonly clock?: Clock | undefined;
-  /** Ends the wait early, with the same error as the time limit. */
+  /** Stops waiting early. The call rejects with the same error as it would on timeout. */
   readonly signal?: AbortSignal | undefined;
-  /** Called once, if the first attempt finds the directory or the port in use. */
+  /** Called once if the first attempt finds that the directory or port is in use. */
   readonly onWaiting?: ((incident: Incident) => void) | undefined;
 };
 
-/** Retries `acquire` while its directory or port is in use. Rejects with that error after 30 s. */
+/**
+ * Calls `acquire`, retrying while its directory or port is in use. After 30 s, gives up and rejects
+ * with the "in use" error.
+ */
 export async function afterPredecessor<Acquired>(
   acquire: () => Promise<Acquired>,
   options: PredecessorOptions,
@@ -35,7 +42,8 @@ export async function afterPredecessor<Acquired>(
     try {
       return await acquire();
     } catch (error) {
-      // A store that cannot be loaded twice must not hide the cause.
+      // Some stores don't support a second `load`. Report the original "in use" error in that case,
+      // because it's the real cause.
       if (fullCodeOf(error) === "QUORATE_STORAGE_REJECTED/notLoaded") throw inUse ?? error;
       if (!isQuorateError(error) || !isInUse(error) || clock.now() >= deadlineMs) throw error;
       if (inUse === undefined) onWaiting?.(waitingFor(error));
@@ -46,7 +54,7 @@ export async function afterPredecessor<Acquired>(
   }
 }
 
-/** Returns true for an error or an incident about a directory or a port that is in use. */
+/** Returns true if an error or incident reports that a directory or port is already in use. */
 export function isInUse(report: unknown): boolean {
   const code = codeOf(report);
   return code === "QUORATE_DATA_LOCKED" || code === "QUORATE_ADDRESS_IN_USE";

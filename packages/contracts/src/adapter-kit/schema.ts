@@ -1,41 +1,46 @@
-// Validates the arguments of public functions, because types do not protect callers that use plain
-// JavaScript. All packages use these schemas, so they report the same mistake in the same words.
+// Run-time validation for the arguments of public functions, since type checking doesn't help plain
+// JavaScript callers. All packages share these schemas so that their error messages are consistent.
 
 import { idRule, isId } from "@quorate/core/internal";
 import { QuorateError } from "../errors.ts";
 
-/** The part of a value that does not match its schema. */
+/** Describes the part of a value that failed validation. */
 export type Mismatch = {
   readonly path: string;
   readonly expected: string;
   readonly value: unknown;
-  /** Set if `value` is the name of an unknown property of the object at `path`. */
+  /**
+   * Set when the object at `path` has an unknown property, in which case `value` is the property's
+   * name.
+   */
   readonly isName?: true;
 };
 
-/** Returns the first part of the value that does not match, or undefined if the value is valid. */
+/** Validates a value. Returns the first mismatch found, or undefined if the value is valid. */
 export type Schema = (value: unknown, path: string) => Mismatch | undefined;
 
-/** The value to check, and the parts of the error message. */
+/** A value to validate, along with what to put in the error if it's invalid. */
 export type Checked = {
   /**
-   * The name of the argument in the public API. Empty for an options object, so that the message
-   * begins with the name of the option.
+   * The argument's name in the public API. Leave this empty for an options object, so that the
+   * error message starts with the option's name.
    */
   readonly name: string;
   readonly value: unknown;
-  /** The remedy, for example where the option is documented or which value to pass instead. */
+  /**
+   * Tells the user how to fix the problem, for example what to pass instead or where the option is
+   * documented.
+   */
   readonly hint: string;
-  /** Default `QUORATE_OPTIONS_INVALID`. */
+  /** The error code to throw. Defaults to `QUORATE_OPTIONS_INVALID`. */
   readonly code?: string;
 };
 
 /**
- * Checks options or another value from a user, with a hint that the caller chooses.
+ * Validates options or any other user-supplied value, using a custom hint in the error.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID`, or the given code, if the value does not match
- * the
- *   schema.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` (or `checked.code`, if set) if the value doesn't
+ *   match the schema.
  */
 export function check(schema: Schema, checked: Checked): void {
   checkArgument(callback, "schema", schema);
@@ -55,10 +60,10 @@ export function check(schema: Schema, checked: Checked): void {
 }
 
 /**
- * Checks an argument of a public function. For a valid value and a schema that `is` created, the
- * check allocates nothing.
+ * Validates an argument to a public function. Doesn't allocate if the value is valid and the schema
+ * was created with `is`.
  *
- * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the value does not match the schema.
+ * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the value doesn't match the schema.
  */
 export function checkArgument(schema: Schema, name: string, value: unknown): void {
   if (typeof schema === "function" && schema(value, name) === undefined) return;
@@ -87,7 +92,7 @@ export const string: Schema = is("a string", (value) => typeof value === "string
 
 export const number: Schema = is("a number", (value) => typeof value === "number");
 
-/** An object or an array, with any contents. */
+/** Accepts any object or array, regardless of its contents. */
 export const anyObject: Schema = is("an object", isObject);
 
 export const flag: Schema = is("true or false", (value) => typeof value === "boolean");
@@ -95,8 +100,8 @@ export const flag: Schema = is("true or false", (value) => typeof value === "boo
 export const callback: Schema = is("a function", (value) => typeof value === "function");
 
 /**
- * A `Uint8Array` of any realm. Some test frameworks use several realms, between which `instanceof`
- * is false.
+ * Accepts a `Uint8Array` from any realm. `instanceof` alone isn't enough, because some test
+ * frameworks run code in separate realms.
  */
 export const bytes: Schema = is(
   "a Uint8Array",
@@ -105,7 +110,7 @@ export const bytes: Schema = is(
     (ArrayBuffer.isView(value) && Reflect.get(value, Symbol.toStringTag) === "Uint8Array"),
 );
 
-/** Milliseconds to wait: 0 or more, fractions and Infinity included. */
+/** Accepts a non-negative number of milliseconds, including fractions and `Infinity`. */
 export const duration: Schema = is(
   "a number of milliseconds, 0 or more",
   (value) => typeof value === "number" && value >= 0,
@@ -119,7 +124,7 @@ export const signal: Schema = is(
     typeof value.aborted === "boolean",
 );
 
-/** A whole number within bounds, both inclusive. */
+/** Accepts an integer between `from` and `to` inclusive. */
 export function wholeNumber({ from, to }: { readonly from: number; readonly to?: number }): Schema {
   const bounds = to === undefined ? `of at least ${from}` : `from ${from} to ${to}`;
   return is(
@@ -138,14 +143,17 @@ export function oneOf(...allowed: readonly string[]): Schema {
   return is(names, (value) => typeof value === "string" && allowed.includes(value));
 }
 
-/** An object that implements a port, recognised by its methods. */
+/**
+ * Accepts any object that has all of the given methods. Use it to check that a value implements an
+ * interface.
+ */
 export function port(name: string, ...methods: readonly string[]): Schema {
   return is(`${name} with the methods ${methods.join(", ")}`, (value) =>
     hasMethods(value, methods),
   );
 }
 
-/** Accepts undefined and every value that the schema accepts. */
+/** Extends a schema to also accept undefined. */
 export function optional(schema: Schema): Schema {
   return (value, path) => (value === undefined ? undefined : schema(value, path));
 }
@@ -153,13 +161,14 @@ export function optional(schema: Schema): Schema {
 export function listOf(schema: Schema): Schema {
   return (value, path) => {
     if (!Array.isArray(value)) return { path, expected: "an array", value };
-    // A path takes longer to build than most checks, so only an invalid element gets its own.
+    // Building a path string costs more than most checks, so only build one for the element that's
+    // invalid.
     const position = value.findIndex((element) => schema(element, path) !== undefined);
     return position === -1 ? undefined : schema(value[position], `${path}[${position}]`);
   };
 }
 
-/** An object with any keys, whose values all match the schema. */
+/** Accepts an object with arbitrary keys, as long as every value matches `schema`. */
 export function recordOf(schema: Schema): Schema {
   return (value, path) => {
     const keys = isObject(value) ? Object.keys(value) : [];
@@ -168,8 +177,8 @@ export function recordOf(schema: Schema): Schema {
 }
 
 /**
- * An object with these properties, and possibly others. The compiler requires a schema for each
- * property of `T`.
+ * Accepts an object whose properties match the given schemas, ignoring any extra properties. The
+ * compiler makes sure that every property of `T` has a schema.
  */
 export function object<T>(properties: { readonly [Key in keyof Required<T>]: Schema }): Schema {
   const entries = Object.entries<Schema>(properties);
@@ -185,7 +194,9 @@ export function object<T>(properties: { readonly [Key in keyof Required<T>]: Sch
   };
 }
 
-/** Like `object`, but rejects other properties, so that a misspelled option is not ignored. */
+/**
+ * Like `object`, but rejects unknown properties so that a misspelled option isn't silently ignored.
+ */
 export function exactObject<T>(
   properties: { readonly [Key in keyof Required<T>]: Schema },
 ): Schema {
@@ -195,7 +206,8 @@ export function exactObject<T>(
   return (value, path) => {
     const mismatch = values(value, path);
     if (mismatch !== undefined || !isObject(value)) return mismatch;
-    // This runs for every call with options, so it avoids the array that `Object.keys` allocates.
+    // This runs on every call that takes options, so use `for...in` to avoid the array that
+    // `Object.keys` would allocate.
     for (const key in value) {
       if (names.has(key) || !Object.hasOwn(value, key)) continue;
       const unknown = known(key, path);
@@ -205,7 +217,10 @@ export function exactObject<T>(
   };
 }
 
-/** An object without other properties than these. The caller checks their values. */
+/**
+ * Accepts an object that only has the named properties. Validating their values is up to the
+ * caller.
+ */
 export function onlyKeys(...names: readonly string[]): Schema {
   return exactObject(Object.fromEntries(names.map((name) => [name, () => undefined])));
 }
@@ -220,10 +235,14 @@ function hasMethods(value: unknown, methods: readonly string[]): value is object
   );
 }
 
-/** Describes a value briefly. Omits the contents of objects, which may be large or secret. */
+/**
+ * Briefly describes a value for an error message. Object contents are left out because they could
+ * be large or contain secrets.
+ */
 function describeValue(value: unknown): string {
   if (typeof value === "string") {
-    // A URL in the wrong place may contain a password or a token.
+    // Don't echo anything that looks like a URL with credentials, since it could leak a password or
+    // token.
     if (value.includes("@") && value.includes(":")) return "a string that may contain a login";
     return value.length > 40 ? `a string of ${value.length} characters` : JSON.stringify(value);
   }
@@ -237,8 +256,8 @@ function describeValue(value: unknown): string {
 }
 
 /**
- * The name of a cluster or a node. With a name that no message can carry, a node would start, and
- * then drop every message to its peers.
+ * Accepts a valid cluster name or node ID. Without this check, a node whose name can't be encoded
+ * would start normally and then drop every message to its peers.
  */
 export const id: Schema = (value, path) => {
   if (isId(value)) return undefined;

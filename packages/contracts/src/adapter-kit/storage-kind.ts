@@ -1,21 +1,22 @@
-// Keeps a log storage from opening a directory that another kind of storage has written.
+// Prevents a log storage adapter from opening a directory that was written by a different adapter.
 //
-// A storage reads only its own files, so the directory of another storage would look empty. The
-// node would then start without the votes and entries that it has promised to keep.
+// Each adapter only reads its own files, so another adapter's directory would look empty. The node
+// would then start without the votes and entries that it had promised to keep.
 //
-// Every log storage that uses a directory therefore names one of its files `raft-log.<kind>`. The
-// marker is a file that the storage needs anyway, so no crash can separate it from the data.
+// To detect this, every adapter that uses a directory names one of its files `raft-log.<kind>`.
+// Because this marker is a file that the adapter needs anyway, a crash can't leave the data without
+// it.
 
 import { QuorateError } from "../errors.ts";
 import * as schema from "./schema.ts";
 
-/** A directory that a log storage is about to open. */
+/** Describes the directory that a log storage adapter is about to open. */
 export type StorageDirectory = {
-  /** The path of the directory, for the error message. */
+  /** The directory's path, used in error messages. */
   readonly directory: string;
   /** The names of all files in the directory. */
   readonly names: readonly string[];
-  /** The kind of the storage that opens the directory, as passed to `markerFileName`. */
+  /** The kind of adapter that's opening the directory, as passed to `markerFileName`. */
   readonly kind: string;
 };
 
@@ -32,11 +33,12 @@ const directorySchema = schema.object<StorageDirectory>({
 });
 
 /**
- * Returns `raft-log.<kind>`, the name of the file by which other storages recognise a directory.
+ * Returns `raft-log.<kind>`, the name of the marker file that tells other adapters who owns a
+ * directory.
  *
- * The file may have any content. It must exist by the time `initialise` resolves.
+ * The file can contain anything, but it must exist by the time `initialise` resolves.
  *
- * @param kind Lowercase letters and digits that no other storage uses.
+ * @param kind A name made of lowercase letters and digits that no other adapter uses.
  */
 export function markerFileName(kind: string): string {
   schema.checkArgument(kindSchema, "kind", kind);
@@ -44,8 +46,8 @@ export function markerFileName(kind: string): string {
 }
 
 /**
- * Throws `QUORATE_STORAGE_MISMATCH` if the directory has the marker file of another kind of
- * storage. Call it in `load`, before the storage creates or changes any data.
+ * Throws `QUORATE_STORAGE_MISMATCH` if the directory contains another adapter's marker file. Call
+ * this from `load`, before creating or modifying any data.
  */
 export function checkStorageKind(options: StorageDirectory): void {
   schema.checkArgument(directorySchema, "options", options);

@@ -1,26 +1,34 @@
-// The errors of log storages and snapshot stores. With these functions, every adapter reports the
-// same failure with the same code, details and remedy.
+// Error constructors for log and snapshot stores. Adapters use these so that a given failure always
+// has the same code, details and hint.
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "../errors.ts";
 import type { StoreIdentity } from "../log-storage.ts";
 import { descriptorRemedy } from "./descriptors.ts";
 
-/** A failed operation. The message is "Could not `action` `path`: `reason`". */
+/**
+ * Describes a failed storage operation. The error message reads "Could not `action` `path`:
+ * `reason`".
+ */
 export type FailureDetails = {
-  /** A verb, such as "open". */
+  /** The operation that failed, as a verb such as "open". */
   readonly action: string;
   readonly path: string;
   readonly cause?: unknown;
-  /** Default: the code of the cause, or else its message. */
+  /**
+   * Why the operation failed. Defaults to the cause's error code, or its message if it doesn't have
+   * a code.
+   */
   readonly reason?: string;
-  /** Default: a remedy that fits the reason, if the reason is a system error such as `ENOSPC`. */
+  /**
+   * How to fix the problem. Known system errors such as `ENOSPC` get a suitable hint by default.
+   */
   readonly remedy?: string | undefined;
 };
 
-/** The location of corrupted data, with descriptions of the expected and the found content. */
+/** Describes where corruption was detected, what was expected there and what was found instead. */
 export type CorruptionDetails = {
   readonly file: string;
-  /** In bytes from the beginning of the file. */
+  /** The byte offset from the start of the file. */
   readonly offset?: number;
   readonly expected: string;
   readonly found: string;
@@ -30,7 +38,7 @@ const grantPermission =
   "Give the user that runs the node read and write permission " +
   "on the directory and the files in it.";
 
-/** The remedy for each code of a system error. */
+/** Default hints, keyed by system error code. */
 const remedies: Readonly<Record<string, string>> = {
   ENOSPC:
     "Free space on the disk that holds the directory, then restart the node. " +
@@ -55,7 +63,7 @@ const remedies: Readonly<Record<string, string>> = {
 
 const freeSpace = "Free space on the disk that holds the directory, or raise its quota.";
 
-/** The remedy for each shortage that can pass while the node runs. */
+/** Hints for resource shortages that the node can recover from without a restart. */
 const shortageRemedies: Readonly<Record<string, string>> = {
   ENOSPC: freeSpace,
   EDQUOT: freeSpace,
@@ -63,14 +71,18 @@ const shortageRemedies: Readonly<Record<string, string>> = {
   ENFILE: "Close unused connections and files, or raise the system's limit of open files.",
 };
 
-/** Creates `QUORATE_STORAGE_FAILED`: the store rejects all calls until it is opened again. */
+/**
+ * Creates a `QUORATE_STORAGE_FAILED` error, which means that the store will reject all calls until
+ * it's reopened.
+ */
 export function storageFailed(details: FailureDetails): QuorateError {
   const { action, path, cause, reason = codeOf(cause) ?? messageOf(cause) } = details;
   const remedy =
     details.remedy ??
     remedies[reason] ??
     "Repair the disk or the directory according to the cause, then restart the node.";
-  // An unfamiliar code, such as the code of a database, does not explain the failure by itself.
+  // An unfamiliar code, such as a database error code, means little on its own, so include the
+  // cause's message as well.
   const isUnknownCode = reason === codeOf(cause) && remedies[reason] === undefined;
   const explanation = isUnknownCode ? ` (${messageOf(cause)})` : "";
   return new QuorateError({
@@ -83,10 +95,11 @@ export function storageFailed(details: FailureDetails): QuorateError {
 }
 
 /**
- * Creates the error for a new file that could not be written.
+ * Creates the error to throw when a new file can't be written.
  *
- * A lack of space or of file descriptors gives `QUORATE_STORAGE_FULL`, because the existing data is
- * intact and the store stays usable. Any other cause gives `QUORATE_STORAGE_FAILED`.
+ * Running out of disk space or file descriptors is reported as `QUORATE_STORAGE_FULL`, because
+ * existing data is intact and the store is still usable. Anything else is reported as
+ * `QUORATE_STORAGE_FAILED`.
  */
 export function creationFailed(creation: FailureDetails): QuorateError {
   const failure = storageFailed(creation);
@@ -97,14 +110,14 @@ export function creationFailed(creation: FailureDetails): QuorateError {
   return new QuorateError({ code: "QUORATE_STORAGE_FULL", message, hint, details, cause });
 }
 
-/** Returns a `QuorateError` unchanged, and wraps any other error in `QUORATE_STORAGE_FAILED`. */
+/** Wraps `error` in `QUORATE_STORAGE_FAILED`, unless it's already a `QuorateError`. */
 export function asStorageFailure(error: unknown, context: FailureDetails): QuorateError {
   return isQuorateError(error) ? error : storageFailed({ ...context, cause: error });
 }
 
 /**
- * Creates `QUORATE_LOG_CORRUPT`: durable data of the log was lost. The node must not vote or
- * acknowledge entries with the remaining data.
+ * Creates a `QUORATE_LOG_CORRUPT` error, which means that durable log data has been lost. The node
+ * must not vote or acknowledge entries based on what's left.
  */
 export function logCorrupt(details: CorruptionDetails): QuorateError {
   const message = describeCorruption(details);
@@ -112,14 +125,18 @@ export function logCorrupt(details: CorruptionDetails): QuorateError {
 }
 
 /**
- * Creates `QUORATE_SNAPSHOT_CORRUPT`: a snapshot is corrupted, or has the wrong size or checksum.
+ * Creates a `QUORATE_SNAPSHOT_CORRUPT` error for a snapshot that's damaged or has the wrong size or
+ * checksum.
  */
 export function snapshotCorrupt(details: CorruptionDetails): QuorateError {
   const message = describeCorruption(details);
   return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message, details });
 }
 
-/** Creates `QUORATE_VERSION_MISMATCH/files`: another version of the adapter wrote the file. */
+/**
+ * Creates a `QUORATE_VERSION_MISMATCH/files` error for a file written by an incompatible version of
+ * the adapter.
+ */
 export function formatUnsupported(
   details: Readonly<{ file: string; version: number; supported: number }>,
 ): QuorateError {
@@ -130,8 +147,8 @@ export function formatUnsupported(
 }
 
 /**
- * Creates `QUORATE_DATA_LOCKED`: another process or store has the directory open. `holder`
- * describes the owner of the lock, as `process <id>` if its id is known.
+ * Creates a `QUORATE_DATA_LOCKED` error for a directory that another process or store has open.
+ * `holder` describes the lock's owner, and should be `process <id>` if the process ID is known.
  */
 export function dataLocked(details: {
   readonly directory: string;
@@ -139,14 +156,14 @@ export function dataLocked(details: {
 }): QuorateError {
   const code = "QUORATE_DATA_LOCKED";
   const { directory, holder } = details;
-  // Browsers have no `process`.
+  // `process` isn't defined in browsers.
   const ownId = (globalThis as { readonly process?: { readonly pid: number } }).process?.pid;
   if (holder !== `process ${ownId}`) {
     const message = `The directory ${directory} is in use by ${holder}.`;
     return new QuorateError({ code, message, details });
   }
-  // The holder is probably this process. But the first processes of two containers also have equal
-  // ids, so the hint covers both cases.
+  // The lock is probably held by this very process. However, processes in different containers can
+  // have the same ID, so the hint covers both cases.
   const message = `The directory ${directory} is in use by ${holder}, the id of this process.`;
   const hint =
     "This process has probably started a node twice, as after a hot reload: " +
@@ -156,8 +173,8 @@ export function dataLocked(details: {
 }
 
 /**
- * Creates `QUORATE_STORAGE_REJECTED/alreadyInitialised`, for `initialise` on a store that has this
- * identity.
+ * Creates the `QUORATE_STORAGE_REJECTED/alreadyInitialised` error that `initialise` throws when the
+ * store already belongs to `identity`.
  */
 export function alreadyInitialised(identity: StoreIdentity): QuorateError {
   const { clusterName, nodeId, incarnation } = identity;
@@ -171,13 +188,15 @@ export function alreadyInitialised(identity: StoreIdentity): QuorateError {
   });
 }
 
-/** Creates `QUORATE_STORAGE_REJECTED/invalidWrite`: a write is invalid and had no effect. */
+/**
+ * Creates a `QUORATE_STORAGE_REJECTED/invalidWrite` error for an invalid write that had no effect.
+ */
 export function writeRejected(reason: string): QuorateError {
   const message = `The write does not match the log: ${reason}.`;
   return new QuorateError({ code: "QUORATE_STORAGE_REJECTED", reason: "invalidWrite", message });
 }
 
-/** Creates `QUORATE_TOO_LARGE`: a single write exceeds a limit of the format. */
+/** Creates a `QUORATE_TOO_LARGE` error for a single write that's too big for the storage format. */
 export function writeTooLarge(details: {
   readonly bytes: number;
   readonly maxBytes: number;
@@ -188,7 +207,7 @@ export function writeTooLarge(details: {
   return new QuorateError({ code: "QUORATE_TOO_LARGE", message, hint, details });
 }
 
-/** Creates `QUORATE_BUSY`: writes arrive faster than the disk stores them. */
+/** Creates a `QUORATE_BUSY` error, for when writes arrive faster than the disk can persist them. */
 export function queueFull(details: {
   readonly queuedBytes: number;
   readonly maxQueuedBytes: number;
@@ -201,12 +220,15 @@ export function queueFull(details: {
   return new QuorateError({ code: "QUORATE_BUSY", message, hint, details });
 }
 
-/** Creates `QUORATE_OUT_OF_RANGE`: a read requests data that the store does not have. */
+/** Creates a `QUORATE_OUT_OF_RANGE` error for an attempt to read data that isn't in the store. */
 export function outOfRange(range: string): QuorateError {
   return new QuorateError({ code: "QUORATE_OUT_OF_RANGE", message: `Out of range: ${range}.` });
 }
 
-/** Creates `QUORATE_CLOSED`: a store, writer or reader was used after it had ended. */
+/**
+ * Creates a `QUORATE_CLOSED` error for an attempt to use a store, writer or reader after it was
+ * closed.
+ */
 export function storeClosed(path: string): QuorateError {
   const message = `The store on ${path}, or this writer or reader of it, has been closed.`;
   return new QuorateError({ code: "QUORATE_CLOSED", message, outcome: "none" });

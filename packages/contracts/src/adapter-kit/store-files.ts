@@ -1,47 +1,54 @@
-// Notices that another program has deleted, moved or replaced a file of an open store.
+// Detects when another program deletes, moves or replaces a file that an open store is using.
 //
-// Writes and syncs of an open file succeed even if it has lost its name. The next start would not
-// find that data.
+// Writes and fsyncs on an open file keep succeeding after it's been unlinked, so without this check
+// the data loss would go unnoticed until the next restart.
 
 import { codeOf } from "../errors.ts";
 import * as schema from "./schema.ts";
 
-/** The part of `statSync` of `node:fs` that identifies a file. */
+/** The subset of `fs.statSync` needed to get a file's inode number. */
 export type StatFile = (path: string, options: { bigint: true }) => { readonly ino: bigint };
 
 const absenceCodes = ["ENOENT", "ENOTDIR", "ESTALE"];
 
-/** The files that a store needs at its next start. */
+/** Tracks the files that a store will need the next time it's opened. */
 export class StoreFiles {
   readonly #stat: StatFile;
   readonly #inodes = new Map<string, bigint>();
 
-  /** @param stat `statSync` of `node:fs`. */
+  /** @param stat The `statSync` function from `node:fs`. */
   constructor(stat: StatFile) {
     schema.checkArgument(schema.callback, "stat", stat);
     this.#stat = stat;
   }
 
-  /** Remembers the file that has this path now, unless the path is known. It must exist. */
+  /**
+   * Starts tracking the file that's currently at `path`, which must exist. Does nothing if the path
+   * is already tracked.
+   */
   add(path: string): void {
     schema.checkArgument(schema.text, "path", path);
     if (!this.#inodes.has(path)) this.#inodes.set(path, this.#inodeOf(path));
   }
 
-  /** Call it before the store itself deletes or replaces the file. */
+  /** Stops tracking a file. Call this before the store deliberately deletes or replaces it. */
   forget(path: string): void {
     schema.checkArgument(schema.text, "path", path);
     this.#inodes.delete(path);
   }
 
-  /** Returns a path that no longer leads to its file. Needs no file descriptor. */
+  /**
+   * Returns a tracked path whose file has been deleted, moved or replaced, if there is one. This
+   * works even when the process is out of file descriptors.
+   */
   findLost(): string | undefined {
-    // The oldest file is usually a lock, whose name would make a lost directory look harmless.
+    // Check the newest files first. The oldest is usually the lock file, and reporting that would
+    // make losing the whole directory look harmless.
     for (const [path, inode] of [...this.#inodes].toReversed()) {
       try {
         if (this.#inodeOf(path) !== inode) return path;
       } catch (error) {
-        // Any other error may pass, and does not prove a loss.
+        // Ignore other errors, since they may be transient and don't prove that the file is gone.
         if (absenceCodes.includes(codeOf(error) ?? "")) return path;
       }
     }

@@ -1,13 +1,16 @@
-// The states of every store: new, loaded, failed and closed.
+// The lifecycle shared by all stores: new, loaded, failed and closed.
 //
-// A failure is final, because it is unknown which writes have reached the disk. The store rejects
-// all calls until it is opened again.
+// Failure is permanent, because there's no way to know which writes reached the disk. A failed
+// store rejects all calls until it's reopened.
 
 import { codeOf, isQuorateError, QuorateError } from "../errors.ts";
 import * as schema from "./schema.ts";
 import { asStorageFailure, storageFailed, storeClosed } from "./store-errors.ts";
 
-/** Tracks whether a store may be used. `Loaded` is the value that loading the store produces. */
+/**
+ * Tracks whether a store is currently usable. `Loaded` is the type of value produced by loading the
+ * store.
+ */
 export class StoreLifecycle<Loaded> {
   readonly #path: string;
   readonly #ending = new AbortController();
@@ -16,35 +19,38 @@ export class StoreLifecycle<Loaded> {
   #failure: QuorateError | undefined;
   #closing: Promise<void> | undefined;
 
-  /** @param path Names the store in errors. */
+  /** @param path Identifies the store in error messages. */
   constructor(path: string) {
     schema.checkArgument(schema.string, "path", path);
     this.#path = path;
   }
 
-  /** The result of `load`. It stays available after a failure and after `close`. */
+  /**
+   * The result of `load`, which remains available even after the store has failed or been closed.
+   */
   get loaded(): Loaded | undefined {
     return this.#loaded;
   }
 
-  /** The error that ended the store. */
+  /** The error that caused the store to fail, if any. */
   get failure(): QuorateError | undefined {
     return this.#failure;
   }
 
-  /** Whether `close` was called. */
+  /** True once `close` has been called. */
   get isClosed(): boolean {
     return this.#closing !== undefined;
   }
 
-  /** Aborts when `close` is called. */
+  /** A signal that's aborted when `close` is called. */
   get signal(): AbortSignal {
     return this.#ending.signal;
   }
 
   /**
-   * Runs `load` once, or again after `QUORATE_DATA_LOCKED`. Errors without a `QUORATE_…` code
-   * become `QUORATE_STORAGE_FAILED`.
+   * Loads the store. This can only be called once, unless the previous attempt failed with
+   * `QUORATE_DATA_LOCKED`. Errors without a `QUORATE_…` code are wrapped in
+   * `QUORATE_STORAGE_FAILED`.
    */
   async load(load: () => Promise<Loaded>): Promise<Loaded> {
     if (this.isClosed) throw storeClosed(this.#path);
@@ -58,10 +64,11 @@ export class StoreLifecycle<Loaded> {
   }
 
   /**
-   * Returns the result of `load` if the store is usable. Call it at the beginning of every method.
+   * Checks that the store is usable and returns the result of `load`. Call this at the start of
+   * every store method.
    *
    * @throws QuorateError `QUORATE_CLOSED`, `QUORATE_STORAGE_FAILED` or
-   * `QUORATE_STORAGE_REJECTED/notLoaded`.
+   *   `QUORATE_STORAGE_REJECTED/notLoaded`.
    */
   use(): Loaded {
     if (this.isClosed) throw storeClosed(this.#path);
@@ -70,18 +77,21 @@ export class StoreLifecycle<Loaded> {
     return this.#loaded;
   }
 
-  /** Marks the store as failed. Returns the first failure, which `use` throws from now on. */
+  /**
+   * Marks the store as failed. Returns the first failure recorded, which `use` will throw from now
+   * on.
+   */
   fail(error: unknown): QuorateError {
     if (isQuorateError(error) && error.code === "QUORATE_STORAGE_FAILED") this.#failure ??= error;
-    // The code of the system error selects the remedy.
+    // Unwrap the underlying system error, because its code determines which hint is shown.
     const cause = isQuorateError(error) ? (error.cause ?? error) : error;
     this.#failure ??= storageFailed({ action: "use", path: this.#path, cause });
     return this.#failure;
   }
 
   /**
-   * Marks the store as closed, waits for `load`, and calls `release` if `load` has succeeded.
-   * Idempotent.
+   * Marks the store as closed, waits for any `load` in progress, and calls `release` if loading
+   * succeeded. Safe to call more than once.
    */
   close(release: (loaded: Loaded) => Promise<void>): Promise<void> {
     this.#ending.abort();

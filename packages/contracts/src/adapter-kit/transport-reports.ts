@@ -1,5 +1,5 @@
-// Helpers for the events and errors of transports. They keep a remote sender from flooding the log
-// or forging its lines.
+// Helpers for reporting transport events and errors without letting a remote sender flood the log
+// or forge log lines.
 
 import type { Clock } from "../clock.ts";
 import { QuorateError } from "../errors.ts";
@@ -7,14 +7,15 @@ import * as schema from "./schema.ts";
 
 const intervalMs = 1000;
 /**
- * Remote senders determine some of the kinds, so their number is bounded. Occurrences of further
- * kinds are not counted.
+ * Caps the number of distinct kinds, since some are derived from remote input and could otherwise
+ * grow without limit. Once the cap is reached, new kinds aren't counted.
  */
 const maxKinds = 256;
 
 /**
- * Counts occurrences by kind, such as dropped messages, and reports the counts at most once a
- * second. After a quiet second, the first report follows without delay.
+ * Rate-limits reports of recurring events, such as dropped messages. Events are counted by kind and
+ * reported at most once per second. If nothing was reported in the last second, the next event is
+ * reported right away.
  */
 export class ReportThrottle {
   readonly #clock: Clock;
@@ -29,8 +30,8 @@ export class ReportThrottle {
   }
 
   /**
-   * Counts one occurrence. The next report calls one `report` for each kind, namely the first that
-   * was passed, with the number of occurrences since the previous report.
+   * Records one event. When the next report is due, the first `report` callback passed for each
+   * kind is called with the number of events since the previous report.
    */
   add(kind: string, report: (count: number) => void): void {
     const known = this.#kinds.get(kind);
@@ -41,7 +42,7 @@ export class ReportThrottle {
     this.#cancel = this.#clock.schedule(atMs, () => this.#flush());
   }
 
-  /** Cancels the pending reports. */
+  /** Cancels any pending reports. */
   close(): void {
     this.#cancel?.();
     this.#kinds.clear();
@@ -57,8 +58,8 @@ export class ReportThrottle {
 }
 
 /**
- * Makes a string from a remote sender safe for a log line. Replaces control characters with `?`,
- * and truncates the string after 200 characters.
+ * Sanitizes an untrusted string for logging by replacing control characters with `?` and truncating
+ * it to 200 characters.
  */
 export function printable(text: string): string {
   schema.checkArgument(schema.string, "text", text);
@@ -67,9 +68,10 @@ export function printable(text: string): string {
 }
 
 /**
- * Creates `QUORATE_CLOSED`, for `start` on a transport that was started or closed before.
+ * Creates the `QUORATE_CLOSED` error that `start` throws if the transport has already been started
+ * or closed.
  *
- * @param factory The name of the function that creates the transport, for the hint.
+ * @param factory The name of the transport's factory function, which is mentioned in the hint.
  */
 export function alreadyStarted(factory: string): QuorateError {
   const hint = `Create a new transport with ${factory} for every start.`;

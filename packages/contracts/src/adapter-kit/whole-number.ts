@@ -1,13 +1,13 @@
-// Reads and checks whole numbers, the most common kind of option.
+// Helpers for reading and validating integer options, which are the most common kind.
 
 import { check, checkArgument, string, wholeNumber } from "./schema.ts";
 
 /**
- * Returns a function that reads the whole-number options of a group one at a time, so that the
- * bounds of an option can depend on other options.
+ * Returns a function that reads integer options from a group. Options are read one at a time so
+ * that the bounds for one can depend on the value of another.
  *
- * The minimum is 1 unless `bounds` are given. A default below the minimum is raised to the minimum.
- * A given value outside the bounds throws `QUORATE_OPTIONS_INVALID`.
+ * Without `bounds`, the minimum is 1. A default that's below the minimum is raised to it, but an
+ * explicit value that's out of bounds throws `QUORATE_OPTIONS_INVALID`.
  */
 export function wholeNumbersOf<Name extends string>(
   group: string,
@@ -22,7 +22,7 @@ export function wholeNumbersOf<Name extends string>(
   };
 }
 
-/** Returns true for a safe integer that is 0 or more. */
+/** Returns true if `value` is a non-negative safe integer. */
 export function isCount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0;
 }

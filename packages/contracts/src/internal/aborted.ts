@@ -1,9 +1,9 @@
-// The error of a call whose signal has aborted.
+// Error reporting for calls that are cancelled through an `AbortSignal`.
 
 import type { Outcome } from "../error-catalogue.ts";
 import { QuorateError } from "../errors.ts";
 
-/** Returns the error for a call whose signal has aborted. */
+/** Creates the `QUORATE_ABORTED` error for a call whose signal was aborted. */
 export function aborted(reason: unknown, outcome: Outcome): QuorateError {
   const message =
     outcome === "unknown" ? "the call was aborted; the outcome is unknown" : "the call was aborted";

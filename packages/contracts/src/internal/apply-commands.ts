@@ -1,14 +1,14 @@
-// Passes committed commands to a user's state machine, and checks what the machine
-// returns. If the machine breaks its contract, the error names the commands.
+// Passes committed commands to the application's state machine and validates the results. If the
+// state machine violates its contract, the error identifies the commands involved.
 
 import { isQuorateError, messageOf, QuorateError } from "../errors.ts";
 import type { CommittedCommand, StateMachine } from "../state-machine.ts";
 import { hex } from "../adapter-kit/bytes.ts";
 import { inEmptyContext } from "./empty-context.ts";
 
-/** The maximum number of commands that an error quotes. */
+/** The maximum number of commands to quote in an error message. */
 const MAX_QUOTED = 3;
-/** The maximum number of bytes that an error quotes from each command. */
+/** The maximum number of bytes to quote from each command in an error message. */
 const MAX_QUOTED_BYTES = 60;
 
 const HINT =
@@ -16,7 +16,10 @@ const HINT =
   "even after a restart: deploy a state machine to all nodes that returns a result " +
   "for this command, for example an error value";
 
-/** The errors of a node's calls. They advise a retry, which does not help a node that stops. */
+/**
+ * Errors that `apply` could get from calling a node. Their default hints suggest retrying, which
+ * would be misleading when the node is about to stop.
+ */
 const CALL_ERRORS = new Set([
   "QUORATE_ABORTED",
   "QUORATE_BUSY",
@@ -37,12 +40,13 @@ const CALL_HINT =
   "each node. Make the call after propose has resolved, and deploy that change to all nodes";
 
 /**
- * Applies the commands and returns one result for each command. Returns a promise only if the
- * machine does, and that promise rejects with the same errors.
+ * Applies the commands and returns one result per command. Only returns a promise if the state
+ * machine does, in which case errors are reported as rejections.
  *
- * @throws QuorateError `QUORATE_APPLY_FAILED` if the machine throws, or returns the wrong number of
- *   results. `details` has the `firstIndex` and `lastIndex` of the commands. A `QuorateError` of
- *   the machine is rethrown unchanged, unless it comes from a call of a node.
+ * @throws QuorateError `QUORATE_APPLY_FAILED` if the state machine throws or returns the wrong
+ *   number of results. `details` contains the commands' `firstIndex` and `lastIndex`. A
+ *   `QuorateError` thrown by the state machine is rethrown as is, unless it came from a call to a
+ *   node.
  */
 export function applyCommands<Result>(
   machine: Pick<StateMachine<never, unknown, Result>, "apply">,
@@ -67,14 +71,18 @@ function callApply<Results>(
   }
 }
 
-/** Recognises promises of other realms and libraries too, for which `instanceof` is false. */
+/**
+ * Checks for `then` because `instanceof Promise` would miss promises from other realms and
+ * libraries.
+ */
 function isThenable<Value>(value: Value | Promise<Value>): value is Promise<Value> {
   return typeof value === "object" && value !== null && "then" in value;
 }
 
 /**
- * Returns the error to throw after `apply` has thrown. A `QuorateError` is usually kept: it has its
- * own code and remedy, or it comes from a nested call that names the failed command more exactly.
+ * Chooses the error to report when `apply` throws. A `QuorateError` is normally passed through,
+ * because it either has its own code and hint or comes from a nested call that identifies the
+ * failing command more precisely.
  */
 function applyThrew(cause: unknown, commands: readonly CommittedCommand[]): unknown {
   if (isQuorateError(cause) && CALL_ERRORS.has(cause.code)) {
@@ -85,7 +93,9 @@ function applyThrew(cause: unknown, commands: readonly CommittedCommand[]): unkn
   return applyFailed(commands, { problem: `threw: ${messageOf(cause)}`, cause });
 }
 
-/** Checks the results at run time, because a state machine may be plain JavaScript. */
+/**
+ * Validates the results at run time, because the state machine may be written in plain JavaScript.
+ */
 function checkResults<Result>(
   results: readonly Result[],
   commands: readonly CommittedCommand[],
@@ -127,13 +137,14 @@ function applyFailed(
 }
 
 /**
- * Returns the first bytes of a command: as a string if they are UTF-8, otherwise in hexadecimal.
+ * Formats the start of a command for an error message, as a string if it's UTF-8 text and as hex
+ * otherwise.
  */
 function quote(data: Uint8Array): string {
   const beginning = data.subarray(0, MAX_QUOTED_BYTES);
   const text = new TextDecoder().decode(beginning);
-  // Truncation may split the last character, which is then decoded as U+FFFD. That character in any
-  // other position means that the command is not UTF-8.
+  // Truncation can split the last character, which then decodes as U+FFFD, so allow that at the
+  // end. Anywhere else, U+FFFD means that the command isn't valid UTF-8.
   const isText = /^[^\p{Cc}\uFFFD]*\uFFFD?$/u.test(text);
   const shown = isText
     ? JSON.stringify(text.replace(/\uFFFD$/, ""))

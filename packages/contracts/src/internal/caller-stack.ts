@@ -1,25 +1,31 @@
-// Adds the application's functions to the stack of an error.
+// Adds the application's call site to an error's stack trace.
 //
-// Most errors are created when a message or a timer arrives, so their stacks have only frames of
-// Quorate. Capturing a stack at the start of each call would cost more than running its command.
-// But in the handler of a rejection, V8 lists the functions that await the promise.
+// Most errors are created while handling a message or timer, so their stack traces only contain
+// Quorate's own frames. Capturing a stack trace at the start of every call would cost more than
+// running the command itself. Instead we capture it in the rejection handler, where V8's async
+// stack traces list the functions that are awaiting the promise.
 
 import { QuorateError } from "../errors.ts";
 import { copyError } from "./copy-error.ts";
 
 type V8Error = { captureStackTrace?(target: object, above: unknown): void };
 
-/** The errors that a caller has received, each with the part of its first stack that is kept. */
+/**
+ * Maps each error that has already been thrown to a caller to the part of its original stack trace
+ * that we keep.
+ */
 const origins = new WeakMap<Error, string | undefined>();
 
 /**
- * Throws `error` with the awaiting functions in its stack. Make it the last handler of a public
- * method: V8 cannot find the caller behind a promise that has two handlers.
+ * Rethrows `error` with the awaiting functions added to its stack trace. This must be the last
+ * handler in a public method's promise chain, because V8 can't trace through a promise that has
+ * more than one handler.
  */
 export function rethrowAtCaller(error: unknown): never {
-  const runtime = Error as V8Error; // some browsers lack the method
+  const runtime = Error as V8Error; // not available in some browsers
   if (!(error instanceof Error) || runtime.captureStackTrace === undefined) throw error;
-  // One error may end many calls, and each of them has another caller.
+  // The same error can fail many calls at once. Copy it so that each caller gets its own stack
+  // trace.
   const isShared = origins.has(error);
   const origin = isShared ? origins.get(error) : originOf(error);
   const own = isShared && error instanceof QuorateError ? copyError(error, {}) : error;
@@ -36,8 +42,9 @@ export function rethrowAtCaller(error: unknown): never {
 }
 
 /**
- * Returns the message and the place where an error was thrown, such as a line of the user's query.
- * A temporary error has no such place, and formatting its stack would slow an overloaded node down.
+ * Returns the part of the stack trace that shows where an error was thrown, such as a line in the
+ * application's query. Retryable errors are skipped, because their origin isn't useful and
+ * formatting stack traces would slow down a node that's already overloaded.
  */
 function originOf(error: Error): string | undefined {
   if (error instanceof QuorateError && error.retryable) return undefined;
@@ -45,7 +52,10 @@ function originOf(error: Error): string | undefined {
   return typeof stack === "string" ? stack.replaceAll(/\n +at async .*/g, "") : undefined;
 }
 
-/** With `Error.prepareStackTrace`, a stack may have any type. */
+/**
+ * Strips the message line from a stack trace. The stack may not be a string if
+ * `Error.prepareStackTrace` is overridden.
+ */
 function framesOf(stack: unknown): string {
   return typeof stack === "string" ? stack.replace(/^.*/, "") : "";
 }

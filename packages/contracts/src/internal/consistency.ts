@@ -1,23 +1,26 @@
-// The consistency levels of reads. Nodes, servers, clients and the command line derive their checks
-// from this file. `run` in calls/reads.ts of `@quorate/raft` implements the levels.
+// Defines the read consistency levels. Nodes, servers, clients and the CLI all base their
+// validation on this file. The levels are implemented by `run` in calls/reads.ts in
+// `@quorate/raft`.
 
-/** The position of a level is its code on the wire, so only append to this list. */
+/** Only append to this list, because each level's index is used as its wire encoding. */
 export const consistencies = ["linearizable", "lease", "stale"] as const;
 
 /**
- * How fresh the result of a query must be.
+ * How up to date a query's result must be.
  *
- * - `linearizable` sees every write that was acknowledged before the read began. Thesis 6.4.
- * - `lease` gives the same guarantee on any node, as long as no clock drifts by more than
- *   `maxClockDrift`. For 25 ms after a confirmed read, it needs no message. Without such a lease,
- *   the read is `linearizable`.
- * - `stale` is served by any node from its own state, which may be old.
+ * - `linearizable` reads see every write that was acknowledged before the read started (thesis
+ *   6.4).
+ * - `lease` reads give the same guarantee on any node, provided that no clock drifts by more than
+ *   `maxClockDrift`. They avoid a network round trip for 25 ms after a confirmed read, and fall
+ *   back to `linearizable` when there's no valid lease.
+ * - `stale` reads are served from any node's local state, which may be out of date.
  */
 export type Consistency = (typeof consistencies)[number];
 
 /**
- * Whether a read of each level needs the leader. A client sends it there, unless the read has the
- * option `forward`. Any node serves the other reads, which accept the option `maxAgeMs` instead.
+ * Whether each consistency level requires the leader. Clients send these reads to the leader unless
+ * the `forward` option is set. Other reads can be served by any node, and take a `maxAgeMs` option
+ * instead.
  */
 export const needsLeader: Readonly<Record<Consistency, boolean>> = {
   linearizable: true,

@@ -1,9 +1,13 @@
-// Copies an error: with other fields, or as data for another thread or node. A copy that lists the
-// fields by hand can lose one, and then a caller retries a write that it must not retry.
+// Helpers for copying an error, either to change some of its fields or to send it to another thread
+// or node. Copying by hand makes it easy to drop a field, which could lead a caller to retry a
+// write when that isn't safe.
 
 import { type ErrorFields, QuorateError, reasonOf } from "../errors.ts";
 
-/** The fields of an error without its cause. `new QuorateError` turns them into an error again. */
+/**
+ * An error's fields as plain data, without the cause. Pass them to `new QuorateError` to recreate
+ * the error.
+ */
 export type ErrorData = Pick<
   QuorateError,
   "code" | "message" | "hint" | "retryable" | "outcome" | "details"
@@ -20,7 +24,10 @@ export function fieldsOf({
   return { code, message, hint, retryable, outcome, details };
 }
 
-/** Returns a copy with some fields replaced. It keeps the reason, even if it gets other details. */
+/**
+ * Copies an error, overriding some of its fields. The reason is preserved even if `details` is
+ * replaced.
+ */
 export function copyError(
   error: QuorateError,
   changes: Partial<Omit<ErrorFields, "code" | "reason">>,
@@ -33,7 +40,10 @@ export function copyError(
   });
 }
 
-/** Returns the error of a step for an operation whose earlier steps may have taken effect. */
+/**
+ * Changes an error's outcome to `unknown`. Use this when one step of an operation fails after
+ * earlier steps may have taken effect.
+ */
 export function afterPossibleEffect(error: unknown): unknown {
   return error instanceof QuorateError ? copyError(error, { outcome: "unknown" }) : error;
 }

@@ -1,12 +1,13 @@
-// Copies the values that pass between a caller and a state machine without `zeroCopy`. A result is
-// often a part of the state. A caller that sorted or filled it would change the state of one node.
+// Deep-copies values passed between callers and a state machine that doesn't use `zeroCopy`.
+// Results are often part of the state, so a caller that sorted or otherwise mutated one would make
+// that node diverge from the others.
 //
-// `structuredClone` does not fit: it throws at a function, and turns a `Buffer` or an instance of a
-// class into something else.
+// We can't use `structuredClone` because it throws on functions and changes the type of `Buffer`s
+// and class instances.
 
 /**
- * Copies typed arrays, array buffers, dates, arrays, maps, sets and plain objects. Passes on every
- * other object or function, and reports it to `onShared`.
+ * Deep-copies typed arrays, array buffers, dates, arrays, maps, sets and plain objects. Any other
+ * object or function is shared with the original and reported to `onShared`.
  */
 export function copyValue<Value>(value: Value, onShared?: (part: object) => void): Value {
   if (!isReference(value)) return value;
@@ -19,9 +20,10 @@ export function copyValue<Value>(value: Value, onShared?: (part: object) => void
     return copy;
   };
   const root = copyOf(value);
-  // The loop also visits the copies that it adds. Recursion would overflow at a deep value.
+  // Map iteration also visits entries added along the way, so this loop reaches every nested value.
+  // Recursion could overflow the stack on deeply nested data.
   for (const copy of copies.values()) replaceParts(copy, copyOf);
-  // A copy has the type of its original.
+  // The cast is safe because a copy always has the same type as the original.
   return root as Value;
 }
 
@@ -31,14 +33,15 @@ function isReference(value: unknown): value is object {
 
 function copyShallowly(original: object): object {
   if (ArrayBuffer.isView(original) && "length" in original) {
-    // All typed arrays share this method. A `Buffer` replaces it with one that does not copy.
+    // Call the generic typed array `slice`, because `Buffer` overrides it with a version that
+    // doesn't copy.
     return Uint8Array.prototype.slice.call(original);
   }
   const prototype = Object.getPrototypeOf(original);
   if (prototype === Object.prototype) return { ...original };
   if (prototype === null) return Object.assign(Object.create(null), original);
   if (Array.isArray(original) && prototype === Array.prototype) return original.slice();
-  // The name of a built-in class tells the type.
+  // The casts below are safe because the built-in class name identifies the type.
   switch (builtInClassOf(original)) {
     case "Object":
       return { ...original };
@@ -59,8 +62,9 @@ function copyShallowly(original: object): object {
 }
 
 /**
- * Returns undefined for a subclass or a user's class. A comparison of prototypes would miss the
- * plain data of another realm, such as a result of `structuredClone` under Jest.
+ * Returns the name of a value's built-in class, or undefined for subclasses and user-defined
+ * classes. Comparing prototypes wouldn't recognize plain data from another realm, such as the
+ * result of `structuredClone` under Jest.
  */
 function builtInClassOf(value: object): string | undefined {
   const prototype = Object.getPrototypeOf(value);

@@ -1,8 +1,9 @@
-// Runs code without the stores of any `AsyncLocalStorage`.
+// Runs code outside of any `AsyncLocalStorage` context.
 //
-// A node does the work of many callers in one turn, and that turn inherits the context of whichever
-// caller has scheduled it. A command that reads the signed-in user would so get another user. The
-// caller's own context is no alternative, because it does not travel to the leader.
+// A node handles work for many callers in a single event loop turn, and that turn inherits the
+// context of whichever caller scheduled it. A command that looked up the signed-in user could
+// therefore see someone else's. We can't use each caller's own context either, because contexts
+// aren't forwarded to the leader.
 
 import { QuorateError } from "../errors.ts";
 
@@ -21,24 +22,32 @@ type Runtime = {
   readonly navigator?: { readonly userAgent?: string };
 };
 
-/** Matches the symbols under which the versions of Node keep the stores of a resource. */
+/**
+ * Matches the symbols that various Node.js versions use to attach `AsyncLocalStorage` stores to an
+ * async resource.
+ */
 const STORE_SYMBOL = /context|store/i;
 
 const emptyScope = newEmptyScope();
 const isInheritable = emptyScope !== undefined && canInherit(emptyScope);
 let mayBeInterrupted = false;
 
-/** Calls `run` in an empty context. Its promises, timers and sockets inherit that context. */
+/**
+ * Calls `run` in an empty async context, which is inherited by any promises, timers and sockets
+ * that it creates.
+ */
 export function inEmptyContext<Value>(run: () => Value): Value {
   if (emptyScope === undefined || mayBeInterrupted) return run();
-  // Node 22 writes the stores of `run` and `enterWith` to the scope, so no two calls share one.
+  // In Node.js 22, `run` and `enterWith` write their stores onto the current scope, so give each
+  // call its own scope to keep them from leaking.
   const scope: Scope = isInheritable ? Object.create(emptyScope) : emptyScope;
   return scope.runInAsyncScope(run);
 }
 
 /**
- * Like `inEmptyContext`, around a timeout of `node:vm`. Such a timeout skips `finally` blocks, and
- * Node ends the process if a scope is never left. So nested calls enter no further scope.
+ * Like `inEmptyContext`, but for code that can be interrupted by a `node:vm` timeout. These
+ * timeouts skip `finally` blocks, and Node.js aborts the process if an async scope is never exited,
+ * so nested calls must not enter a scope of their own.
  */
 export function inInterruptibleContext<Value>(run: () => Value): Value {
   return inEmptyContext(() => {
@@ -52,7 +61,11 @@ export function inInterruptibleContext<Value>(run: () => Value): Value {
   });
 }
 
-/** False in Bun and Deno, whose scopes have private fields. They write no stores to a scope. */
+/**
+ * Checks whether a scope can be used as a prototype. This fails in Bun and Deno because their
+ * scopes have private fields, but they can safely share one scope since they don't write stores to
+ * it.
+ */
 function canInherit(scope: Scope): boolean {
   const heir: Scope = Object.create(scope);
   try {
@@ -62,23 +75,30 @@ function canInherit(scope: Scope): boolean {
   }
 }
 
-/** Returns undefined in browsers, which have no contexts. */
+/**
+ * Creates a scope with no stores. Returns undefined in browsers, which don't have async contexts.
+ */
 function newEmptyScope(): Scope | undefined {
-  // An import would break the bundles for browsers.
+  // Look up `node:async_hooks` at run time, because a static import would break browser bundles.
   const hooks = (globalThis as Runtime).process?.getBuiltinModule?.("node:async_hooks");
   if (hooks === undefined) return undefined;
-  // Bun and Deno keep the stores in private fields, which cannot be cleared.
+  // Only run the check on Node.js. Bun and Deno keep their stores in private fields, which we can't
+  // clear.
   const isNode = (globalThis as Runtime).navigator?.userAgent?.startsWith("Node.js/");
   if (isNode) checkClearing(hooks);
   return newClearedScope(hooks);
 }
 
-/** Throws if this version of Node keeps its stores where `newClearedScope` does not find them. */
+/**
+ * Verifies that `newClearedScope` works on this version of Node.js, and throws if a store leaks
+ * through.
+ */
 function checkClearing(hooks: AsyncHooks): void {
   const probe = new hooks.AsyncLocalStorage();
   const scope = probe.run("a caller", () => newClearedScope(hooks));
   const leaked = scope.runInAsyncScope(() => probe.getStore());
-  // In Node 22, an enabled storage slows every promise.
+  // Disable the probe, because an enabled `AsyncLocalStorage` slows down every promise in Node.js
+  // 22.
   probe.disable();
   if (leaked === undefined) return;
   throw new QuorateError({
@@ -90,8 +110,9 @@ function checkClearing(hooks: AsyncHooks): void {
 
 function newClearedScope(hooks: AsyncHooks): Scope {
   const scope = new hooks.AsyncResource("Quorate");
-  // A framework may load this module during its first request, whose context the scope has then
-  // captured. Node has no public way to create an empty context.
+  // If a framework loads this module while handling its first request, the new scope captures that
+  // request's context. Node.js doesn't have a public API for creating an empty context, so clear
+  // the stores by hand.
   for (const symbol of Object.getOwnPropertySymbols(scope)) {
     if (STORE_SYMBOL.test(symbol.description ?? "")) Reflect.set(scope, symbol, undefined);
   }

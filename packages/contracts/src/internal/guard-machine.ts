@@ -1,6 +1,6 @@
-// Stands between a node and a state machine without `zeroCopy`, so that ordinary JavaScript cannot
-// make the nodes diverge. The machine shares no bytes with the log or with a stored snapshot, and
-// each of its methods has done all of its work when it ends.
+// Wraps state machines that don't use `zeroCopy`, so that ordinary JavaScript mistakes can't make
+// nodes diverge. The wrapper ensures that the state machine never shares memory with the log or a
+// stored snapshot, and that each method has finished all of its work by the time it completes.
 
 import { BytePool } from "../adapter-kit/byte-pool.ts";
 import { QuorateError } from "../errors.ts";
@@ -18,10 +18,13 @@ import { snapshotChunks } from "./snapshot-content.ts";
 type Commands = readonly CommittedCommand[];
 type Calls<Q, A, R> = Pick<StateMachine<Q, A, R>, "apply" | "query">;
 
-/** Separates a result from the state, before the next command changes that state. */
+/** Detaches a command's result from the state, so that later commands can't change it. */
 export type TakeResult = <Result>(result: Result, command: CommittedCommand) => Result;
 
-/** Returns a machine that follows the rules of `zeroCopy`, whether or not `machine` does. */
+/**
+ * Wraps `machine` so that it satisfies the `zeroCopy` rules, even if it wasn't written to follow
+ * them.
+ */
 export function guardMachine<Q, A, R>(
   machine: StateMachine<Q, A, R>,
   takeResult: TakeResult = copyCommandResult,
@@ -34,7 +37,7 @@ export function guardMachine<Q, A, R>(
   };
 }
 
-/** Guards the two methods that a `DurableStateMachine` has too. */
+/** Wraps just `apply` and `query`, the two methods shared with `DurableStateMachine`. */
 export function guardCalls<Q, A, R>(
   machine: Calls<Q, A, R>,
   takeResult: TakeResult,
@@ -48,9 +51,10 @@ export function guardCalls<Q, A, R>(
 }
 
 /**
- * Batches have other boundaries on each node, so the machine must not see them. If it ran a batch
- * with `Promise.all`, each node would get another state. If it returned an object of its state,
- * each caller would get the result of the batch's last command.
+ * Applies commands one at a time, because batch boundaries differ between nodes and must not affect
+ * the outcome. For example, a state machine that ran a batch with `Promise.all` would diverge, and
+ * one that returned part of its state would give every caller the result of the batch's last
+ * command.
  */
 function applyInTurn<Result>(
   commands: Commands,
@@ -78,17 +82,18 @@ function applyInTurn<Result>(
 }
 
 /**
- * The log keeps the original for followers that lag, so the machine must not be able to change it.
- * The copy has its own buffer. Otherwise `new DataView(data.buffer)` would read the bytes around
- * the command, which differ on each node.
+ * Copies a command so that the state machine can't modify the original, which the log still needs
+ * for lagging followers. The copy gets its own buffer, because otherwise `new
+ * DataView(data.buffer)` would expose the surrounding bytes, which differ between nodes.
  */
 function copyCommand({ index, term, data }: CommittedCommand): CommittedCommand {
   return { index, term, data: new Uint8Array(data) };
 }
 
 /**
- * The node applies further commands while it writes a snapshot. If those reached the snapshot,
- * through a generator or an array of the state, a restart would apply them a second time.
+ * Copies the entire snapshot up front, because the node keeps applying commands while the snapshot
+ * is written. If those commands leaked in through a lazy generator or a shared array, they would be
+ * applied twice after a restart.
  */
 function copyAtOnce(content: SnapshotContent): readonly Uint8Array[] {
   const pool = new BytePool();
@@ -96,14 +101,16 @@ function copyAtOnce(content: SnapshotContent): readonly Uint8Array[] {
 }
 
 /**
- * Passes a copy of the snapshot to `restore` as one chunk. With several chunks, a machine that
- * decodes each chunk would pass its small tests, and later corrupt the characters at the cuts.
+ * Passes the snapshot to `restore` as a single copied chunk. Otherwise a state machine that decodes
+ * each chunk separately would pass small tests, but corrupt multi-byte characters at chunk
+ * boundaries once its state grew.
  */
 async function restoreWhole(
   chunks: AsyncIterable<Uint8Array>,
   restore: (whole: AsyncIterable<Uint8Array>) => Promise<void>,
 ): Promise<void> {
-  // The reading is not awaited here, so that it outlasts a `restore` that does not wait for it.
+  // Start reading without awaiting, so that we can detect a `restore` that returns before the data
+  // is ready.
   const reading = readAll(chunks);
   ignoreRejection(reading);
   let isRead = false;
@@ -115,7 +122,7 @@ async function restoreWhole(
     },
   });
   if (isRead || (await reading).byteLength === 0) return;
-  // The node would apply the next commands to the old state.
+  // Fail here, or the node would apply the next commands to the old state.
   throw new QuorateError({
     code: "QUORATE_SNAPSHOT_FAILED",
     message: "restore of the state machine ended before it had read the snapshot",

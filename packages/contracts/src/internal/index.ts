@@ -1,6 +1,7 @@
-// Code that only Quorate's own packages share. It trusts its types and follows semantic versioning.
+// Helpers shared only between Quorate's own packages. They assume correctly typed arguments, and
+// follow semantic versioning.
 
-// Validation of options and arguments
+// Option and argument validation
 export * as row from "./option-rows.ts";
 export {
   copyOptions,
@@ -22,14 +23,14 @@ export { copyCommandResult } from "./machine-results.ts";
 export { inEmptyContext, inInterruptibleContext } from "./empty-context.ts";
 export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 
-// Bytes, and containers that reduce garbage collection under load
+// Byte helpers, and collections that reduce GC pressure under load
 export { hex } from "../adapter-kit/bytes.ts";
 export { RecentMap } from "./recent-map.ts";
 
-// Bursts of work
+// Time-slicing bursts of work
 export { TimeSlicer } from "./time-slicer.ts";
 
-// The sizes of messages
+// Message size limits
 export { measureCapacity, type MessageCapacity } from "./message-capacity.ts";
 
 // Calls between threads
@@ -39,7 +40,7 @@ export { decodeError, type EncodedError, encodeError } from "./thrown.ts";
 // Stores that wrap other stores
 export { serialQueue } from "./serial-queue.ts";
 
-// Starting beside a process that is about to stop
+// Waiting for a previous process to exit
 export { isInUse } from "../adapter-kit/predecessor.ts";
 
 // Errors and conditions

@@ -1,18 +1,19 @@
-// Builds the messages that carry given bytes with the greatest overhead: the largest numbers, every
-// optional field, and the longest ids.
+// Builds worst-case messages for a given payload, using the largest numbers, the longest IDs and
+// every optional field.
 //
-// The first property of these objects differs from that of real messages and entries. Otherwise V8
-// would give both one hidden class, and store the small numbers of real entries as doubles too.
+// These objects deliberately start with a different property than real messages and entries.
+// Otherwise V8 would give them the same hidden class, and start storing the small integers in real
+// entries as doubles.
 
 import type { Envelope, Message } from "../message.ts";
 
-/** Returns `length` bytes. */
+/** Generates a sample payload of `length` bytes. */
 export type Filler = (length: number) => Uint8Array;
 
 const most = Number.MAX_SAFE_INTEGER;
 const header = { stamp: most, term: most, from: "a", to: "b" };
 
-/** Returns an append request with one entry for each element. */
+/** Returns a worst-case append request with one entry per element of `contents`. */
 export function largestAppend(contents: readonly Uint8Array[]): Message {
   const prevLogIndex = most - contents.length;
   const entries = contents.map((data, position) => {
@@ -22,13 +23,18 @@ export function largestAppend(contents: readonly Uint8Array[]): Message {
   return { ...header, type: "appendRequest", ...previous, leaderCommit: most, entries };
 }
 
-/** Returns a response, which has all fields of a request and two more. */
+/**
+ * Returns a worst-case forwarded call. We use a response because it has all of a request's fields
+ * plus two more.
+ */
 export function largestCall(data: Uint8Array): Message {
   const commit = { commitIndex: most, commitTerm: most };
   return { ...header, type: "callResponse", requestId: most, ...commit, data };
 }
 
-/** Returns a snapshot request whose configuration and chunk share the bytes. */
+/**
+ * Returns a worst-case snapshot request, with `data` split between the configuration and the chunk.
+ */
 export function largestSnapshotChunk(data: Uint8Array): Message {
   return {
     ...header,
@@ -49,12 +55,13 @@ export function largestAnnouncement(data: Uint8Array): Message {
 }
 
 /**
- * Puts a message into an envelope with the longest ids. With its own ids, a node would accept an
- * entry that a later leader with a longer id cannot send.
+ * Wraps a message in an envelope with the longest possible IDs. If a node measured with its own
+ * IDs, it could accept an entry that a future leader with a longer ID wouldn't be able to send.
  */
 export function withLongestIds(message: Message): Envelope {
   const offsets = new Uint16Array(randomFiller(2 * 4 * 256).buffer);
-  // Chinese characters have three bytes in UTF-8, which is the most for one unit of UTF-16.
+  // Use Chinese characters because they take three bytes in UTF-8, the maximum for a single UTF-16
+  // code unit.
   const characters = String.fromCharCode(...offsets.map((offset) => 0x4e00 + (offset % 0x5000)));
   const id = (position: number) => characters.slice(256 * position, 256 * (position + 1));
   return {
@@ -64,7 +71,10 @@ export function withLongestIds(message: Message): Envelope {
   };
 }
 
-/** Returns bytes that cannot be compressed, and are the same on every node. It is xorshift32. */
+/**
+ * Generates incompressible bytes using xorshift32, with a fixed seed so that every node gets the
+ * same result.
+ */
 export function randomFiller(length: number): Uint8Array {
   const words = new Int32Array(Math.ceil(length / 4));
   let state = 0x2545f491;

@@ -1,11 +1,15 @@
-// Checks and copies the results of a state machine without `zeroCopy`. A result that stayed a part
-// of the state would show later commands, and its caller could change the state of one node.
+// Validates and copies results from state machines that don't use `zeroCopy`. If a result still
+// pointed into the state, later commands would change it, and the caller could use it to modify one
+// node's state.
 
 import { messageOf, QuorateError } from "../errors.ts";
 import type { CommittedCommand } from "../state-machine.ts";
 import { copyValue } from "./copy-value.ts";
 
-/** With `commands.map(async …)`, the next command would begin before this command has ended. */
+/**
+ * Rejects promises and iterators as command results. With code like `commands.map(async …)`, the
+ * next command would start before the previous one had finished.
+ */
 export function checkFinished(commandResult: unknown): void {
   if (!isUnfinished(commandResult)) return;
   ignoreRejection(commandResult);
@@ -16,7 +20,10 @@ export function checkFinished(commandResult: unknown): void {
   });
 }
 
-/** Throws `QUORATE_STATE_INVALID/result` if a part of the result cannot be copied. */
+/**
+ * Copies a command's result. Throws `QUORATE_STATE_INVALID/result` if any part of it can't be
+ * copied.
+ */
 export function copyCommandResult<Result>(result: Result, command: CommittedCommand): Result {
   try {
     return copyWhole(result);
@@ -32,7 +39,10 @@ export function copyCommandResult<Result>(result: Result, command: CommittedComm
   }
 }
 
-/** An unfinished query would read the state later, in the middle of an `apply` or a `restore`. */
+/**
+ * Copies a query's result. Promises and iterators are rejected because they could read the state
+ * later, in the middle of an `apply` or `restore`.
+ */
 export function copyQueryResult<Result>(result: Result): Result {
   if (isUnfinished(result)) {
     ignoreRejection(result);
@@ -55,12 +65,15 @@ export function copyQueryResult<Result>(result: Result): Result {
   }
 }
 
-/** No caller receives this promise, and an unhandled rejection would end the process. */
+/** Marks a discarded promise as handled, since an unhandled rejection would crash the process. */
 export function ignoreRejection(value: unknown): void {
   void Promise.allSettled([value]);
 }
 
-/** Throws if the copy would share more than errors with the result, or if a getter throws. */
+/**
+ * Deep-copies a result. Throws if it contains anything uncopyable other than errors, or if a getter
+ * throws.
+ */
 function copyWhole<Result>(result: Result): Result {
   const shared: object[] = [];
   const copy = copyValue(result, (part) => {
@@ -82,7 +95,7 @@ function describe(part: object): string {
   return `an instance of ${Object.getPrototypeOf(part)?.constructor?.name || "a class"}`;
 }
 
-/** `instanceof` alone misses the errors of another realm. */
+/** Also checks the string tag, because `instanceof` misses errors from other realms. */
 function isError(part: object): boolean {
   return part instanceof Error || Object.prototype.toString.call(part) === "[object Error]";
 }

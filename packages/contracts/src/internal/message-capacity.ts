@@ -1,8 +1,9 @@
-// Finds how much data fits into a message of a transport, after its codec has encoded the message.
+// Works out how much data fits in a single transport message once it's been encoded.
 //
-// A leader that has appended an entry cannot take it back. If the entry fits into no message, no
-// later write commits either. So a node measures its codec once, at its start, with the messages
-// that encode worst. A codec declares nothing, and a write pays for no further encoding.
+// A leader can't take back an entry after appending it, so an entry that's too large to send would
+// block every later write from committing. To prevent this, the node measures its codec once at
+// startup using worst-case messages. That way codecs don't have to declare their overhead, and
+// writes don't have to be encoded an extra time.
 
 import { defaultLimits, ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
 import type { Codec } from "../codec.ts";
@@ -19,30 +20,40 @@ import {
   withLongestIds,
 } from "./largest-messages.ts";
 
-/** The sizes before encoding with which a message fits, whatever its ids, numbers and bytes are. */
+/**
+ * Payload sizes, before encoding, that are guaranteed to fit in a message regardless of its IDs,
+ * numbers and content.
+ */
 export type MessageCapacity = {
-  /** All bytes in a call, a response, a snapshot request, or an append request with one entry. */
+  /**
+   * The maximum total payload of a call, response, snapshot request or single-entry append request.
+   */
   readonly dataBytes: number;
-  /** A command. It leaves room for the header with which a follower forwards it. */
+  /**
+   * The maximum command size, leaving room for the header that a follower adds when forwarding it.
+   */
   readonly commandBytes: number;
-  /** The entries of one append request, as the core's limit `maxAppendBytes` counts them. */
+  /**
+   * The maximum size of the entries in one append request, counted the same way as the core's
+   * `maxAppendBytes` limit.
+   */
   readonly appendBytes: number;
-  /** The data of an announcement. */
+  /** The maximum payload of an announcement. */
   readonly announcementBytes: number;
-  /** Names the transport's limit and the codec, for an error message. */
+  /** Explains which transport limit and codec these sizes came from, for use in error messages. */
   readonly origin: string;
 };
 
-/** The room for four ids of the greatest length in UTF-8, and for the numbers of a message. */
+/** Space reserved for four maximum-length IDs in UTF-8, plus a message's numeric fields. */
 const ENVELOPE_BYTES = 3 * 1024 + 256;
 const CALL_HEADER_BYTES = 768;
-/** The port permits a lower limit on the control lane, down to this size. */
+/** The `Transport` interface allows the control lane's size limit to be as low as this. */
 const CONTROL_LANE_BYTES = 16 * 1024;
 const SAMPLE_BYTES = 16 * 1024;
 
 /**
- * Returns the capacity of a transport's messages. The search for `commandBytes` ends at
- * `wantedBytes`.
+ * Measures how much data fits in the transport's messages. The resulting `commandBytes` is capped
+ * at `wantedBytes`.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if the codec fails to encode a valid message.
  */
@@ -77,28 +88,32 @@ export function measureCapacity(
   };
 }
 
-/** Returns a message whose content has the size of `data`. */
+/** Builds a message with a payload the same size as `data`. */
 type Build = (data: Uint8Array) => Message;
 
-/** The most content that is wanted, and the limit of the encoded message. */
+/** The largest payload size worth trying, and the size limit for the encoded message. */
 type Bounds = { readonly upToBytes: number; readonly limitBytes: number };
 
 function oneEntry(data: Uint8Array): Message {
   return largestAppend([data]);
 }
 
-/** One byte for each entry costs the most overhead, including the padding of base64. */
+/**
+ * Builds an append request full of one-byte entries, which have the highest overhead once base64
+ * padding is included.
+ */
 function smallEntries(data: Uint8Array): Message {
   const length = Math.floor(data.length / ENTRY_OVERHEAD_BYTES);
   return largestAppend(Array.from({ length }, (_, at) => data.subarray(at, at + 1)));
 }
 
-/** Measures the messages of one codec. */
+/** Measures worst-case encoded message sizes for a codec. */
 class CodecGauge {
   readonly #codec: Codec;
   /**
-   * The size can depend on the bytes: a list of numbers is longest for 255, a string with escapes
-   * for a control character, and compressed data for random bytes.
+   * Sample payloads to try, since the encoded size can depend on the content. The worst case is 255
+   * for a list of numbers, a control character for an escaped string, and random bytes for a
+   * compressed format.
    */
   readonly #fillers: readonly Filler[];
 
@@ -111,9 +126,10 @@ class CodecGauge {
     this.#fillers = [...repeated, randomFiller];
   }
 
-  /** Returns a size of the content with which the message fits, close to the largest such size. */
+  /** Finds a payload size that fits within the limit and is close to the maximum. */
   largestFitting(build: Build, { upToBytes, limitBytes }: Bounds): number {
-    // If a sample shows twice the room that is needed, the start need not encode megabytes.
+    // To avoid encoding megabytes at startup, extrapolate from a small sample and stop there if it
+    // shows a 2x safety margin.
     if (upToBytes > SAMPLE_BYTES) {
       const estimatedBytes = (this.#worstSize(build, SAMPLE_BYTES) * upToBytes) / SAMPLE_BYTES;
       if (2 * estimatedBytes <= limitBytes) return upToBytes;
@@ -123,7 +139,8 @@ class CodecGauge {
       const sizeBytes = this.#worstSize(build, contentBytes);
       if (sizeBytes <= limitBytes) break;
       const share = Number.isFinite(sizeBytes) ? limitBytes / sizeBytes : 0.9;
-      // The size is not quite proportional to the content, so each step goes a little further.
+      // The encoded size isn't exactly proportional to the payload, so shrink by slightly more than
+      // the ratio suggests.
       contentBytes = Math.floor(contentBytes * share * 0.995);
     }
     return contentBytes;
@@ -142,7 +159,10 @@ class CodecGauge {
     return Math.max(...messages.map((message) => this.#sizeOf(withLongestIds(message))));
   }
 
-  /** Returns Infinity if the envelope exceeds the codec's own limit by an unknown amount. */
+  /**
+   * Returns the envelope's encoded size, or Infinity if it exceeds the codec's own limit and the
+   * codec doesn't say by how much.
+   */
   #sizeOf(envelope: Envelope): number {
     const { name, maxBytes = Infinity } = this.#codec;
     try {

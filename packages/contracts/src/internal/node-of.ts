@@ -1,6 +1,9 @@
-// Every function that takes a node also takes a database, which has its node as a property.
+// Lets any function that takes a node also accept a database, which exposes its node as a property.
 
-/** Returns the node of a database, or else the argument, which need not be checked yet. */
+/**
+ * Returns `given.node` if the argument is a database, and the argument itself otherwise. Safe to
+ * call on a value that hasn't been validated yet.
+ */
 export function nodeOf<Node extends object>(given: Node | { readonly node: Node }): Node {
   const { node = given } = Object(given);
   return node;

@@ -1,5 +1,6 @@
-// Each option is declared in one row of a table. The row has its check, and for an option that the
-// command line offers, all that its key, flag, variable, help and JSON schema need.
+// Each option is declared once, as a row in a table. The row says how to validate the option and,
+// if the CLI exposes it, has everything needed to generate its config key, flag, environment
+// variable, help text and JSON Schema.
 
 import { check, object, type Schema } from "../adapter-kit/schema.ts";
 import { QuorateError } from "../errors.ts";
@@ -7,42 +8,62 @@ import { QuorateError } from "../errors.ts";
 export type OptionTable<Name extends string = string> = Readonly<Record<Name, OptionRow>>;
 
 export type OptionRow = {
-  /** Checks a value. It may throw an error of its own, for example to avoid quoting a secret. */
+  /**
+   * Validates the option's value. It can throw its own error instead, for example to avoid printing
+   * a secret.
+   */
   readonly check: Schema;
-  /** Default false: the value may be undefined. */
+  /** True if the option must be set. Defaults to false. */
   readonly isRequired?: boolean;
-  /** True if only Quorate's own packages set it, so that no hint offers it. */
+  /**
+   * True if the option is only for Quorate's own packages, which keeps it from being suggested in
+   * hints.
+   */
   readonly isInternal?: boolean;
-  /** The remedy for a wrong value. */
+  /** The hint to show when the value is invalid. */
   readonly hint?: string;
-  /** The options within this option. */
+  /** Any options nested inside this one. */
   readonly group?: OptionTable;
-  /** The line in the help. The command line derives a key from each row with a description. */
+  /** The option's help text. The CLI creates a config key for every row that has a description. */
   readonly description?: string;
-  /** The default that the help shows. The code that uses the option applies it. */
+  /**
+   * The default value to show in the help text. The code that reads the option is responsible for
+   * applying it.
+   */
   readonly default?: unknown;
-  /** The JSON Schema of the value. Its `type` decides how a flag or a variable is parsed. */
+  /**
+   * The JSON Schema for the value. Its `type` determines how flags and environment variables are
+   * parsed.
+   */
   readonly json?: { readonly type?: unknown; readonly [keyword: string]: unknown };
-  /** The name of the flag's argument. A boolean without it is a plain switch. */
+  /**
+   * The placeholder for the flag's argument. Boolean options without one become simple switches.
+   */
   readonly argument?: string;
-  /** Set if `start` and `openDatabase` take the default of this option from the environment. */
+  /** Set if `start` and `openDatabase` fall back to an environment variable for this option. */
   readonly variable?: {
-    /** `QUORATE_` and the name of the option, as the command line derives it for every key. */
+    /** The option's name with a `QUORATE_` prefix, following the same convention as the CLI. */
     readonly name: string;
-    /** The variable is ignored if one of these options is set, because it would contradict it. */
+    /**
+     * Options that conflict with the environment variable. If any of them is set, the variable is
+     * ignored.
+     */
     readonly unless?: readonly string[];
     /**
-     * An empty variable usually means that a deploy has failed to fill it. It counts as absent,
-     * unless this is set because the default would do harm.
+     * Makes an empty environment variable an error. Empty values usually mean that a deployment
+     * failed to fill them in, and are normally treated as unset. Use this where falling back to the
+     * default would be harmful.
      */
     readonly rejectsEmpty?: boolean;
   };
 };
 
 /**
- * Returns a copy with the inherited options too, such as a class's getters, which a later spread
- * would drop. Throws `QUORATE_OPTIONS_INVALID` for an unknown name. A misspelled option would be
- * ignored: `peer` for `peers` would start one cluster for each node.
+ * Copies an options object, including inherited properties such as class getters, which would be
+ * lost if it were spread later.
+ *
+ * Throws `QUORATE_OPTIONS_INVALID` for unknown options so that typos aren't silently ignored. For
+ * example, writing `peer` instead of `peers` would make every node start its own cluster.
  */
 export function copyOptions<T extends object>(caller: string, options: T, table: OptionTable): T {
   check(object({}), { name: "", value: options, hint: `pass an object to ${caller}` });
@@ -65,13 +86,14 @@ export function copyOptions<T extends object>(caller: string, options: T, table:
   };
   checkGroup(options, table, "");
   const names = Object.keys(table).filter((name) => name in options);
-  // Every own name of `options` is in the table.
+  // The cast is safe because we've just checked that every own property of `options` is in the
+  // table.
   return Object.fromEntries(names.map((name) => [name, Reflect.get(options, name)])) as T;
 }
 
 /**
- * Throws `QUORATE_OPTIONS_INVALID` for the first wrong value. `prefix` precedes the names in the
- * error, and `hint` is the remedy for rows without their own.
+ * Validates each option, and throws `QUORATE_OPTIONS_INVALID` for the first invalid one. `prefix`
+ * is prepended to option names in the error, and `hint` is used for rows that don't have their own.
  */
 export function checkOptionValues(
   table: OptionTable,
@@ -88,7 +110,10 @@ export function checkOptionValues(
   }
 }
 
-/** A wrong string usually comes from `process.env`, whose values are strings and may be empty. */
+/**
+ * Returns a more specific hint for an invalid string. These usually come from `process.env`, where
+ * every value is a string and may be empty.
+ */
 function hintForString({ json }: OptionRow, value: unknown): string | undefined {
   if (typeof value !== "string") return undefined;
   if (value === "") {

@@ -1,35 +1,40 @@
-// A map for pending requests, whose keys increase and whose values are soon removed.
+// A map for tracking pending requests, which have increasing keys and are removed soon after
+// they're added.
 //
-// A `Map` reallocates its table often under this load. Each old table keeps its values and refers
-// to the next table. Once the garbage collector has promoted one table, all later tables survive
-// until the next full collection. At 50,000 responses a second, pauses took 12 ms instead of 1 or 2
-// ms.
+// With this access pattern, a built-in `Map` keeps reallocating its hash table. Each old table
+// retains its values and points to its replacement, so once the garbage collector promotes one
+// table, all later ones survive until the next full collection. At 50,000 responses per second,
+// that increased GC pauses from 1–2 ms to 12 ms.
 
 const MIN_SLOTS = 16;
 /**
- * A table of up to this size does not shrink. Under a steady load, each batch adds and deletes a
- * few thousand values, and would otherwise allocate new tables.
+ * Tables never shrink below this size. Under steady load, each batch adds and deletes a few
+ * thousand values, which would otherwise cause constant reallocation.
  */
 const KEPT_SLOTS = 16_384;
-/** The key of a slot that was never used. A valid key there would hide its displaced value. */
+/**
+ * Marks a slot that has never been used. It can't be a valid key, or `get` would miss that key's
+ * value in the displaced map.
+ */
 const NO_KEY = -1;
 
 /**
- * Maps whole numbers, 0 or more, to objects. Optimised for increasing keys that are soon deleted.
+ * Maps non-negative integers to objects. Optimized for increasing keys that are deleted soon after
+ * being added.
  */
 export class RecentMap<Value extends object> {
-  /** The lowest bits of a key select its slot. The number of slots is a power of two. */
+  /** The number of slots is always a power of two, so a key's low bits determine its slot. */
   #values: (Value | undefined)[] = Array.from({ length: MIN_SLOTS });
   #keys: number[] = Array.from({ length: MIN_SLOTS }, () => NO_KEY);
   #usedSlots = 0;
-  /** The values whose slot was taken by a later key. */
+  /** Holds values that were evicted from their slot by a later key. */
   readonly #displaced = new Map<number, Value>();
 
   get size(): number {
     return this.#usedSlots + this.#displaced.size;
   }
 
-  /** The number of slots, which determines the memory and the duration of a scan. */
+  /** The number of slots, which determines memory use and how long a full scan takes. */
   get capacity(): number {
     return this.#values.length;
   }
@@ -44,7 +49,7 @@ export class RecentMap<Value extends object> {
       this.#displaced.set(key, value);
       return;
     }
-    // Keep half of the slots free, so that few values are displaced.
+    // Keep at least half of the slots free so that collisions are rare.
     if (2 * this.#usedSlots >= this.capacity) this.#resize(2 * this.capacity);
     this.#put(key, value);
   }
@@ -59,8 +64,8 @@ export class RecentMap<Value extends object> {
   }
 
   /**
-   * Returns a copy of all entries, in no particular order. The caller may change the map while it
-   * iterates over the copy.
+   * Returns all entries in no particular order. The result is a copy, so it's safe to modify the
+   * map while iterating over it.
    */
   entries(): (readonly [number, Value])[] {
     if (this.size === 0) return [];
@@ -100,7 +105,10 @@ export class RecentMap<Value extends object> {
     this.#keys[slot] = key;
   }
 
-  /** Without this, each scan for deadlines would visit the slots of the largest burst. */
+  /**
+   * Shrinks the table after a burst, so that later deadline scans don't have to visit lots of empty
+   * slots.
+   */
   #shrinkIfSparse(): void {
     const isSparse = 8 * this.#usedSlots < this.capacity;
     if (isSparse && this.capacity > KEPT_SLOTS) this.#resize(this.capacity / 2);
@@ -117,7 +125,7 @@ export class RecentMap<Value extends object> {
   }
 
   #allocate(capacity: number): void {
-    // `Array.from` takes several times as long.
+    // `Array(n).fill` is several times faster than `Array.from`.
     this.#values = Array<Value | undefined>(capacity).fill(undefined);
     this.#keys = Array<number>(capacity).fill(NO_KEY);
     this.#usedSlots = 0;

@@ -1,6 +1,9 @@
-// Messages name nodes by their ids. The logs and the commands print display names instead.
+// Messages refer to nodes by ID, but logs and CLI output should show display names instead.
 
-/** Replaces each random id in a text, unless the id is a part of a path or of a longer name. */
+/**
+ * Replaces each generated node ID in `text` with its display name, except where the ID is part of a
+ * path or a longer name.
+ */
 export function replaceIds(text: string, nameOf: (id: string) => string): string {
   return text.replaceAll(/(?<![\w/-])[\da-f]{16}(?![\w/-])/g, (id) => nameOf(id));
 }

@@ -1,6 +1,9 @@
-// Keeps asynchronous calls from overlapping.
+// A minimal queue for running asynchronous calls one at a time.
 
-/** Returns a function that runs each call after the previous call has settled. */
+/**
+ * Creates a queue. The returned function waits for the previous call to settle before starting the
+ * next one.
+ */
 export function serialQueue(): <Result>(call: () => Promise<Result>) => Promise<Result> {
   let last: Promise<unknown> = Promise.resolve();
   return (call) => {

@@ -1,5 +1,5 @@
-// Converts the result of `StateMachine.snapshot` to chunks, or to one array of bytes. That result
-// comes from a user's code, so its type is checked.
+// Converts the result of `StateMachine.snapshot` into chunks or a single byte array. The result
+// comes from application code, so its type is checked at run time.
 
 import type { SnapshotContent } from "../state-machine.ts";
 import { concatBytes } from "../adapter-kit/bytes.ts";
@@ -12,11 +12,11 @@ const contentSchema = is(
 );
 
 /**
- * Returns the content in chunks. A `Uint8Array` is a single chunk.
+ * Returns an iterator over the snapshot's chunks, treating a plain `Uint8Array` as a single chunk.
  *
- * It takes the first step at once, because a generator begins only then. If that step came later,
- * the generator would capture commands after the snapshot's index, and a restore would apply them
- * twice.
+ * The first chunk is read eagerly, because a generator doesn't run until its first `next` call. If
+ * it started later, it could capture commands beyond the snapshot's index, and they would be
+ * applied twice after a restore.
  */
 export function snapshotChunks(content: SnapshotContent): IterableIterator<Uint8Array> {
   if (content instanceof Promise) ignoreRejection(content);
@@ -28,7 +28,8 @@ export function snapshotChunks(content: SnapshotContent): IterableIterator<Uint8
     return step;
   };
   const unread = [readNext()];
-  // This is not a generator, because `return` must reach the source even before the first `next`.
+  // Use a hand-written iterator, because a generator wouldn't forward `return` to the source if it
+  // was called before the first `next`.
   const chunks: IterableIterator<Uint8Array> = {
     next: () => unread.shift() ?? readNext(),
     return: () => source.return?.() ?? { done: true, value: undefined },
@@ -37,7 +38,7 @@ export function snapshotChunks(content: SnapshotContent): IterableIterator<Uint8
   return chunks;
 }
 
-/** Returns the whole content as one array, for tests and small states. */
+/** Returns the entire snapshot as a single array. Intended for tests and small states. */
 export function snapshotBytes(content: SnapshotContent): Uint8Array {
   const chunks = [...snapshotChunks(content)];
   const [first] = chunks;

@@ -1,18 +1,21 @@
-// Converts errors to plain data and back. A port copies only the message and the stack of an error,
-// but callers need its code and outcome to decide whether to retry a call.
+// Converts errors to and from plain data for sending between threads. A `MessagePort` only
+// preserves an error's message and stack, but callers need its code and outcome to decide whether
+// to retry.
 
 import { messageOf, QuorateError } from "../errors.ts";
 
 export type EncodedError = {
   readonly isQuorateError: boolean;
   readonly message: string;
-  /** The name, the stack, and own properties such as `code`, `hint`, `outcome` and `details`. */
+  /**
+   * The error's name, stack and own properties, such as `code`, `hint`, `outcome` and `details`.
+   */
   readonly properties: Readonly<Record<string, unknown>>;
   readonly cause: EncodedError | undefined;
   readonly suppressed: readonly EncodedError[];
 };
 
-/** The most causes that are encoded, because a chain of causes may be a cycle. */
+/** Limits how many nested causes are encoded, in case the `cause` chain contains a cycle. */
 const MAX_DEPTH = 8;
 
 export function encodeError(thrown: unknown, depth = 0): EncodedError {
@@ -43,7 +46,10 @@ export function decodeError(encoded: EncodedError): Error {
   return suppressed.length > 0 ? Object.assign(error, { suppressed }) : error;
 }
 
-/** One function among the properties would make the port reject the whole batch. */
+/**
+ * Used to filter out properties such as functions, since one uncloneable value would make the
+ * entire batch fail to send.
+ */
 function isCloneable(value: unknown): boolean {
   try {
     structuredClone(value);

@@ -1,17 +1,17 @@
-// Spreads a burst of small tasks over several turns of the event loop.
+// Spreads a burst of small tasks across multiple event loop turns.
 //
-// One event, such as the confirmation of a leader, can release thousands of waiting reads. In one
-// turn, they would block the node for so long that it would lose its leadership.
+// A single event, such as confirming leadership, can unblock thousands of pending reads. Running
+// them all in one turn would stall the node long enough for it to lose leadership.
 
 import type { Clock } from "../clock.ts";
 
-/** After tasks of this total duration, the event loop handles its other inputs. */
+/** How long tasks can run in total before we yield to the event loop. */
 const SLICE_MS = 10;
 
 export class TimeSlicer {
   readonly #clock: Clock;
   #usedMs = 0;
-  /** Resolves when the newest waiting task has run. Undefined if no task waits. */
+  /** Resolves once the most recently queued task has run. Undefined if the queue is empty. */
   #newest: Promise<void> | undefined;
 
   constructor(clock: Clock) {
@@ -19,15 +19,18 @@ export class TimeSlicer {
   }
 
   /**
-   * Runs a task after all earlier tasks, if possible at once. If the task returns a promise, later
-   * tasks do not wait for that promise.
+   * Runs a task after all previously queued tasks, or immediately if possible. If the task returns
+   * a promise, later tasks don't wait for it to settle.
    */
   run<Value>(task: () => Value | Promise<Value>): Value | Promise<Value> {
     const mustWait = this.#newest !== undefined || this.#usedMs >= SLICE_MS;
     return mustWait ? this.#runLater(task) : this.#runNow(task);
   }
 
-  /** With a queue of callbacks, a task would see the `AsyncLocalStorage` of another caller. */
+  /**
+   * Queues a task by chaining promises. With a plain callback queue, the task would run in another
+   * caller's `AsyncLocalStorage` context.
+   */
   async #runLater<Value>(task: () => Value | Promise<Value>): Promise<Value> {
     const previous = this.#newest;
     const own = Promise.withResolvers<void>();

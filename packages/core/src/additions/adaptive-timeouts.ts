@@ -1,47 +1,53 @@
-// Timeouts that adapt to delays. Not in the thesis, where they come from a fixed range (3.4).
+// Adapts election timeouts to the delays that a server observes. This extension isn't part of the
+// Raft thesis, which picks timeouts from a fixed range (3.4).
 //
-// Short fixed timeouts replace a failed leader quickly, but they depose healthy leaders on an
-// overloaded machine. So a server extends its timeouts after repeated delays, and by the time that
-// its leader announces (leader-pace.ts). It drops the extension when there is evidence that the
-// leader has failed.
+// Short fixed timeouts give fast failover, but they also depose healthy leaders on an overloaded
+// host. To get the best of both, a server extends its timeouts after it sees repeated delays, and
+// adds any extra time that its leader has announced (see leader-pace.ts). It drops the extension as
+// soon as there's evidence that the leader has really failed.
 //
-// No timeout is ever shorter than the configured minimum.
+// A timeout is never shorter than the configured minimum.
 
 import { votersOf } from "../data/configuration.ts";
 import { required } from "../data/errors.ts";
 import type { HeartbeatRequest } from "../data/message.ts";
 import type { ServerView } from "./server-view.ts";
 
-/** A measured delay is forgotten after this time. */
+/** How long a measured delay continues to affect the timeouts. */
 const WINDOW_MS = 10_000;
 const MAX_DELAYS = 16;
 /**
- * Timeouts cover this many times the measured delay, because the longest delays of a busy machine
- * far exceed the frequent ones.
+ * Timeouts are extended to this multiple of the measured delay, because the worst delays on a busy
+ * host are far longer than the typical ones.
  */
 const SAFETY_FACTOR = 8;
 const MAX_EXTENSION_MS = 2_000;
-/** Limits the time that a leader can announce, so that a faulty leader can still be replaced. */
+/**
+ * Caps the extra time that a leader can announce, so that a faulty leader can still be replaced.
+ */
 const MAX_GRACE_MS = 60_000;
 
 type Delay = { readonly ms: number; readonly endedAt: number };
 
-/** The delays that one server has measured, and the time that it adds to its timeouts. */
+/** Tracks the delays that a server has observed and works out how far to extend its timeouts. */
 export class AdaptiveTimeouts {
-  /** The longest recent delays, longest first. */
+  /** The longest recent delays, in descending order. */
   #delays: readonly Delay[] = [];
-  /** The term of the latest message from a leader. */
+  /** The term of the most recent message from a leader. */
   #contactTerm: number | undefined;
-  /** The leader's announced time between heartbeats, minus this server's own `heartbeatMs`. */
+  /** How much the leader's announced heartbeat interval exceeds this server's `heartbeatMs`. */
   #announcedMs = 0;
-  /** A follower that blocks its event loop must not blame its leader for the silence. */
+  /**
+   * How long this follower expects to block its own event loop. It waits that much longer so that
+   * it doesn't mistake its own pause for a leader failure.
+   */
   #ownPauseMs = 0;
   /** True if the connection to the leader has closed since the leader's last message. */
   #isDisconnected = false;
-  /** True if a second wait was granted since the leader's last message. */
+  /** True if an election has already been deferred since the leader's last message. */
   #hasResumed = false;
 
-  /** Returns the time that this server adds to its timeouts now. */
+  /** Returns the extra time that this server currently adds to its timeouts. */
   extensionMs(server: ServerView): number {
     if (server.role.name === "preCandidate") return 0;
     const isFollowing = server.role.name === "follower" && server.leaderId !== undefined;
@@ -50,21 +56,25 @@ export class AdaptiveTimeouts {
     return this.#announcedMs + this.#ownPauseMs + this.#measuredMs(server);
   }
 
-  /** Replaces the pause that a follower expects of itself, also in its running timeout. */
+  /**
+   * Sets how long this follower expects to pause, and adjusts the running election timer to match.
+   */
   expectOwnPause(server: ServerView, ms: number): void {
     const beforeMs = this.extensionMs(server);
-    // The pause of a leader ends with its term: see leader-pace.ts.
+    // A leader's pause is tracked in leader-pace.ts instead, so that it expires with the term.
     this.#ownPauseMs = server.role.name === "leader" ? 0 : ms;
     const changeMs = this.extensionMs(server) - beforeMs;
     if (changeMs === 0) return;
-    // A restart of the timer would wait a second time for a pause that the leader has announced.
+    // Shift the deadline rather than restarting the timer. A restart would wait all over again for
+    // any pause that the leader has announced.
     const movedTo = required(server.electionDeadline, "the timeout of a follower") + changeMs;
     server.electionDeadline = Math.max(movedTo, server.now + server.minTimeoutMs);
   }
 
-  /** Returns the election timeout to use in place of the randomly drawn `timeoutMs`. */
+  /** Returns the election timeout to use in place of the randomly chosen `timeoutMs`. */
   extend(server: ServerView, timeoutMs: number): number {
-    // The wait for an idle leader is already long, so its followers skip the random part.
+    // Followers of an idle leader already wait a long time, so they use a short, fixed stagger
+    // instead of the random part of the timeout.
     if (this.graceMs(server) > 0) {
       return server.minTimeoutMs + server.extensionMs + staggerMs(server);
     }
@@ -72,8 +82,8 @@ export class AdaptiveTimeouts {
   }
 
   /**
-   * Returns the extra time that the leader has announced because it is idle, overloaded, or
-   * configured differently.
+   * Returns the extra time that the leader has asked its followers to wait because it's idle,
+   * overloaded or configured with a longer heartbeat interval.
    */
   graceMs(server: ServerView): number {
     return server.leaderId === undefined ? 0 : this.#graceMs;
@@ -85,10 +95,12 @@ export class AdaptiveTimeouts {
   }
 
   /**
-   * Returns true if a late election timer should be restarted instead of starting an election.
+   * Returns true if an election timer that fired late should be restarted instead of triggering an
+   * election.
    *
    * A late timer means that this process was paused. If the leader runs on the same host, it was
-   * paused too and has not failed. The second wait is granted once for each message of the leader.
+   * probably paused too and is still healthy. An election is deferred at most once after each
+   * message from the leader.
    */
   tryDeferElection(server: ServerView, lateMs: number): boolean {
     const { adaptive, heartbeatMs } = server.options.timing;
@@ -99,20 +111,21 @@ export class AdaptiveTimeouts {
     return true;
   }
 
-  /** Records that a timer or a message is `ms` late. Delays that overlap count as one delay. */
+  /** Records that a timer or message was `ms` late. Overlapping delays count as a single delay. */
   onDelay(server: ServerView, ms: number): void {
     if (server.options.timing.adaptive && extensionFor(server, ms) > 0) {
       this.#record(ms, server.now);
     }
   }
 
-  /** Records a message of the leader. Call it before `leaderContactAt` is updated. */
+  /** Records a message from the leader. Must be called before `leaderContactAt` is updated. */
   onLeaderContact(
     server: ServerView,
     { term, nextWithinMs }: Pick<HeartbeatRequest, "term" | "nextWithinMs">,
   ): void {
     const { adaptive, heartbeatMs } = server.options.timing;
-    // The time between two leaders is not a delay.
+    // Only measure gaps within a term, because a gap between two leaders is a failover, not a
+    // delay.
     if (term === this.#contactTerm) {
       const silentMs = server.now - (server.leaderContactAt ?? server.now);
       this.onDelay(server, silentMs - heartbeatMs - this.#announcedMs);
@@ -127,9 +140,9 @@ export class AdaptiveTimeouts {
   }
 
   /**
-   * Shortens the wait after the connection to the leader has closed. The leader's process has
-   * probably ended, so the voters campaign as soon as their promise allows. A leader that still
-   * runs has two heartbeats to prevent that.
+   * Brings the election deadline forward when the connection to the leader closes. The leader's
+   * process has probably exited, so voters campaign as soon as the leader lease allows. If the
+   * leader is still running, it has at least two heartbeat intervals to get back in touch.
    */
   onLeaderDisconnected(server: ServerView): void {
     const { adaptive, heartbeatMs } = server.options.timing;
@@ -141,10 +154,11 @@ export class AdaptiveTimeouts {
   }
 
   /**
-   * Drops the extension after this server has rejected a candidate whose log is behind.
+   * Drops the timeout extension after this server rejects a candidate whose log is behind.
    *
-   * That candidate receives nothing from the leader either, so the silence is not a delay of this
-   * server. Without this rule, the only server that can win might wait for seconds.
+   * The candidate isn't hearing from the leader either, so the silence can't be explained by a
+   * local delay. Without this, the only server that can win the election might wait several seconds
+   * before campaigning.
    */
   onCandidateBehind(server: ServerView): void {
     const { electionDeadline, electionTimerStarted, leaderContactAt } = server;
@@ -165,7 +179,7 @@ export class AdaptiveTimeouts {
     this.#delays = all.toSorted((a, b) => b.ms - a.ms).slice(0, MAX_DELAYS);
   }
 
-  /** Uses the second longest recent delay, because a single pause does not predict another. */
+  /** Bases the extension on the second-longest recent delay, so that a one-off pause is ignored. */
   #measuredMs(server: ServerView): number {
     if (this.#delays.length < 2) return 0;
     const [, second] = this.#recentDelays(server.now);
@@ -178,18 +192,19 @@ export class AdaptiveTimeouts {
 }
 
 /**
- * The time for which a leader has waited for one peer. With adaptive timing, the wait begins with
- * the first unacknowledged heartbeat: a leader that was idle or paused must not blame its peers.
+ * Tracks how long a leader has been waiting to hear from a peer. With adaptive timing, the wait
+ * starts at the first unacknowledged heartbeat, so that time the leader itself spent idle or paused
+ * isn't held against the peer.
  */
 export class PeerSilence {
   #awaitedSince: number | undefined;
 
-  /** True if a wait is being measured. */
+  /** True if adaptive timing is on and a heartbeat is waiting for a response. */
   get isAwaited(): boolean {
     return this.#awaitedSince !== undefined;
   }
 
-  /** Returns since when the peer counts as silent, given the time of its last response. */
+  /** Returns the time from which the peer counts as silent. `lastContact` is its last response. */
   since(server: ServerView, lastContact: number): number {
     return server.options.timing.adaptive ? (this.#awaitedSince ?? server.now) : lastContact;
   }
@@ -208,8 +223,9 @@ function extensionFor({ minTimeoutMs }: ServerView, delayMs: number): number {
 }
 
 /**
- * Returns the wait that lets the followers campaign one after the other, which avoids a split vote.
- * The first follower waits a little too, because the promises of the others may end slightly later.
+ * Returns a per-server delay that makes followers campaign one at a time, to avoid a split vote.
+ * Even the first follower waits briefly, because the leader lease may expire slightly later on the
+ * other voters.
  */
 function staggerMs({ id, leaderId, configuration, options }: ServerView): number {
   const earlier = votersOf(configuration).filter((voter) => voter !== leaderId && voter < id);

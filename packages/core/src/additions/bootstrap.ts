@@ -1,15 +1,17 @@
-// The first election of a cluster. Not in the thesis.
+// Makes it safe to bootstrap a new cluster. This extension isn't part of the Raft thesis.
 //
-// The initial voters of a server are the voters with which it would bootstrap a cluster while its
-// log is empty. Servers that lost their disks look like new servers, so the initial voters of a
-// cluster could bootstrap a second cluster beside the first. Three rules prevent that:
+// A server's *initial voters* are the voters it would bootstrap a cluster with if its log were
+// empty. A server that has lost its disk looks exactly like a new one, so the initial voters could
+// accidentally bootstrap a second cluster while the first is still running. Three rules prevent
+// this kind of split brain:
 //
-// 1. The first election needs the votes of all initial voters. Two of three empty servers may have
-//    lost their disks while the third has the log. That one initial voter then stops the election.
-// 2. The caller can forbid the first election, for example because another server has a log.
-// 3. The initial voters that a member lists are a majority of the voters. If they all lose their
-//    disks and bootstrap a new cluster, the old cluster has no majority left. So only one of the
-//    two clusters accepts writes.
+// 1. The first election needs a vote from every initial voter, not just a majority. If two of three
+//    servers lose their disks, the third still has the log and blocks the election.
+// 2. The driver can forbid the first election, for example when it knows that another server
+//    already has a log.
+// 3. Each member's initial voters must make up a majority of the current voters. If they all lose
+//    their disks and bootstrap a new cluster, the old cluster is left without a majority, so only
+//    one of the two can accept writes.
 
 import {
   encodeConfiguration,
@@ -24,17 +26,20 @@ import { majorityOf } from "../data/quorum.ts";
 import type { Configuration, Entry, NodeId } from "../data/types.ts";
 import type { ServerView } from "./server-view.ts";
 
-/** The state with which one server bootstraps a cluster, and prevents a second cluster. */
+/** Tracks the state a server needs to bootstrap a cluster without creating a duplicate. */
 export class Bootstrap {
   #isAllowed = true;
-  /** The initial voters with which each member would bootstrap a cluster if it lost its disk. */
+  /** For each member, the initial voters it would bootstrap with if it lost its disk. */
   #initialVotersByMember: ReadonlyMap<NodeId, readonly NodeId[]> = new Map();
-  /** The incarnation of the candidate that received this server's latest vote. Not persisted. */
+  /** The incarnation of the candidate that this server last voted for. Not persisted. */
   #votedForIncarnation: string | undefined;
-  /** The incarnation in the latest pre-vote of each initial voter. */
+  /** The incarnation that each initial voter reported in its latest pre-vote response. */
   readonly #initialVoterIncarnations = new Map<NodeId, string | undefined>();
 
-  /** Returns true while the log is empty and no incarnations are recorded. */
+  /**
+   * Returns true if this server uses incarnations, but its log is still empty and the configuration
+   * doesn't record any yet.
+   */
   isInProgress({ options, log, configuration }: ServerView): boolean {
     return (
       options.incarnation !== undefined && log.lastIndex === 0 && !isBootstrapped(configuration)
@@ -45,17 +50,18 @@ export class Bootstrap {
     this.#isAllowed = isAllowed;
   }
 
-  /** Returns true if the log is empty and the caller has forbidden the first election (rule 2). */
+  /** Returns true if the log is empty and the driver has forbidden the first election (rule 2). */
   forbidsCampaign(server: ServerView): boolean {
     return server.log.lastIndex === 0 && !this.#isAllowed;
   }
 
   /**
-   * Returns true if this server has voted for the same candidate before that candidate lost its
-   * disk.
+   * Returns true if this server's vote went to a different incarnation of the candidate, which
+   * means that the candidate has since lost its disk.
    *
-   * If the first leader loses its disk, it must not win the same term again, because it would
-   * write a different first entry. No incarnations are in the log yet, so the voter compares them.
+   * If the first leader loses its disk, it must not win the same term again, because it would write
+   * a different first entry with the same index and term. The log doesn't record any incarnations
+   * yet, so the voter has to compare them itself.
    */
   hasVotedForOtherStore(server: ServerView, request: VoteRequest): boolean {
     if (server.votedFor === undefined || !this.isInProgress(server)) return false;
@@ -71,19 +77,21 @@ export class Bootstrap {
   }
 
   /**
-   * Returns true if a vote of the first election is not from the store that gave the pre-vote.
+   * Returns true if a vote in the first election comes from a different incarnation than the
+   * voter's pre-vote did.
    *
-   * Example: S3 votes for S2, which is then paused. S1 and S3 commit entries in a later term, and
-   * S1 loses its disk. With the vote of that new store, S2 would bootstrap a second cluster. The
-   * stores of the pre-votes were all empty at one moment: when the election began.
+   * For example, S3 votes for S2, and S2 is then paused. S1 and S3 commit entries in a later term,
+   * and then S1 loses its disk. If S2 resumed and counted a vote from the now empty S1, it would
+   * bootstrap a second cluster. Only the stores that answered the pre-vote are known to have all
+   * been empty at the same moment, when the election began.
    */
   isFromUnknownStore(server: ServerView, { from, incarnation }: VoteResponse): boolean {
     return this.isInProgress(server) && this.#initialVoterIncarnations.get(from) !== incarnation;
   }
 
   /**
-   * Returns the first entry of a new cluster, or undefined if the cluster exists already. The entry
-   * records the incarnations that voted, so nothing is committed before they are known.
+   * Returns the first log entry for a new cluster, or undefined if the cluster already exists. The
+   * entry records each voter's incarnation, so nothing can be committed before those are known.
    */
   firstEntry(server: ServerView): Entry | undefined {
     if (!this.isInProgress(server)) return undefined;
@@ -105,18 +113,22 @@ export class Bootstrap {
     this.#initialVotersByMember = initialVotersByMember;
   }
 
-  /** Returns the members that list too few of the present and the promised voters. */
+  /**
+   * Returns the members whose initial voters aren't a majority of the voters, counting learners
+   * that are waiting for promotion as voters.
+   */
   membersThatListTooFew({ configuration }: ServerView): readonly NodeId[] {
     const eventualVoters = withPendingVoters(configuration);
     return membersOf(configuration).filter((id) => this.#listsTooFew(id, eventualVoters));
   }
 
   /**
-   * Returns the members that could bootstrap a second cluster after a change to `target` (rule 3).
+   * Returns the members that could bootstrap a second cluster if the configuration changed to
+   * `target` (rule 3).
    *
-   * Example: S1 starts alone and lists only itself. Then S2 and S3 become voters. If S1 loses its
-   * disk, it bootstraps a new cluster alone, while S2 and S3 continue the old one. Both grant the
-   * same lock.
+   * For example, S1 starts alone with itself as the only initial voter, and S2 and S3 are added
+   * later. If S1 loses its disk, it bootstraps a new cluster while S2 and S3 carry on with the old
+   * one. The two clusters could then grant the same lock to different clients.
    */
   membersThatListTooFewAfter(
     server: ServerView,
@@ -130,9 +142,9 @@ export class Bootstrap {
     const keepsVoters =
       target.voters.length === voters.length && target.voters.every((id) => voters.includes(id));
     if (keepsVoters) return [];
-    // A readmitted voter is a learner for a moment. It counts here, because the promotions of two
-    // such learners could otherwise wait for each other. The unlisted voters must still be a
-    // minority.
+    // A readmitted voter is temporarily a learner. Count it as a voter here, or else two such
+    // learners could block each other's promotion. The voters that a member doesn't list must still
+    // be a minority.
     const eventualVoters = withPendingVoters(target);
     const isTooShort = (id: NodeId) =>
       this.#listsTooFew(id, target.voters) && this.#listsTooFew(id, eventualVoters);
@@ -142,12 +154,12 @@ export class Bootstrap {
   }
 
   /**
-   * Returns the members that could bootstrap a second cluster after a readmission, but not before
-   * it.
+   * Returns the members that are safe now, but could bootstrap a second cluster after a
+   * readmission.
    *
-   * Example: S1, S2 and S3 list each other, and S4 and S5 were added. If S1 and S2 were both
-   * learners, S4 and S5 would be a majority without any initial voter. So S2 is readmitted only
-   * when S1 votes again.
+   * For example, S1, S2 and S3 are the initial voters, and S4 and S5 were added later. If S1 and S2
+   * were both readmitted as learners, S4 and S5 would form a majority without any initial voter.
+   * S2's readmission therefore has to wait until S1 is a voter again.
    */
   #unsafeAfterReadmission(voters: readonly NodeId[], target: Configuration): readonly NodeId[] {
     return membersOf(target).filter(

@@ -1,39 +1,41 @@
-// A leader that varies the time between its heartbeats. Not in the thesis, where that time is
-// fixed.
+// Lets a leader vary its heartbeat interval. This extension isn't part of the Raft thesis, where
+// the interval is fixed.
 //
-// Each heartbeat announces when the next one follows, and the followers wait that much longer. A
-// leader uses this in two cases:
+// Each heartbeat announces when the next one is due, and followers extend their election timeouts
+// to match. The leader uses this in two situations:
 //
-// - It is idle. It sends fewer heartbeats, and most of them request no response. Followers must
-//   notice a failed leader quickly, but an idle leader needs nothing from them.
-// - It is about to block its event loop. Without the announcement, its followers would elect
-//   another leader, and work that always takes longer than an election timeout would never commit.
+// - When it's idle, it sends fewer heartbeats and doesn't ask for a response to most of them.
+//   Followers still need to detect a failed leader quickly, but an idle leader doesn't need
+//   anything from them.
+// - When it's about to block its event loop, it warns its followers first. Otherwise they would
+//   elect a new leader, and work that always takes longer than an election timeout could never be
+//   committed.
 
 import { invalid } from "../data/errors.ts";
 import type { NodeId } from "../data/types.ts";
 import type { ServerView } from "./server-view.ts";
 
-/** A leader is idle after this many heartbeats without entries or reads. */
+/** A leader counts as idle after this many heartbeat intervals without new entries or reads. */
 const HEARTBEATS_UNTIL_IDLE = 10;
-/** An idle leader sends one heartbeat in place of this many. */
+/** The heartbeat interval is multiplied by this factor while the leader is idle. */
 const IDLE_SLOWDOWN = 5;
-/** An idle leader requests a response to one in this many heartbeats. */
+/** An idle leader only asks for a response once in this many heartbeats. */
 const HEARTBEATS_PER_ROUND = 4;
 
-/** The part of a leader's state that the pace uses. */
+/** The subset of leader state that heartbeat pacing needs. */
 type LeaderView = {
   readonly peers: ReadonlyMap<NodeId, { readonly confirmedRound: number }>;
   readonly reads: { readonly lastRound: number };
   heartbeatDue: number;
 };
 
-/** The pace of one leader in one term. */
+/** Controls how often a leader sends heartbeats. Each term gets a new instance. */
 export class LeaderPace {
   /** When the leader last had work to do. */
   #activeAt: number;
-  /** When the leader last started a round that announced slower heartbeats. */
+  /** When the leader last started a round that announced the slower, idle interval. */
   #idleAt = Number.NEGATIVE_INFINITY;
-  /** For how long after `#idleAt` the leader requested no responses. */
+  /** How long after `#idleAt` the leader went without asking for responses. */
   #restMs = 0;
   #expectedPauseMs = 0;
 
@@ -41,20 +43,23 @@ export class LeaderPace {
     this.#activeAt = now;
   }
 
-  /** The time that the leader adds to its own timeouts and to those of its followers. */
+  /** The announced pause, which the leader adds to both its own timeouts and its followers'. */
   get expectedPauseMs(): number {
     return this.#expectedPauseMs;
   }
 
-  /** Announces that the leader may send nothing for `ms` milliseconds. */
+  /** Warns followers that the leader may not send anything for `ms` milliseconds. */
   expectPause(server: ServerView, leader: LeaderView, ms: number): void {
     if (ms === this.#expectedPauseMs) return;
     this.#expectedPauseMs = ms;
-    // The announcement reaches the followers only with a heartbeat.
+    // The announcement is carried by heartbeats, so send one right away.
     leader.heartbeatDue = server.now;
   }
 
-  /** Records that the leader has work to do. An idle leader returns to its usual pace at once. */
+  /**
+   * Records that the leader has work to do. If it was idle, it returns to the normal heartbeat
+   * interval immediately.
+   */
   wake(server: ServerView, leader: LeaderView): void {
     if (!server.options.timing.adaptive) return;
     if (this.#isIdle(server)) leader.heartbeatDue = Math.min(leader.heartbeatDue, server.now);
@@ -62,8 +67,8 @@ export class LeaderPace {
   }
 
   /**
-   * Records the start of a heartbeat round, and returns its `nextWithinMs`. An idle leader repeats
-   * the round at the usual pace until all peers have responded.
+   * Records the start of a heartbeat round and returns the `nextWithinMs` to announce. An idle
+   * leader keeps sending rounds at the normal interval until every peer has responded.
    */
   announceNextHeartbeat(server: ServerView): number {
     if (!this.#isIdle(server)) {
@@ -73,27 +78,30 @@ export class LeaderPace {
     return Math.ceil(idleIntervalMs(server) + server.extensionMs);
   }
 
-  /** Postpones the next heartbeat of an idle leader once all peers have responded to its round. */
+  /**
+   * Postpones an idle leader's next heartbeat once every peer has acknowledged the latest round.
+   */
   restIfConfirmed(server: ServerView, leader: LeaderView): void {
     if (!this.#isResting(server, leader)) return;
     this.#restUntil(leader, Math.max(leader.heartbeatDue, this.#idleAt + idleIntervalMs(server)));
   }
 
   /**
-   * Returns the `nextWithinMs` of a heartbeat that requests no response, and schedules the next
-   * heartbeat. Returns undefined if the leader must start a round instead.
+   * Schedules the next idle heartbeat, and returns the `nextWithinMs` for a heartbeat that doesn't
+   * ask for a response. Returns undefined if the leader needs to start a full round instead.
    */
   continueResting(server: ServerView, leader: LeaderView): number | undefined {
     const intervalMs = idleIntervalMs(server);
     const isRoundDue = server.now - this.#idleAt > (HEARTBEATS_PER_ROUND - 0.5) * intervalMs;
-    // A leader that was paused may have been replaced. Only responses can show that.
+    // If the leader was paused, it may have been replaced in the meantime, and it can only find out
+    // by asking for responses.
     const wasPaused = server.now - leader.heartbeatDue > server.options.timing.heartbeatMs;
     if (isRoundDue || wasPaused || !this.#isResting(server, leader)) return undefined;
     this.#restUntil(leader, server.now + intervalMs);
     return Math.ceil(intervalMs + server.extensionMs);
   }
 
-  /** Returns `timeoutMs` plus the recent time in which the leader requested no responses. */
+  /** Extends `timeoutMs` by any recent period in which the leader wasn't asking for responses. */
   includeRest(server: ServerView, timeoutMs: number): number {
     const wasResting = server.now < this.#idleAt + this.#restMs + timeoutMs;
     return wasResting ? timeoutMs + this.#restMs : timeoutMs;
@@ -110,7 +118,7 @@ export class LeaderPace {
     return now - this.#activeAt >= HEARTBEATS_UNTIL_IDLE * heartbeatMs;
   }
 
-  /** True if every peer has responded to the round that announced the slower heartbeats. */
+  /** Returns true if every peer has acknowledged the round that announced the idle interval. */
   #isResting(server: ServerView, leader: LeaderView): boolean {
     if (!this.#isIdle(server) || this.#idleAt <= this.#activeAt) return false;
     const { lastRound } = leader.reads;
@@ -118,7 +126,7 @@ export class LeaderPace {
   }
 }
 
-/** Throws a `RaftOptionsError` unless `ms` is a valid length of a pause. */
+/** Throws a `RaftOptionsError` unless `ms` is a finite, non-negative duration. */
 export function checkPause(ms: number): void {
   if (Number.isFinite(ms) && ms >= 0) return;
   throw invalid(`the expected pause is ${ms}`, "pass a number of milliseconds, 0 or more");

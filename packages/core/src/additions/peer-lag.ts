@@ -1,35 +1,45 @@
-// How much later than a majority a peer stores entries. Not in the thesis.
+// Measures how far each peer lags behind the majority in persisting entries. This extension isn't
+// part of the Raft thesis.
 //
-// A majority hides a peer with a slow disk or a long link, but commits wait for a peer that holds a
-// lease (read-leases.ts). So the leader measures every peer, whether it holds a lease or not, and
-// grants none to a peer that would delay the commits.
+// A peer with a slow disk or a high-latency link normally doesn't affect commit latency, because
+// the majority goes ahead without it. That changes if the peer holds a read lease, since commits
+// have to wait for lease holders (see read-leases.ts). The leader therefore measures every peer,
+// whether or not it holds a lease, and refuses leases to those that would slow down commits.
 
 import { READ_LEASE_MS } from "../data/read-lease.ts";
 
-/** A peer is slow if its average lag is longer. */
+/** A peer counts as slow if its average lag exceeds this threshold. */
 const MAX_LAG_MS = 5;
-/** The weight of the latest sample in the average. A single pause must not make a peer slow. */
+/**
+ * The weight of each new sample in the moving average. It's kept low so that a single pause doesn't
+ * mark a peer as slow.
+ */
 const SAMPLE_WEIGHT = 1 / 8;
-/** Only writes show that a peer has recovered. After this time without any, it may try again. */
+/**
+ * Lag can only be measured during writes. After this long without a sample, a slow peer gets
+ * another chance, since it may have recovered.
+ */
 const FORGET_AFTER_MS = 10_000;
 /**
- * A peer is also slow if it stalls this often, as under a quota of CPU time. Its many fast writes
- * keep the average low, but each stall stops all commits for most of a lease.
+ * A peer also counts as slow if it stalls this often, as can happen under a CPU quota. Its many
+ * fast writes keep the average low, but each stall would block all commits for most of a lease.
  */
 const STALLS = { count: 4, ofMs: 20, withinMs: 1000 };
 
-/** The lag of one peer, as one leader has measured it. */
+/** Tracks one peer's replication lag, as measured by the current leader. */
 export class PeerLag {
   #storedByMajority = 0;
   #storedByPeer = 0;
-  /** The entry that is being timed, and when a majority had stored it. */
+  /** The entry currently being timed, and when it became durable on a majority. */
   #timed: { readonly index: number; readonly since: number } | undefined;
   #averageMs = 0;
   #sampledAt = Number.NEGATIVE_INFINITY;
-  /** When the latest stalls ended, oldest first. */
+  /** The end times of the most recent stalls, oldest first. */
   #stalledAt: readonly number[] = [];
 
-  /** Call it whenever the peer or a majority may have stored more. */
+  /**
+   * Updates the lag. Call this whenever the peer or the majority may have persisted more entries.
+   */
   update(now: number, storedByPeer: number, storedByMajority: number): void {
     const timed = this.#timed;
     if (timed !== undefined && storedByPeer >= timed.index) {
@@ -51,7 +61,8 @@ export class PeerLag {
   }
 
   #addSample(now: number, lagMs: number): void {
-    // No commit waits for longer than a lease, so an outage counts no more than that.
+    // A commit never waits longer than one lease, so cap the sample there. Otherwise a single
+    // outage would dominate the average.
     const sampleMs = Math.min(lagMs, READ_LEASE_MS);
     this.#averageMs += SAMPLE_WEIGHT * (sampleMs - this.#averageMs);
     this.#sampledAt = now;

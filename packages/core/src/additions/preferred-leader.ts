@@ -1,9 +1,9 @@
-// A leader offers its role to a better voter. Not in the thesis, which only mentions the idea
-// (3.10).
+// Lets a leader hand over to a more suitable voter. This extension isn't part of the Raft thesis,
+// which only mentions the idea (3.10).
 //
-// A voter is better if it has a higher priority, or if the leader's own disk holds up the clients.
-// An offer is an ordinary leadership transfer. Elections ignore priorities and disks, so offers do
-// not affect safety.
+// The leader *offers* leadership to a voter that has a higher priority, or to one with a faster
+// disk if its own disk is slowing clients down. An offer is just an ordinary leadership transfer.
+// Elections don't take priority or disk speed into account, so none of this affects safety.
 
 import { priorityOf } from "../data/configuration.ts";
 import type { NodeId } from "../data/types.ts";
@@ -11,11 +11,13 @@ import type { Progress } from "../state/progress.ts";
 import type { ServerView } from "./server-view.ts";
 import type { DiskSpeed } from "./slow-hardware.ts";
 
-/** The wait before the first offer and between two offers, in maximum election timeouts. */
+/** The delay before the first offer and between offers, in maximum election timeouts. */
 const TIMEOUTS_BETWEEN_OFFERS = 10;
-/** The wait doubles with each failed offer, at most this many times. */
+/** The delay doubles after each failed offer, up to this many times. */
 const MAX_DOUBLINGS = 6;
-/** A leader keeps its role through slow writes for this many maximum election timeouts. */
+/**
+ * How long a leader tolerates its own slow disk before handing over, in maximum election timeouts.
+ */
 const TOLERATED_TIMEOUTS = 5;
 
 type OfferingServer = ServerView & {
@@ -25,18 +27,23 @@ type OfferingServer = ServerView & {
 
 type Peers = ReadonlyMap<NodeId, Progress>;
 
-/** The offers of one leader in one term. */
+/**
+ * Decides when a leader should offer leadership to another voter. Each term gets a new instance.
+ */
 export class LeadershipOffers {
-  /** The time of the election or of the latest offer. */
+  /** When the last offer was made, or when the leader was elected if it hasn't made one. */
   #offeredAt: number;
-  /** Since when entries are committed that are not on the leader's own disk yet. */
+  /** When the commit index moved ahead of what the leader has persisted locally. */
   #behindFollowersSince: number | undefined;
 
   constructor(now: number) {
     this.#offeredAt = now;
   }
 
-  /** Returns the voter to which the leader should transfer its role now. Called once per turn. */
+  /**
+   * Returns the voter that leadership should be transferred to now, if any. Called once per
+   * `ready()`.
+   */
   takeTarget(server: OfferingServer, peers: Peers): NodeId | undefined {
     const isHeldUp = this.#pollDiskBottleneck(server);
     if (server.now < this.#offeredAt + TIMEOUTS_BETWEEN_OFFERS * server.maxTimeoutMs) {
@@ -49,7 +56,10 @@ export class LeadershipOffers {
     return target;
   }
 
-  /** True if the leader's disk stays slow, and a majority stores entries long before it does. */
+  /**
+   * Returns true if the leader's disk has been slow for a while, and a majority is persisting
+   * entries well before the leader does.
+   */
   #pollDiskBottleneck(server: OfferingServer): boolean {
     const { now, commitIndex, durability, disk } = server;
     if (commitIndex <= durability.durableIndex) {
@@ -64,21 +74,21 @@ export class LeadershipOffers {
 
 type Failures = {
   readonly count: number;
-  /** No further offer is made before this time. */
+  /** The earliest time at which this voter can get another offer. */
   readonly retryAt: number;
-  /** The index of the configuration at the last offer. A new configuration resets the count. */
+  /** The configuration index at the last offer. A configuration change resets the failure count. */
   readonly configurationIndex: number;
 };
 
 /**
- * The offers that have not made their target the leader. A voter that cannot win would otherwise
- * interrupt the writes again and again. This state outlasts a term, because a failed offer often
+ * Tracks failed leadership offers so that retries can back off. Otherwise a voter that can't win
+ * would keep interrupting writes. This state is kept across terms, because a failed offer often
  * deposes the leader that made it.
  */
 export class FailedOffers {
   readonly #byTarget = new Map<NodeId, Failures>();
 
-  /** Records an offer as failed, until {@link forget} is called for its target. */
+  /** Records an offer. It counts as failed until {@link forget} is called for the target. */
   add(server: ServerView, target: NodeId): void {
     const configurationIndex = server.configurations.current.index;
     const before = this.#byTarget.get(target);
@@ -99,7 +109,9 @@ export class FailedOffers {
   }
 }
 
-/** Returns a ready voter whose priority exceeds that of this server. */
+/**
+ * Returns a voter that has a higher priority than this server and is ready to take over, if any.
+ */
 function preferredVoter(server: OfferingServer, peers: Peers): NodeId | undefined {
   const { configuration } = server;
   if ((configuration.records ?? []).length === 0) return undefined;
@@ -107,13 +119,17 @@ function preferredVoter(server: OfferingServer, peers: Peers): NodeId | undefine
   const preferred = configuration.voters.filter(
     (voter) => priorityOf(configuration, voter) > own && pollReadiness(server, peers, voter),
   );
-  // A voter with a slower disk would pass the role on and receive it again, without end.
+  // Skip voters with much slower disks. They would hand leadership off because of the disk and get
+  // it back because of their priority, in an endless loop.
   const ownWriteMs = server.disk.slowWriteMs(server.now) ?? 0;
   const fastEnough = preferred.filter((voter) => slowWriteMsOf(peers, voter) <= 2 * ownWriteMs);
   return withHighestPriority(server, fastEnough);
 }
 
-/** Returns a ready voter whose disk is at least twice as fast as that of this server. */
+/**
+ * Returns a voter that's ready to take over and whose disk is at least twice as fast as this
+ * server's, if any.
+ */
 function fasterVoter(server: OfferingServer, peers: Peers): NodeId | undefined {
   const ownWriteMs = server.disk.slowWriteMs(server.now) ?? 0;
   const faster = server.configuration.voters.filter(
@@ -123,14 +139,14 @@ function fasterVoter(server: OfferingServer, peers: Peers): NodeId | undefined {
 }
 
 /**
- * Returns true if the voter is responsive and nearly up to date, so that a transfer would barely
- * delay writes. Also forgets the failed offers to a voter that has gone silent.
+ * Returns true if the voter is responsive and nearly up to date, so that a transfer would only
+ * block writes briefly. Also clears the failure count of a voter that has gone silent.
  */
 function pollReadiness(server: OfferingServer, peers: Peers, voter: NodeId): boolean {
   const progress = peers.get(voter);
   if (progress === undefined) return false;
   const silentMs = server.now - progress.silentSince(server);
-  // After an outage, the cause of the earlier failures may be gone.
+  // Whatever made the earlier offers fail may be fixed by the time the voter comes back.
   if (silentMs >= server.maxTimeoutMs) server.failedOffers.forget(voter);
   const isUpToDate = progress.mode === "replicate" && progress.matchIndex >= server.commitIndex;
   return (

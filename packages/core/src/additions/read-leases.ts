@@ -1,18 +1,23 @@
-// Short leases, under which any server reads without a message. Not in the thesis, whose lease
-// (6.4.1) serves only the leader. Rule 3 is that of Paxos Quorum Leases (Moraru et al., 2014).
+// Short read leases, which let any server serve linearizable reads without sending a message. This
+// extension goes beyond the Raft thesis, where only the leader holds a lease (6.4.1). Rule 3 comes
+// from Paxos Quorum Leases (Moraru et al., 2014).
 //
-// A confirmed read (rules/reads.ts) stays good for 25 ms. Four rules make that safe:
+// Once a read has been confirmed (see rules/reads.ts), the confirmation can be reused for 25 ms.
+// Four rules make this safe:
 //
-// 1. The holder counts from before it asked, less the drift of the clocks. The confirmation proves
-//    that no later leader had been elected by then, but nothing about any later moment.
-// 2. A new leader commits nothing for the length of a lease. It does not know which leases its
-//    predecessors have granted, but they have all ended by then.
-// 3. A leader commits an entry only when each holder has stored it, or its lease has ended.
-// 4. A holder reads locally only if it has applied all that it has stored. It cannot know which of
-//    those entries the leader has committed meanwhile.
+// 1. The holder times its lease from just before it sent the request, and shortens it to allow for
+//    clock drift. The confirmation proves that no newer leader had been elected at that point, but
+//    says nothing about any later time.
+// 2. A new leader waits for one lease period before committing anything. It doesn't know which
+//    leases earlier leaders granted, but they will all have expired by then.
+// 3. The leader doesn't commit an entry until every holder has either persisted it or lost its
+//    lease through expiry.
+// 4. A holder only reads locally once it has applied every entry it has persisted, because it can't
+//    tell which of them the leader has committed in the meantime.
 //
-// So a holder has every committed entry, and its reads see them all. A wrong clock can make such a
-// read old. It cannot harm a write, because the rules only ever delay a commit.
+// Together, these rules ensure that a holder has every committed entry and that its reads reflect
+// all of them. A faulty clock can cause a stale read, but it can't affect the safety of writes,
+// because the rules only ever delay commits.
 
 import { isJoint } from "../data/configuration.ts";
 import { READ_LEASE_MS, type ReadLease } from "../data/read-lease.ts";
@@ -20,19 +25,20 @@ import type { NodeId } from "../data/types.ts";
 import type { PeerLag } from "./peer-lag.ts";
 import type { ServerView } from "./server-view.ts";
 
-/** The lease that a server holds itself. */
+/** Tracks the read lease that this server holds. */
 export class HeldLease {
   /**
-   * Names this process in its requests and acknowledgements, from its first request for a lease.
-   * The server's id is not enough: a process on a new or cloned disk has the same id, and its
-   * acknowledgements say nothing about the log of the holder.
+   * Identifies this process in lease requests and acknowledgements. It's assigned on the first
+   * lease request. The server ID isn't enough, because a process running on a new or cloned disk
+   * has the same ID, and its acknowledgements say nothing about the actual holder's log.
    */
   holderId: number | undefined;
   #lease: ReadLease | undefined;
 
   /**
-   * Returns the `holderId` with which a follower's request asks for a lease, or undefined if the
-   * leader is too far away. The lease would then arrive expired, and only delay writes.
+   * Returns the `holderId` that a follower should send to request a lease, or undefined if the
+   * round trip to the leader is too slow. In that case the lease would expire before it arrived,
+   * and would do nothing but delay writes.
    */
   ask(server: ServerView, request: { requestId: number; lastWaitMs: number }): number | undefined {
     if (request.lastWaitMs >= usableMs(server)) return undefined;
@@ -40,20 +46,25 @@ export class HeldLease {
     return this.holderId;
   }
 
-  /** Rule 1. Takes the lease that the confirmation of a read leaves. */
+  /** Starts a lease after a read is confirmed, timed from when the read was requested (rule 1). */
   take(server: ServerView, { askedAt, index }: { askedAt: number; index: number }): void {
     this.#lease = { index, until: askedAt + usableMs(server) };
   }
 
   /**
-   * Ends the lease. A holder that became leader would no longer wait for its stored entries, and
-   * would miss those that its predecessor has committed.
+   * Drops the lease. A leader doesn't wait to apply everything it has persisted (rule 4), so a
+   * follower that kept its lease after being elected could miss entries that the previous leader
+   * had committed.
    */
   onRoleChanged(): void {
     this.#lease = undefined;
   }
 
-  /** Rule 4. A leader need not wait for its uncommitted entries, because only it commits them. */
+  /**
+   * Returns the latest lease, with the index that must be applied before reading (rule 4). A leader
+   * doesn't have to wait for its uncommitted entries, because no other server can commit them while
+   * its lease lasts.
+   */
   current(server: ServerView): ReadLease | undefined {
     const { commitIndex, role, durability } = server;
     if (isOnlyVoter(server)) return { index: commitIndex, until: Number.POSITIVE_INFINITY };
@@ -66,7 +77,7 @@ export class HeldLease {
 
 type Grant = {
   readonly holderId: number;
-  /** The holder reads only from a state that has applied this index. */
+  /** The holder won't serve a read until its state machine has applied this index. */
   storedIndex: number;
   until: number;
 };
@@ -77,25 +88,29 @@ type Applicant = {
   readonly progress: { readonly matchIndex: number; readonly lag: PeerLag };
 };
 
-/** The leases that a leader must respect in its term. */
+/** Tracks the leases that a leader has to honour during its term. */
 export class GrantedLeases {
-  /** When a lease ends that holds back a commit. Infinity if none does. */
+  /** When a lease that's blocking a commit will expire, or Infinity if no commit is blocked. */
   deadline: number = Number.POSITIVE_INFINITY;
   readonly #earlierLeasesEnd: number;
-  /** A grant outlives the membership of its holder, which may not have learned of its removal. */
+  /**
+   * Grants are kept even if the holder leaves the cluster, because it may not know that it has been
+   * removed.
+   */
   readonly #grants = new Map<NodeId, Grant>();
 
-  /** Call it when the election is won, before the first entry of the term is appended. */
+  /** Must be called on winning the election, before the term's first entry is appended. */
   constructor({ now, log }: ServerView) {
-    // A lease needs a committed entry, and every later leader has that entry.
+    // Leases are only granted after an entry is committed, and every later leader has that entry.
+    // An empty log therefore means that there are no earlier leases to wait for.
     const isFirstLeader = log.lastIndex === 0;
     this.#earlierLeasesEnd = isFirstLeader ? now : now + READ_LEASE_MS;
   }
 
   /**
-   * Grants a lease to a follower whose read is confirmed, and returns the `leaseIndex` of the
-   * response. Returns undefined for a follower that is slow or behind. With one lease after
-   * another, it would delay every write.
+   * Grants a lease to a follower whose read has been confirmed, and returns the `leaseIndex` for
+   * the response. Returns undefined if the follower is slow or behind, because it would delay every
+   * write for as long as it kept renewing the lease.
    */
   grant(server: ServerView, applicant: Applicant): number | undefined {
     const { id, holderId, progress } = applicant;
@@ -103,7 +118,8 @@ export class GrantedLeases {
     const running = this.#grants.get(id);
     const isRunning = running !== undefined && server.now < running.until;
     const grant = isRunning ? running : { holderId, storedIndex: progress.matchIndex, until: 0 };
-    // Another process with this id holds a lease, or has sent the latest acknowledgements.
+    // Refuse if a different process with the same server ID holds the lease or sent the most recent
+    // acknowledgements.
     if (grant.holderId !== holderId || grant.storedIndex < progress.matchIndex) return undefined;
     grant.until = server.now + READ_LEASE_MS;
     this.#grants.set(id, grant);
@@ -116,7 +132,9 @@ export class GrantedLeases {
     grant.storedIndex = Math.max(grant.storedIndex, response.matchIndex);
   }
 
-  /** Rules 2 and 3. Returns how much of the log up to `index` may be committed now. */
+  /**
+   * Returns the highest index, up to `index`, that leases allow to be committed (rules 2 and 3).
+   */
   limitCommit({ now }: ServerView, index: number): number {
     if (now < this.#earlierLeasesEnd) {
       this.deadline = this.#earlierLeasesEnd;
@@ -136,14 +154,18 @@ export class GrantedLeases {
   }
 }
 
-/** The holder's clock may be slower than the clock of the leader that waits for it. */
+/**
+ * Returns how long a holder can rely on its lease. This is less than the full lease period, because
+ * the holder's clock may run slower than the leader's.
+ */
 function usableMs({ options }: ServerView): number {
   return READ_LEASE_MS * (1 - options.reads.maxClockDrift);
 }
 
 /**
- * True for a leader that is the only voter, once its term and that configuration are committed.
- * No other server can be elected before this leader has added it, so its lease needs no clock.
+ * Returns true if this server is the leader and only voter, and has committed both that
+ * configuration and an entry from its own term. No other server can be elected until this leader
+ * adds it, so the lease never has to expire and doesn't depend on a clock.
  */
 function isOnlyVoter({ id, role, term, log, commitIndex, configurations }: ServerView): boolean {
   if (role.name !== "leader") return false;

@@ -1,29 +1,35 @@
-// How a server learns that it was removed. Not in the thesis, where a removed server is not
-// informed.
+// Lets a server find out that it has been removed from the cluster. This extension isn't part of
+// the Raft thesis, where removed servers are never told.
 //
-// The server finds its removal in a committed configuration of its own log, or a peer reports it.
-// The result appears in the status and in an event. The server still campaigns, but with pre-votes.
+// A server learns of its removal either from a committed configuration in its own log or from a
+// peer's report. It then shows the removal in its status and emits an event. A removed server can
+// still campaign, but always uses pre-vote.
 
 import { membersOf } from "../data/configuration.ts";
 import type { ServerView } from "./server-view.ts";
 
-/** Tracks whether one server was removed from its cluster. */
+/** Tracks whether this server has been removed from its cluster. */
 export class Removal {
-  /** The source of the information. The report of a peer counts only until a leader is known. */
+  /**
+   * How this server learned of its removal. A peer's report only counts until a leader is known.
+   */
   #source: "committed" | "reported" | undefined;
-  /** The highest log index as of which a peer has reported that this server is not a member. */
+  /** The highest log index at which a peer has reported that this server isn't a member. */
   #reportedIndex = 0;
 
   constructor({ isCommitted }: { readonly isCommitted: boolean }) {
     this.#source = isCommitted ? "committed" : undefined;
   }
 
-  /** True if this server was removed and, as far as it can tell, not added again. */
+  /** True if this server was removed and, as far as it knows, hasn't been added back. */
   get isRemoved(): boolean {
     return this.#source !== undefined;
   }
 
-  /** Records the report of a peer. It takes effect at the next election timeout. */
+  /**
+   * Records a peer's report that this server was removed. Takes effect at the next election
+   * timeout.
+   */
   report(index: number): void {
     this.#reportedIndex = Math.max(this.#reportedIndex, index);
   }
@@ -32,7 +38,8 @@ export class Removal {
     const { id, configurations, commitIndex } = server;
     const { index, configuration } = configurations.asOf(commitIndex);
     const wasRemoved = this.isRemoved;
-    // Compaction may have dropped the configurations that contained this server.
+    // Keep an earlier removal, because log compaction may have discarded the configurations that
+    // included this server.
     const hasLeft =
       !membersOf(configuration).includes(id) &&
       (wasRemoved || configurations.hasRemoved(id, commitIndex));
@@ -41,14 +48,17 @@ export class Removal {
   }
 
   /**
-   * Accepts the reports of peers, because no leader has contacted this server. A lagging peer may
-   * report a server that was added again, but a leader would contact that server.
+   * Acts on any removal reports now that an election timeout has passed without a leader. Reports
+   * aren't trusted sooner because a lagging peer may not know that this server was added back, in
+   * which case the leader would have been in touch.
    */
   onElectionTimeout(server: ServerView): void {
-    // The initial configuration of an empty server may name it although it was never added.
+    // A server with an empty log may appear in its own initial configuration without ever having
+    // joined the cluster, so it can't have been removed.
     if (this.isRemoved || server.log.lastIndex === 0 || this.#reportedIndex === 0) return;
     const memberIndex = server.configurations.lastIndexWith(server.id);
-    // At an equal index, the peer has committed another configuration than the one in this log.
+    // Ignore reports that predate this server's membership. An equal index does count, because it
+    // means that the peer committed a different configuration from the one in the local log.
     if (memberIndex === undefined || this.#reportedIndex < memberIndex) return;
     this.#source = "reported";
     server.emit({ type: "removed", index: this.#reportedIndex });

@@ -1,8 +1,8 @@
-// The part of a server that an addition may use.
+// The restricted view of a server that extensions are allowed to use.
 //
-// The files in this folder are not in the thesis. Each file holds one addition and its state, and
-// the rules call it by name. An addition cannot change the term, the vote, the log or the commit
-// index, because this view does not allow it.
+// The files in this directory are extensions to the Raft thesis. Each one contains a single
+// extension and its state, and is called explicitly from the code in rules/. Because extensions
+// only see the server through this view, they can't change the term, vote, log or commit index.
 
 import type { CompleteOptions } from "../data/options.ts";
 import type { RaftEvent } from "../data/ready.ts";
@@ -11,7 +11,7 @@ import type { ConfigurationHistory } from "../state/configuration-history.ts";
 import type { Durability } from "../state/durability.ts";
 import type { RaftLog } from "../state/log.ts";
 
-/** `Server` in state/server.ts has this type, and documents the fields. */
+/** Implemented by `Server` in state/server.ts, where the fields are documented. */
 export type ServerView = {
   readonly id: NodeId;
   readonly options: CompleteOptions;

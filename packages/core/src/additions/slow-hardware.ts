@@ -1,37 +1,41 @@
-// Disks and links that are slow or have stopped. Not in the thesis.
+// Detects slow or stalled disks and slow network links. This extension isn't part of the Raft
+// thesis.
 //
-// A leader applies only entries that are on its own disk, so its disk delays every client even if
-// the followers are fast. Heartbeats need no disk, so no follower would ever replace such a leader.
-// Each server therefore measures its writes. A leader steps down if its disk has stalled, and hands
-// over to a faster voter if its disk stays slow (preferred-leader.ts).
+// A leader only applies entries that it has persisted locally, so a slow disk on the leader delays
+// every client even if the followers are fast. Heartbeats don't touch the disk, so the followers
+// would never notice and elect a replacement. Instead, each server times its own writes. A leader
+// steps down if its disk stalls, and hands over to a faster voter if its disk is persistently slow
+// (see preferred-leader.ts).
 
 import type { HeartbeatResponse } from "../data/message.ts";
 import type { ServerView } from "./server-view.ts";
 
 /**
- * A disk is slow if `SLOW_WRITES` of its `RECENT_WRITES` latest writes have each taken a heartbeat
- * interval or longer. A throttled disk completes some writes at once, so a fast write proves
- * little.
+ * A disk counts as slow if `SLOW_WRITES` of its last `RECENT_WRITES` writes each took at least a
+ * heartbeat interval. The slow writes don't have to be consecutive, because even a throttled disk
+ * completes some writes immediately.
  */
 const SLOW_WRITES = 3;
 const RECENT_WRITES = 9;
-/** Without further slow writes, a disk counts as slow for this long. */
+/** How long a disk continues to count as slow after its last slow write. */
 const SLOW_FOR_MS = 60_000;
-/** Limits the time for which the delays of a transfer's target may block writes. */
+/** Caps the extra time allowed for a slow target, since a leadership transfer blocks writes. */
 const MAX_TRANSFER_DELAY_MS = 4_000;
 
-/** `number` is the position of the write among all writes of the server. */
+/** `number` is the write's position in the sequence of all writes on this server. */
 type SlowWrite = { readonly number: number; readonly ms: number };
 
-/** The duration of the latest writes of one server. */
+/** Times this server's recent writes to detect a slow or stalled disk. */
 export class DiskSpeed {
-  /** The latest slow writes among the recent writes, oldest first. */
+  /** The most recent slow writes within the last `RECENT_WRITES` writes, oldest first. */
   #slowWrites: readonly SlowWrite[] = [];
   #writes = 0;
   #slowSince = 0;
   #measuredAt = 0;
 
-  /** Returns when the pending write counts as stalled, or Infinity if no write is pending. */
+  /**
+   * Returns the time when the pending write will count as stalled, or Infinity if there isn't one.
+   */
   stallDeadline(server: ServerView): number {
     const since = server.durability.waitingSince;
     if (since === undefined) return Number.POSITIVE_INFINITY;
@@ -43,8 +47,9 @@ export class DiskSpeed {
   }
 
   /**
-   * Returns how long a write may take. With adaptive timing, a disk that is always slow has not
-   * stalled: if all disks are that slow, every leader would step down.
+   * Returns how long a write can take before the disk counts as stalled. Adaptive timing raises the
+   * limit for a consistently slow disk. Otherwise, if every disk were that slow, each new leader
+   * would step down in turn.
    */
   stallMs({ options }: ServerView): number {
     const { adaptive, diskStallMs } = options.timing;
@@ -53,14 +58,18 @@ export class DiskSpeed {
   }
 
   /**
-   * Returns true while an election waits for this server's vote to reach the disk. That election
-   * cannot have failed yet. A new election would end it, and give a slow disk more to write.
+   * Returns true if there's no leader and this server is still persisting its vote. The current
+   * election can't have failed yet, so starting another would only abort it and give the slow disk
+   * even more to write.
    */
   delaysElection(server: ServerView): boolean {
     return server.leaderId === undefined && server.durability.isStoringVote;
   }
 
-  /** Begins the election timeout when a vote is on disk, because its messages leave only then. */
+  /**
+   * Shifts the election timer to start from when the vote became durable, because the vote requests
+   * or response aren't sent until then.
+   */
   onVoteStored(server: ServerView): void {
     if (server.leaderId !== undefined || server.role.name === "preCandidate") return;
     const writeMs = server.now - server.electionTimerStarted;
@@ -68,7 +77,7 @@ export class DiskSpeed {
     server.electionTimerStarted = server.now;
   }
 
-  /** Measures the oldest pending write, which has just completed. */
+  /** Records the duration of the oldest pending write, which has just completed. */
   onWritten({ now, durability, options }: ServerView): void {
     this.#writes += 1;
     const [oldest] = this.#slowWrites;
@@ -83,34 +92,37 @@ export class DiskSpeed {
     this.#measuredAt = now;
   }
 
-  /** Returns the shortest of the latest slow writes in whole ms, or undefined for a fast disk. */
+  /**
+   * Returns the duration of the fastest recent slow write in whole milliseconds, or undefined if
+   * the disk isn't slow.
+   */
   slowWriteMs(now: number): number | undefined {
     const isSlow = this.#slowWrites.length === SLOW_WRITES;
     if (!isSlow || now - this.#measuredAt >= SLOW_FOR_MS) return undefined;
     return Math.round(Math.min(...this.#slowWrites.map(({ ms }) => ms)));
   }
 
-  /** Returns the time for which the disk has been slow, or 0 if it is not slow. */
+  /** Returns how long the disk has been slow, or 0 if it isn't slow. */
   slowForMs(now: number): number {
     return this.slowWriteMs(now) === undefined ? 0 : now - this.#slowSince;
   }
 }
 
-/** The speed of one peer's disk and link, as its leader measures it with heartbeats. */
+/** Tracks a peer's disk and network latency, which the leader learns from heartbeat responses. */
 export class PeerSpeed {
   #slowWriteMs: number | undefined;
   #roundTripMs = 0;
-  /** The heartbeat whose round trip is being measured. */
+  /** The heartbeat whose round-trip time is currently being measured. */
   #timed: { readonly round: number; readonly sentAt: number } | undefined;
 
-  /** The duration of the peer's writes. Undefined unless the peer reports a slow disk. */
+  /** How long the peer's writes are taking, or undefined if it hasn't reported a slow disk. */
   get slowWriteMs(): number | undefined {
     return this.#slowWriteMs;
   }
 
   /**
-   * The extra time that a leadership transfer to this peer needs. The peer needs a round trip and a
-   * write to catch up, and the same again to request votes.
+   * The extra time to allow for a leadership transfer to this peer. The peer needs one round trip
+   * and one write to catch up, and another of each to request votes.
    */
   get transferDelayMs(): number {
     return Math.min(2 * (this.#roundTripMs + (this.#slowWriteMs ?? 0)), MAX_TRANSFER_DELAY_MS);
@@ -120,7 +132,7 @@ export class PeerSpeed {
     this.#timed ??= { round, sentAt: now };
   }
 
-  /** Returns the round trip that this response ends, or 0 if its heartbeat was not timed. */
+  /** Returns the round-trip time for this response, or 0 if its heartbeat wasn't being timed. */
   delayOf({ round }: HeartbeatResponse, now: number): number {
     return round === this.#timed?.round ? now - this.#timed.sentAt : 0;
   }
@@ -128,7 +140,8 @@ export class PeerSpeed {
   onHeartbeatResponse({ round, slowWriteMs }: HeartbeatResponse, now: number): void {
     this.#slowWriteMs = slowWriteMs;
     if (this.#timed === undefined || round < this.#timed.round) return;
-    // A response to a later round shows that the timed heartbeat was lost, not delayed.
+    // A response to a later round means that the timed heartbeat was lost rather than delayed, so
+    // it doesn't give a usable measurement.
     if (round === this.#timed.round) this.#roundTripMs = now - this.#timed.sentAt;
     this.#timed = undefined;
   }

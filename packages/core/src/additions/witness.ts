@@ -1,33 +1,38 @@
-// Two voters and a witness. Not in the thesis.
+// Lets a two-voter cluster fail over with the help of an external witness. This extension isn't
+// part of the Raft thesis.
 //
-// Two voters need each other for every decision. So their configuration may name a *ticket*, which
-// a *witness* outside the cluster lets at most one process win. The quorums are then both voters,
-// or the winner alone. Any two of them share the winner, so Raft's proof still holds. The winner
-// has every committed entry, because every earlier commit needed it.
+// Normally both voters are needed for every decision, so losing either one stops the cluster. To
+// avoid that, the configuration can include a *ticket*. A *witness* outside the cluster guarantees
+// that at most one process wins each ticket, and a quorum is then either both voters or the winner
+// alone. Raft's safety proof still holds because any two quorums include the winner. The winner
+// also has every committed entry, since nothing could have been committed without it.
 //
-// The winner makes the other voter a learner, and leads an ordinary cluster of one voter:
+// The winner demotes the other voter (its *partner*) to learner and leads an ordinary single-voter
+// cluster until the partner can be promoted again with a new ticket:
 //
 //   {S1, S2} ticket 1  ->  {S1}  ->  joint {S1} and {S1, S2} ticket 2  ->  {S1, S2} ticket 2
 //
-// The quorums of consecutive configurations must overlap (thesis 4.1). These rules keep that:
+// Quorums in consecutive configurations must overlap (thesis 4.1), which these rules guarantee:
 //
-// 1. A single voter gets a second voter and a ticket only through a joint configuration. Otherwise
-//    S1 could crash before it stores the change, and lead alone while S2 wins the ticket.
-// 2. In a joint configuration, only a voter of both halves may use the ticket.
-// 3. Voters with a ticket change only through a joint configuration. Otherwise S1 could remove S2
-//    while S2 wins. That configuration keeps the ticket only if it leaves one of the two voters.
-// 4. A ticket is never replaced, or each voter could win one. It is dropped, and the next ticket
-//    follows after that commit.
-// 5. A win counts only for the ticket of the latest configuration.
+// 1. A single-voter cluster must use a joint configuration to add a second voter and a ticket.
+//    Otherwise S1 could crash before persisting the change, then lead alone while S2 wins the
+//    ticket.
+// 2. In a joint configuration, a server can only use the ticket if it's a voter in both halves.
+// 3. While there's a ticket, any change of voters must use a joint configuration. Otherwise S1
+//    could remove S2 just as S2 wins. The joint configuration only keeps the ticket if the change
+//    leaves just one of the two voters.
+// 4. A ticket is never replaced in one step, because each voter could then win a different one. The
+//    leader drops the old ticket and waits for that to commit before adding the next.
+// 5. A win only counts if it's for the ticket in the latest configuration.
 //
-// The moment at which a server claims a ticket affects only availability.
+// Safety doesn't depend on when a server claims a ticket; the timing only affects availability.
 
 import { isJoint, votersOf, withoutStaleRecords, withRecord } from "../data/configuration.ts";
 import type { Configuration, NodeId, TicketOffer } from "../data/types.ts";
 import { isVotingStore } from "./incarnations.ts";
 import type { ServerView } from "./server-view.ts";
 
-/** The part of a leader's state that this addition uses. */
+/** The subset of leader state that the witness logic needs. */
 type LeaderView = {
   readonly peers: ReadonlyMap<NodeId, PeerView>;
   readonly termStartIndex: number;
@@ -40,40 +45,50 @@ type PeerView = {
   silentSince(server: ServerView): number;
 };
 
-/** A longer silence is a failure, and must not delay the next failover. */
+/**
+ * Delays longer than this count as failures rather than stalls, so that they don't extend the
+ * timeouts and slow down the next failover.
+ */
 const MAX_STALL_MS = 1000;
 
-/** What one server knows about tickets. None of it needs to survive a restart. */
+/** Tracks one server's ticket state. It's safe to lose on restart, so it isn't persisted. */
 export class Witness {
-  /** The ticket that this process has won. */
+  /** The ticket this process has won, if any. */
   won: string | undefined;
-  /** A ticket that a voter could not win. */
+  /** A ticket that one of the voters wouldn't be able to win, so the leader should drop it. */
   unusable: string | undefined;
   offer: TicketOffer | undefined;
-  /** The learner whose promotion waits for an offer. */
+  /** The learner that's waiting for a ticket offer before it can be promoted. */
   #pendingVoter: NodeId | undefined;
   #hasCampaigned = false;
   #hasLostPartner = false;
-  /** An entry that this leader has stored and the other voter has not. */
+  /** An entry the leader has persisted but the partner hasn't, used to detect a stalled disk. */
   #unacknowledged: { readonly index: number; readonly since: number } | undefined;
 
   // Winning a ticket
 
-  /** Rule 5. */
+  /** Returns true if this server has won the current ticket. Older wins don't count (rule 5). */
   isQuorumAlone(server: ServerView): boolean {
     return this.won !== undefined && this.won === usableTicket(server);
   }
 
-  /** Updates the failure detector, and returns the ticket if the other voter seems to be down. */
+  /**
+   * Updates the failure detector, and returns the ticket to claim if the other voter appears to
+   * have failed.
+   */
   pollTicketToClaim(server: ServerView, leader: LeaderView | undefined): string | undefined {
     const ticket = usableTicket(server);
     if (ticket === undefined || ticket === this.won) return undefined;
-    // A leader keeps this verdict when CheckQuorum deposes it, and so keeps its head start.
+    // Remember this across a CheckQuorum step-down, so the former leader still gets to claim the
+    // ticket first.
     if (leader !== undefined) this.#hasLostPartner = this.#pollPeerFailure(server, leader);
     return this.#hasLostPartner ? ticket : undefined;
   }
 
-  /** One campaign must fail first. In a partition, that lets the leader win, and keep its role. */
+  /**
+   * Unless the connection was lost, waits for one election to fail before giving up on the partner.
+   * In a network partition, this lets the current leader win the ticket and stay leader.
+   */
   onCampaign({ hasLostConnection }: { readonly hasLostConnection: boolean }): void {
     this.#hasLostPartner ||= hasLostConnection || this.#hasCampaigned;
     this.#hasCampaigned = true;
@@ -86,7 +101,10 @@ export class Witness {
     this.#hasLostPartner = false;
   }
 
-  /** Updates the stall timer, and returns true if the other voter is silent or has stalled. */
+  /**
+   * Updates the stall timer, and returns true if the other voter is unresponsive, or responds but
+   * isn't persisting entries.
+   */
   #pollPeerFailure(server: ServerView, leader: LeaderView): boolean {
     const { now, durability, extensionMs, options } = server;
     const peer = leader.peers.get(otherVoter(server) ?? server.id);
@@ -94,14 +112,15 @@ export class Witness {
     if (peer.matchIndex >= (this.#unacknowledged?.index ?? 0)) this.#unacknowledged = undefined;
     if (peer.matchIndex >= durability.durableIndex) return false;
     this.#unacknowledged ??= { index: peer.matchIndex + 1, since: now };
-    // A disk that is always slow would otherwise lose and regain its vote at each write.
+    // Allow extra time for a consistently slow disk. Otherwise the partner would be demoted and
+    // promoted again on every write.
     const stallMs = Math.max(options.timing.diskStallMs, 2 * (peer.speed.slowWriteMs ?? 0));
     return now - this.#unacknowledged.since >= stallMs + extensionMs;
   }
 
   // Adding and dropping a ticket
 
-  /** Returns the second of two voters, or the learner that waits to become it. */
+  /** Returns the other voter in a pair, or the learner that's waiting to become that voter. */
   partner(server: ServerView): NodeId | undefined {
     const { voters, learners } = server.configuration;
     if (voters.length === 1) return learners.find((id) => id === this.#pendingVoter);
@@ -109,25 +128,29 @@ export class Witness {
   }
 
   /**
-   * Returns true if a learner may be promoted now, and otherwise makes it the partner. Without a
-   * ticket, a second voter that crashes soon after each start would stop the first.
+   * Returns true if the learner can be promoted now. If not, it may be chosen as the partner for
+   * the next ticket offer. Promotion waits for that offer because, without a ticket, a second voter
+   * that kept crashing would make the first one unavailable too.
    */
   requestPromotionTicket(server: ServerView, leader: LeaderView, id: NodeId): boolean {
     const { index, configuration } = server.configurations.current;
     if (!server.options.witness || configuration.voters.length > 1) return true;
-    // A learner whose disk hangs still responds, and would be promoted again and again.
+    // Check replication progress as well as liveness, because a learner with a hung disk still
+    // responds and would otherwise be promoted over and over.
     const isFit = (peer: PeerView | undefined) =>
       peer !== undefined && peer.matchIndex >= index && !isSilent(server, peer);
     if (!isFit(leader.peers.get(id))) return false;
-    // Two learners that took turns as the partner would never get an offer.
+    // Stick with the learner that's already waiting. If two learners kept replacing each other as
+    // the partner, neither would ever get an offer.
     const isOtherWaiting = isFit(leader.peers.get(this.#pendingVoter ?? server.id));
     if (this.offer !== undefined || !isOtherWaiting) this.#pendingVoter = id;
     return this.offer?.partner === id;
   }
 
   /**
-   * Returns `target` with the ticket that the change's first step should carry (rules 1 and 3).
-   * This doesn't consume the offer, because the change may still be rejected.
+   * Returns the target configuration for a membership change, including the ticket (if any) that
+   * the first step of the change should carry (rules 1 and 3). This doesn't consume the offer,
+   * because the change may still be rejected.
    */
   withTicket(server: ServerView, target: Configuration): Configuration {
     const { voters } = server.configuration;
@@ -143,7 +166,10 @@ export class Witness {
     if (target.voters.some((id) => !configuration.voters.includes(id))) this.#clearOffer();
   }
 
-  /** Rule 4. Returns the configuration with a ticket or without it, if such a change is due. */
+  /**
+   * Returns a configuration that adds or drops the ticket, or undefined if neither is due. These
+   * are always separate changes (rule 4).
+   */
   takeDueChange(server: ServerView, leader: LeaderView): Configuration | undefined {
     const { configuration, options } = server;
     if (configuration.voters.length !== 2 || !isSettled(server, leader)) return undefined;
@@ -153,7 +179,8 @@ export class Witness {
       return ticket === undefined ? undefined : { ...configuration, ticket };
     }
     if (options.witness && configuration.ticket !== this.unusable) return undefined;
-    // That change could not be committed, and this leader may still be able to win.
+    // Keep the ticket if the partner is failing. Dropping it couldn't be committed anyway, and this
+    // leader may still be able to win it.
     return this.#pollPeerFailure(server, leader) ? undefined : withoutTicket(configuration);
   }
 
@@ -162,7 +189,7 @@ export class Witness {
     return offer?.partner === partner ? offer?.ticket : undefined;
   }
 
-  /** A ticket must never be reused, or an earlier win would count again. */
+  /** Discards the offer, because reusing a ticket would make an earlier win count again. */
   #clearOffer(): void {
     this.offer = undefined;
     this.#pendingVoter = undefined;
@@ -170,20 +197,24 @@ export class Witness {
 }
 
 /**
- * True if the delay of a learner's response should extend the timeouts. A winner waits for no
- * majority, so they would never adapt, and a busy partner would lose its vote at each stall.
+ * Returns true if a learner's slow response should extend the adaptive timeouts. A winner running
+ * alone never waits for a majority, so without this its timeouts would never adapt, and a busy
+ * partner would be demoted every time it stalled.
  */
 export function isStallOfPartner(server: ServerView, delayMs: number): boolean {
   const runsAlone = server.options.witness && server.configuration.voters.length === 1;
   return runsAlone && delayMs <= MAX_STALL_MS;
 }
 
-/** Rules 1 and 3. True if even a change of one voter needs a joint configuration. */
+/**
+ * Returns true if the change needs a joint configuration even when it only adds or removes one
+ * voter (rules 1 and 3).
+ */
 export function involvesTicket(from: Configuration, to: Configuration): boolean {
   return from.ticket !== undefined || to.ticket !== undefined;
 }
 
-/** Returns the configuration in which the winner of the ticket is the only voter. */
+/** Returns a configuration with the ticket's winner as the only voter. */
 export function aloneIn(configuration: Configuration, winner: NodeId): Configuration {
   const { outgoing: _outgoing, voters, learners, ...rest } = withoutTicket(configuration);
   const loser = voters.find((id) => id !== winner);
@@ -196,7 +227,7 @@ export function withoutTicket({ ticket: _ticket, ...configuration }: Configurati
   return configuration;
 }
 
-/** Rule 2. Returns the ticket with which this server alone would be a quorum. */
+/** Returns the ticket that would let this server form a quorum alone, if any (rule 2). */
 function usableTicket(server: ServerView): string | undefined {
   const { id, configuration } = server;
   const { ticket, voters, outgoing = voters } = configuration;
@@ -204,7 +235,10 @@ function usableTicket(server: ServerView): string | undefined {
   return isInBothHalves && isVotingStore(server, configuration) ? ticket : undefined;
 }
 
-/** True if the leader may begin a change: see `proposeChange` in rules/membership.ts. */
+/**
+ * Returns true if the leader can start a membership change. See `proposeChange` in
+ * rules/membership.ts.
+ */
 function isSettled({ commitIndex, configurations }: ServerView, leader: LeaderView): boolean {
   const { index, configuration } = configurations.current;
   return commitIndex >= Math.max(index, leader.termStartIndex) && !isJoint(configuration);
@@ -214,7 +248,10 @@ function otherVoter({ id, configuration }: ServerView): NodeId | undefined {
   return votersOf(configuration).find((voter) => voter !== id);
 }
 
-/** Uses the minimum timeout, so that the leader claims before CheckQuorum deposes it. */
+/**
+ * Uses the minimum election timeout so that the leader claims the ticket before CheckQuorum forces
+ * it to step down.
+ */
 function isSilent(server: ServerView, peer: PeerView): boolean {
   const silentMs = server.now - peer.silentSince(server);
   return peer.isDisconnected || silentMs >= server.minTimeoutMs + server.extensionMs;

@@ -1,16 +1,19 @@
-// Configurations as values: their members, the record of each member, their validation, and their
-// encoding as log entries. Thesis 4.1.
+// Helpers for inspecting, updating and validating cluster configurations, and for encoding them as
+// log entries. See thesis 4.1.
 
 import { invalid } from "./errors.ts";
 import { isId, maxNameLength } from "./message-fields.ts";
 import type { Configuration, Entry, NodeId, ServerRecord } from "./types.ts";
 
-/** True between the two steps of a change that replaces more than one voter at once. Thesis 4.3. */
+/**
+ * Returns true for a joint configuration, the intermediate step used to change several voters at
+ * once (thesis 4.3).
+ */
 export function isJoint(configuration: Configuration): boolean {
   return configuration.outgoing !== undefined;
 }
 
-/** Returns all servers that receive the log. */
+/** Returns every server that the log is replicated to, including learners and outgoing voters. */
 export function membersOf({ voters, learners, outgoing = [] }: Configuration): readonly NodeId[] {
   return [...new Set([...voters, ...outgoing, ...learners])];
 }
@@ -20,7 +23,7 @@ export function votersOf({ voters, outgoing = [] }: Configuration): readonly Nod
   return [...new Set([...voters, ...outgoing])];
 }
 
-/** Encodes a configuration as the data of an entry: JSON in ASCII. */
+/** Encodes a configuration as ASCII-only JSON, for use as the data of a log entry. */
 export function encodeConfiguration(configuration: Configuration): Uint8Array {
   if (!Array.isArray(configuration?.voters)) {
     throw invalid("the argument is not a configuration", 'pass { voters: ["n1"], learners: [] }');
@@ -32,7 +35,7 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
   return Uint8Array.from(ascii, (character) => character.charCodeAt(0));
 }
 
-/** Decodes the configuration in an entry. Returns undefined if the data is invalid. */
+/** Decodes the configuration stored in a log entry. Returns undefined if the data is invalid. */
 export function decodeConfiguration(entry: Pick<Entry, "data">): Configuration | undefined {
   if (!ArrayBuffer.isView(entry?.data)) {
     throw invalid("the argument is not an entry", "pass { data: Uint8Array }");
@@ -45,10 +48,14 @@ export function decodeConfiguration(entry: Pick<Entry, "data">): Configuration |
   }
 }
 
-/** The bytes that one call converts, because the number of arguments of a call is limited. */
+/**
+ * Bytes are decoded in chunks because JavaScript engines limit the number of arguments to a call.
+ */
 const CHUNK_BYTES = 4096;
 
-/** The core depends on nothing but ECMAScript, which has no `TextDecoder`. */
+/**
+ * Avoids `TextDecoder`, which isn't part of ECMAScript, so that the core can run on any runtime.
+ */
 function decodeAscii(bytes: Uint8Array): string {
   let text = "";
   for (let from = 0; from < bytes.byteLength; from += CHUNK_BYTES) {
@@ -59,7 +66,7 @@ function decodeAscii(bytes: Uint8Array): string {
   return text;
 }
 
-/** True if a value has the form of a configuration. */
+/** Returns true if the value is a well-formed configuration. */
 export function isConfiguration(value: unknown): value is Configuration {
   const { voters, learners, outgoing = voters, ticket, records = [] } = fieldsOf(value);
   if (!isIdList(voters) || !isIdList(learners) || !isIdList(outgoing)) return false;
@@ -73,7 +80,7 @@ export function isConfiguration(value: unknown): value is Configuration {
 }
 
 function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  // Any object can be read as a record of unknown values.
+  // This cast is safe because any object can be read as a record of unknown values.
   return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
 }
 
@@ -81,27 +88,26 @@ function isIdList(value: unknown): value is readonly NodeId[] {
   return Array.isArray(value) && value.every(isId);
 }
 
-/** Highest priority of a member. */
 const MAX_PRIORITY = 100;
-/** Longest address of a member, in UTF-16 units. */
+/** The maximum length of a member's address, in UTF-16 code units. */
 export const MAX_ADDRESS_LENGTH = 1024;
 
-/** Returns the record of a member, if it has a record. */
+/** Returns the member's record, or undefined if it doesn't have one. */
 export function recordOf({ records = [] }: Configuration, id: NodeId): ServerRecord | undefined {
   return records.find((record) => record.id === id);
 }
 
-/** Returns the recorded incarnation of a member. Undefined means that any store is accepted. */
+/** Returns the member's recorded incarnation, or undefined if any incarnation is accepted. */
 export function incarnationOf(configuration: Configuration, id: NodeId): string | undefined {
   return recordOf(configuration, id)?.incarnation;
 }
 
-/** Returns the leadership priority of a member. */
+/** Returns the member's leadership priority, which defaults to 0. */
 export function priorityOf(configuration: Configuration, id: NodeId): number {
   return recordOf(configuration, id)?.priority ?? 0;
 }
 
-/** True once the configuration contains incarnations. The first leader records them. */
+/** Returns true if the configuration contains incarnations, which the first leader records. */
 export function isBootstrapped({ records = [] }: Configuration): boolean {
   return records.some(({ incarnation }) => incarnation !== undefined);
 }
@@ -111,8 +117,8 @@ type Details = { readonly [Fact in keyof ServerRecord]: ServerRecord[Fact] | und
 };
 
 /**
- * Returns the configuration with these fields of one member's record replaced. An undefined value
- * removes a field.
+ * Returns a copy of the configuration with the given fields updated in one member's record. Setting
+ * a field to undefined removes it.
  */
 export function withRecord(
   configuration: Configuration,
@@ -129,14 +135,14 @@ export function withRecord(
   return records.length === 0 ? rest : { ...rest, records };
 }
 
-/** Returns the configuration without the records of servers that are no longer members. */
+/** Returns a copy of the configuration without records for servers that are no longer members. */
 export function withoutStaleRecords({ records = [], ...rest }: Configuration): Configuration {
   const members = membersOf(rest);
   const kept = records.filter(({ id }) => members.includes(id));
   return kept.length === 0 ? rest : { ...rest, records: kept };
 }
 
-/** True for a list of valid records with at most one record for each member. */
+/** Returns true if the value is an array of valid records, with at most one per member. */
 function areRecords(value: unknown, members: readonly NodeId[]): value is readonly ServerRecord[] {
   if (!Array.isArray(value)) return false;
   const ids = value.map((record: unknown) => (isRecord(record) ? record.id : undefined));
@@ -145,7 +151,7 @@ function areRecords(value: unknown, members: readonly NodeId[]): value is readon
   );
 }
 
-/** True if a value has the form of a member's record. */
+/** Returns true if the value is a well-formed member record. */
 export function isRecord(value: unknown): value is ServerRecord {
   const { id, incarnation, address, promotes, priority } = fieldsOf(value);
   return (
@@ -157,7 +163,7 @@ export function isRecord(value: unknown): value is ServerRecord {
   );
 }
 
-/** True for a whole number from 0 to {@link MAX_PRIORITY}. */
+/** Returns true if the value is an integer from 0 to {@link MAX_PRIORITY}. */
 export function isPriority(value: unknown): boolean {
   return Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= MAX_PRIORITY;
 }

@@ -1,7 +1,7 @@
-// The two errors that the core throws: for invalid options, and for a violated invariant.
-// Input from peers never throws.
+// The core only throws two kinds of error: one for invalid options and one for violated invariants.
+// Invalid messages from peers are ignored rather than causing an exception.
 
-/** An option, an argument or the restored state is invalid. `hint` names the remedy. */
+/** Thrown when an option, argument or restored state is invalid. `hint` explains how to fix it. */
 export class RaftOptionsError extends Error {
   readonly code: "QUORATE_OPTIONS_INVALID" | "QUORATE_LOG_CORRUPT";
   readonly hint: string;
@@ -22,14 +22,14 @@ export class RaftOptionsError extends Error {
   }
 }
 
-/** Returns the error for an invalid option or argument. */
+/** Creates the error for an invalid option or argument. */
 export function invalid(message: string, hint: string): RaftOptionsError {
   return new RaftOptionsError("QUORATE_OPTIONS_INVALID", message, hint);
 }
 
 /**
- * An invariant of Raft is violated on this server. The node must stop, because continuing could
- * lose committed data.
+ * Thrown when one of Raft's invariants is violated on this server. The node must stop, because
+ * continuing could lose committed data.
  */
 export class InvariantViolation extends Error {
   readonly code = "QUORATE_INVARIANT_VIOLATED";
@@ -40,12 +40,14 @@ export class InvariantViolation extends Error {
   }
 }
 
-/** Throws an {@link InvariantViolation} with the message `details()` unless `condition` holds. */
+/**
+ * Throws an {@link InvariantViolation} with the message from `details()` if `condition` is false.
+ */
 export function assert(condition: boolean, details: () => string): asserts condition {
   if (!condition) throw new InvariantViolation(details());
 }
 
-/** Returns the value, or throws an {@link InvariantViolation} that names `what` as missing. */
+/** Returns `value`, or throws an {@link InvariantViolation} saying that `what` is missing. */
 export function required<T>(value: T | undefined, what: string): T {
   if (value === undefined) throw new InvariantViolation(`${what} is missing`);
   return value;

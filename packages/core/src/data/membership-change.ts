@@ -1,5 +1,5 @@
-// Membership changes as data, and the configuration that results from them. These functions are
-// pure. rules/membership.ts decides when a leader may use them.
+// Describes membership changes and computes the configuration that results from them. Everything
+// here is pure; rules/membership.ts decides when a leader is allowed to make a change.
 
 import {
   incarnationOf,
@@ -15,11 +15,11 @@ import { isId } from "./message-fields.ts";
 import type { InvalidChangeReason } from "./ready.ts";
 import type { Configuration, NodeId } from "./types.ts";
 
-/** One membership change; several can be made in one step. Thesis 4.1. */
+/** A single membership change. Several can be combined in one request. See thesis 4.1. */
 export type MembershipChange =
   /**
-   * Sends the log to a new server without giving it a vote. With `promotes`, it becomes a voter as
-   * soon as it has caught up. Thesis 4.2.1.
+   * Adds a server that receives the log but doesn't vote. If `promotes` is set, it's promoted to
+   * voter automatically once it has caught up (thesis 4.2.1).
    */
   | {
       readonly type: "addLearner";
@@ -27,31 +27,34 @@ export type MembershipChange =
       readonly address?: string;
       readonly promotes?: boolean;
     }
-  /** Turns a learner that has caught up into a voter. */
+  /** Promotes a caught-up learner to voter. */
   | { readonly type: "promote"; readonly id: NodeId }
-  /** Turns a voter into a learner, which still receives the log. */
+  /** Demotes a voter to learner. It continues to receive the log. */
   | { readonly type: "demote"; readonly id: NodeId }
   /** Removes a server from the cluster. */
   | { readonly type: "remove"; readonly id: NodeId }
-  /** Readmits a member with a new store as a learner. A former voter is promoted later. */
+  /**
+   * Readmits a member as a learner after its store was replaced. If it was a voter, it's promoted
+   * again once it has caught up.
+   */
   | { readonly type: "readmit"; readonly id: NodeId; readonly incarnation: string }
-  /** Sets the address of a member. */
+  /** Updates a member's address. */
   | { readonly type: "move"; readonly id: NodeId; readonly address: string }
   /**
-   * Sets the leadership priority of a member, from 0 to 100. Leadership is never offered to a
-   * member with priority 0.
+   * Sets a member's leadership priority, from 0 to 100. A member with priority 0 is never offered
+   * leadership on the basis of priority.
    */
   | { readonly type: "prioritize"; readonly id: NodeId; readonly priority: number };
 
-/** Membership changes and their conditions. */
+/** A set of membership changes, with the conditions under which they should be applied. */
 export type ChangeRequest = {
-  /** Applied together as one step; their order does not matter. */
+  /** The changes to apply as a single step. Their order doesn't matter. */
   readonly changes: readonly MembershipChange[];
-  /** Reject the change unless this is the log index of the configuration in use. */
+  /** If set, the request is rejected unless the current configuration has this log index. */
   readonly expectedIndex?: number;
   /**
-   * Apply the change even if the responding voters would not be a majority afterwards, or a
-   * promoted learner lags.
+   * Applies the change even if the responsive voters wouldn't form a majority afterwards, or a
+   * learner being promoted hasn't caught up.
    */
   readonly force?: boolean;
 };
@@ -59,9 +62,9 @@ export type ChangeRequest = {
 type InvalidChange = { readonly invalid: InvalidChangeReason; readonly id: NodeId };
 
 /**
- * The facts about a server that each change sets. Two changes of one request must not set the same
- * fact. Changes are applied in the order of this table, so that the order in which they are listed
- * does not matter.
+ * The server properties that each type of change sets. Two changes in the same request conflict if
+ * they set the same property on the same server. Changes are applied in the order of this table, so
+ * the result doesn't depend on their order in the request.
  */
 const detailsOf: Readonly<Record<MembershipChange["type"], readonly string[]>> = {
   addLearner: ["presence", "address"],
@@ -76,9 +79,9 @@ const detailsOf: Readonly<Record<MembershipChange["type"], readonly string[]>> =
 const steps = Object.keys(detailsOf);
 
 /**
- * Returns the configuration after all of these changes, or the first invalid change and the reason.
- * `lastIncarnation` returns the incarnation with which a server last responded to the leader;
- * undefined before its first response.
+ * Returns the configuration that results from applying all the changes, or the reason that the
+ * first invalid change was rejected. `lastIncarnation` should return the incarnation from a
+ * server's last response to the leader, or undefined if it hasn't responded yet.
  */
 export function applyChanges(
   configuration: Configuration,
@@ -113,19 +116,20 @@ function contradicts(one: MembershipChange, other: MembershipChange): boolean {
   );
 }
 
-/** Rejects values that would make the configuration unreadable for every server. */
+/** Rejects values that would leave every server unable to decode the new configuration. */
 function whyUnreadable(change: MembershipChange): InvalidChangeReason | undefined {
   const address = "address" in change ? change.address : undefined;
   if (typeof address === "string" && address.length > MAX_ADDRESS_LENGTH) return "addressTooLong";
   if (change.type === "prioritize" && !isPriority(change.priority)) return "notAPriority";
-  // A record may lack an incarnation, but it then accepts any store.
+  // Records are allowed to omit the incarnation, but a readmission must include one. Otherwise the
+  // member would be accepted with any store.
   if (change.type === "readmit" && !isId(change.incarnation)) return "malformed";
   return isRecord(change) ? undefined : "malformed";
 }
 
 /**
- * Returns the configuration after a change, or why it is invalid. `incarnation` is the known store
- * of the changed server.
+ * Returns the configuration after one change, or the reason that the change is invalid.
+ * `incarnation` is the last known incarnation of the affected server.
  */
 function applyChange(
   configuration: Configuration,
@@ -148,8 +152,8 @@ function applyChange(
     }
     case "promote":
       if (!isLearner) return "notALearner";
-      // Without a known incarnation, votes from any incarnation would count for this voter, even
-      // after it lost its disk.
+      // A voter's incarnation must be recorded. Otherwise its votes would still count after it lost
+      // its disk.
       if (isBootstrapped(configuration) && incarnation === undefined) return "noContactYet";
       return withRecord(moved(configuration, id, "voters"), {
         id,
@@ -183,7 +187,7 @@ function applyChange(
   }
 }
 
-/** Returns the configuration with `id` only in the list `to`, or in no list. */
+/** Moves `id` to the list named by `to`, or removes it from both lists if `to` is undefined. */
 function moved(
   configuration: Configuration,
   id: NodeId,

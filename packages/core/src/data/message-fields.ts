@@ -1,32 +1,34 @@
-// The fields of every message, declared once. Codecs, checks and tests use this table to write,
-// read, validate and create messages. The order of types, fields and values is part of the binary
-// formats, so add new items at the end.
+// The single definition of every message's fields. Codecs, validators and tests all use this table
+// to encode, decode, check and generate messages. The binary formats depend on the order of the
+// types, fields and values, so always add new ones at the end.
 
 import type { AppendRequest, Message, VoteRejection } from "./message.ts";
 import type { Entry, EntryKind } from "./types.ts";
 
-/** The values of each kind of field. Fields whose kind ends with a question mark may be absent. */
+/** The value type for each kind of field. Kinds that end in a question mark are optional. */
 type Values = {
-  /** The id of a server, cluster or incarnation: a string that `isId` accepts. */
+  /** A server, cluster or incarnation ID. Must be a string that `isId` accepts. */
   name: string;
   "name?": string | undefined;
-  /** A term, index, round, size or number of a request: a whole number from 0 to 2^53 - 1. */
+  /** A term, index, round, size or request number. Must be an integer from 0 to 2^53 - 1. */
   count: number;
   "count?": number | undefined;
   flag: boolean;
   bytes: Uint8Array;
-  /** Consecutive entries after the position (`prevLogIndex`, `prevLogTerm`) of the same message. */
+  /** Consecutive entries that follow the message's `prevLogIndex` and `prevLogTerm`. */
   entries: readonly Entry[];
   "rejection?": VoteRejection | undefined;
 };
 
 export type FieldKind = keyof Values;
 
-/** The kind of each field, in binary order. A flag may decide which fields follow it. */
+/**
+ * Maps field names to kinds, in wire order. A flag's value can determine which fields follow it.
+ */
 export type Fields = { readonly [name: string]: FieldKind | Choice };
 type Choice = { readonly true: Fields; readonly false: Fields };
 
-/** The fields of each type of message. The compiler requires every type and every field. */
+/** The fields of each message type. Leaving out a type or a field is a compile error. */
 export type FieldsByType<Any extends { readonly type: string }> = {
   readonly [Type in Any["type"]]: FieldsOf<
     Extract<Any, { readonly type: Type }>,
@@ -34,7 +36,7 @@ export type FieldsByType<Any extends { readonly type: string }> = {
   >;
 };
 
-/** The fields of one type, without those named in `Known`. */
+/** The fields of one message type, excluding those named in `Known`. */
 export type FieldsOf<Variant, Known> = {
   readonly [Field in Exclude<keyof Variant, Known>]-?: KindOf<Variant[Field]> extends "flag"
     ? FlagOf<Variant, Field, Known>
@@ -56,10 +58,10 @@ type FlagOf<Variant, Field extends keyof Variant, Known> = [
       >;
     };
 
-/** The fields of every message besides `type`. */
+/** The fields that all messages have in addition to `type`. */
 export const headerFields = { from: "name", to: "name", term: "count" } as const;
 
-/** The fields of every message of Raft. Binary formats number the types in this order. */
+/** The fields of each Raft message. Binary formats number the message types in this order. */
 export const raftMessageFields: FieldsByType<Message> = {
   preVoteRequest: { campaignTerm: "count", lastLogIndex: "count", lastLogTerm: "count" },
   preVoteResponse: { campaignTerm: "count", granted: "flag", reason: "rejection?" },
@@ -105,19 +107,19 @@ export const raftMessageFields: FieldsByType<Message> = {
   readIndexResponse: { requestId: "count", index: "count?", leaseIndex: "count?" },
 };
 
-/** All rejections. Binary formats write their positions. */
+/** All vote rejection reasons. Binary formats encode a reason as its index in this array. */
 export const voteRejections: readonly VoteRejection[] = [
   "olderTerm",
   "logBehind",
   "alreadyVoted",
   "hearsLeader",
 ];
-/** All kinds of entries. Binary formats write their positions. */
+/** All entry kinds. Binary formats encode a kind as its index in this array. */
 export const entryKinds: readonly EntryKind[] = ["empty", "command", "configuration"];
 
 /**
- * Calls `visit` for each field, in the order of the binary format. `visit` reads or writes the
- * field and returns its value, because a flag may decide which fields follow.
+ * Calls `visit` for each field in wire order. `visit` should read or write the field and return its
+ * value, because a flag's value can determine which fields come next.
  */
 export function visitFields(
   fields: Fields,
@@ -131,14 +133,14 @@ export function visitFields(
 }
 
 /**
- * The first invalid field of a message, for example
- * `{ field: "entries[2].term", problem: "is 5 after term 6" }`.
+ * Describes the first invalid field in a message, for example `{ field: "entries[2].term", problem:
+ * "is missing" }`.
  */
 export type Malformed = { readonly field: string; readonly problem: string };
 
-/** Longest id, in UTF-16 units. */
+/** The maximum length of an ID, in UTF-16 code units. */
 export const maxNameLength = 256;
-/** The rule of `isId`, as error messages state it. */
+/** Describes what `isId` accepts, for use in error messages. */
 export const idRule = "text of 1 to 256 characters without U+FEFF, U+FFFD or half a surrogate pair";
 const expectations: Readonly<Record<FieldKind, string>> = {
   name: idRule,
@@ -152,22 +154,23 @@ const expectations: Readonly<Record<FieldKind, string>> = {
 };
 
 /**
- * Returns the first field that no correct server sends, or undefined. Never throws, whatever the
- * message contains. `table` lists the known types of messages, and `header` their common fields.
+ * Returns the first field that a correct server could never have sent, or undefined if the message
+ * is valid. Never throws, regardless of what the message contains. `table` lists the known message
+ * types, and `header` lists the fields they have in common.
  */
 export function findMalformedField(
   message: object,
   table: Readonly<Record<string, Fields>>,
   header: Fields = headerFields,
 ): Malformed | undefined {
-  // Any object can be read as a record of unknown values.
+  // This cast is safe because any object can be read as a record of unknown values.
   const values = message as Readonly<Record<string, unknown>>;
   const { type } = values;
   const fields = typeof type === "string" && Object.hasOwn(table, type) ? table[type] : undefined;
   if (fields === undefined) return { field: "type", problem: "is not a known type of message" };
   const wrong = findMismatch(values, header) ?? findMismatch(values, fields);
   if (wrong !== undefined) return wrong;
-  // The check above has proved that the message has the fields of its type.
+  // This cast is safe because the message's fields were just checked against its type.
   if (type === "appendRequest") return findMalformedEntry(message as AppendRequest);
   const isContradiction = values["granted"] === true && values["reason"] !== undefined;
   return isContradiction
@@ -175,7 +178,7 @@ export function findMalformedField(
     : undefined;
 }
 
-/** Returns the first field whose value is not of its kind. */
+/** Returns the first field whose value doesn't match its declared kind, if any. */
 export function findMismatch(
   values: Readonly<Record<string, unknown>>,
   fields: Fields,
@@ -220,10 +223,12 @@ function isOfKind(value: unknown, kind: FieldKind): boolean {
 }
 
 /**
- * True for the id of a server, cluster or incarnation that a message carries unchanged.
+ * Returns true if the value is a valid server, cluster or incarnation ID, meaning one that survives
+ * encoding and decoding unchanged.
  *
- * Decoders of UTF-8 drop a leading U+FEFF, so the receiver would see another id. They replace
- * invalid bytes with U+FFFD, so an id with that character cannot be told from a corrupt id.
+ * U+FEFF is forbidden because UTF-8 decoders strip it from the start of a string, so the receiver
+ * would see a different ID. U+FFFD is forbidden because decoders substitute it for invalid bytes,
+ * which would make the ID indistinguishable from a corrupted one.
  */
 export function isId(value: unknown): value is string {
   return (
@@ -252,7 +257,8 @@ function findMalformedEntry(request: AppendRequest): Malformed | undefined {
     }
     const { index, term, kind, data } = entry;
     const expected = prevLogIndex + 1 + position;
-    // Only a number is quoted. Any other value from a peer could make a message of many megabytes.
+    // Only include the value in the error once it's known to be a number. A peer could send any
+    // other value and make the error message megabytes long.
     if (!isCount(index)) return malformedEntry(position, ".index", `is not ${expectations.count}`);
     if (index !== expected) {
       return malformedEntry(position, ".index", `is ${index} where ${expected} must follow`);

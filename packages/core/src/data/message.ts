@@ -1,5 +1,6 @@
-// The messages between servers. Unlike the RPCs of the thesis, they are one-way: a response is a
-// separate message. So any transport that delivers bytes is sufficient.
+// The messages that servers exchange. The thesis describes these as RPCs, but here every message is
+// one-way and a response is just another message. This lets Raft run over any transport that can
+// deliver bytes.
 
 import type { Entry, NodeId } from "./types.ts";
 
@@ -9,192 +10,222 @@ type Header = {
   /** The sender's current term. */
   readonly term: number;
   /**
-   * The sender's option `incarnation`. The caller sets it on received messages: transports carry it
-   * in their envelope.
+   * The sender's `incarnation` option. Transports carry this in their envelope, so the driver has
+   * to set it on each message it receives.
    */
   readonly incarnation?: string | undefined;
 };
 
 /**
- * Asks whether the receiver would vote for the sender in `campaignTerm`. Changes no state on either
- * side. Thesis 9.6.
+ * Asks whether the receiver would vote for the sender in `campaignTerm`, without changing the term
+ * or vote on either server. See thesis 9.6.
  */
 export type PreVoteRequest = Header & {
   readonly type: "preVoteRequest";
-  /** The term of the intended election: the sender's current term + 1. */
+  /** The term that the sender would campaign in, which is its current term plus one. */
   readonly campaignTerm: number;
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
 };
 
 /**
- * The response to a pre-vote request. Echoes `campaignTerm`, so that responses to older requests
- * are not counted.
+ * The response to a pre-vote request. It echoes `campaignTerm` so that the sender can ignore
+ * responses to earlier requests.
  */
 export type PreVoteResponse = Header & {
   readonly type: "preVoteResponse";
   readonly campaignTerm: number;
   readonly granted: boolean;
-  /** The reason of a rejection. Absent if the pre-vote is granted. */
+  /** Why the pre-vote was rejected. Absent if it was granted. */
   readonly reason?: VoteRejection;
 };
 
-/** Requests the receiver's vote in `term`. Thesis 3.4. */
+/** Asks for the receiver's vote in `term`. This is the RequestVote RPC in thesis 3.4. */
 export type VoteRequest = Header & {
   readonly type: "voteRequest";
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
   /**
-   * True if the leader requested this election to transfer leadership. The leader lease does not
-   * apply then. Thesis 3.10.
+   * True if the leader asked for this election as part of a leadership transfer, in which case
+   * voters ignore the leader lease (thesis 3.10).
    */
   readonly isTransfer: boolean;
-  /** Milliseconds that the candidate adds to its timeout because votes are slow. Absent for 0. */
+  /** Extra milliseconds that the candidate is waiting because votes are slow. Omitted if 0. */
   readonly backoffMs?: number;
 };
 
-/** The response to a vote request. Sent only when the vote is durable. */
+/** The response to a vote request. It isn't sent until the vote is durable. */
 export type VoteResponse = Header & {
   readonly type: "voteResponse";
   readonly granted: boolean;
-  /** The reason of a rejection. Absent if the vote is granted. */
+  /** Why the vote was rejected. Absent if it was granted. */
   readonly reason?: VoteRejection;
-  /** The `incarnation` of the request. Another store of the candidate does not count the vote. */
+  /**
+   * Echoes the request's `incarnation`, so that a different incarnation of the candidate can't
+   * count this vote.
+   */
   readonly candidateIncarnation?: string;
 };
 
 /** Why a vote or pre-vote was rejected. */
 export type VoteRejection =
-  /** The candidate's term is older than the voter's. Thesis 3.3. */
+  /** The candidate's term is older than the voter's (thesis 3.3). */
   | "olderTerm"
-  /** The candidate's log is less up-to-date than the voter's. Thesis 3.6.1. */
+  /** The candidate's log is less up to date than the voter's (thesis 3.6.1). */
   | "logBehind"
   /**
-   * The voter has voted for another candidate in this term. Thesis 3.4. A pre-vote is also rejected
-   * with this reason while the voter has no leader and is still storing a vote.
+   * The voter has already voted for another candidate in this term (thesis 3.4). Also used to
+   * reject a pre-vote while the voter doesn't have a leader and is still persisting a vote.
    */
   | "alreadyVoted"
-  /** The voter had contact with a leader within the minimum election timeout. Thesis 4.2.3. */
+  /** The voter has heard from a leader within the minimum election timeout (thesis 4.2.3). */
   | "hearsLeader";
 
 /**
- * Replicates entries after (`prevLogIndex`, `prevLogTerm`). With no entries, only checks that
- * position. Thesis 3.5.
+ * Replicates the entries that follow `prevLogIndex` and `prevLogTerm`. A request without entries
+ * just checks whether the logs match at that position. This is the AppendEntries RPC in thesis 3.5.
  */
 export type AppendRequest = Header & {
   readonly type: "appendRequest";
   readonly prevLogIndex: number;
   readonly prevLogTerm: number;
-  /** Consecutive entries from `prevLogIndex + 1`. Their terms never decrease. */
+  /** Consecutive entries starting at `prevLogIndex + 1`, with non-decreasing terms. */
   readonly entries: readonly Entry[];
   readonly leaderCommit: number;
 };
 
-/** The sender's log equals the leader's up to `matchIndex`, and is durable. */
+/** Confirms that the sender's log matches the leader's and is durable up to `matchIndex`. */
 export type AppendAccepted = Header & {
   readonly type: "appendResponse";
   readonly accepted: true;
   readonly matchIndex: number;
-  /** The `holderId` of the sender's requests for a lease. Absent before the first such request. */
+  /**
+   * The `holderId` that the sender uses in lease requests. Absent until it has requested a lease.
+   */
   readonly holderId?: number;
 };
 
-/** The sender's log lacks the previous entry, or the leader's term is old. Thesis 3.5. */
+/**
+ * Rejects an append request, either because the sender's log doesn't contain the preceding entry or
+ * because the leader's term is stale. See thesis 3.5.
+ */
 export type AppendRejected = Header & {
   readonly type: "appendResponse";
   readonly accepted: false;
-  /** The rejected `prevLogIndex`, which identifies the request. */
+  /**
+   * Echoes the request's `prevLogIndex`, so that the leader can tell which request was rejected.
+   */
   readonly prevLogIndex: number;
   /**
-   * The last position that may match: the largest index ≤ `prevLogIndex` whose term is ≤ the
-   * rejected `prevLogTerm`.
+   * The last index at which the two logs could still match. This is the highest index ≤
+   * `prevLogIndex` whose term is ≤ the rejected `prevLogTerm`.
    */
   readonly hintIndex: number;
   readonly hintTerm: number;
 };
 
-/** The response to an append request. Sent only when the reported entries are durable. */
+/** The response to an append request. It isn't sent until the entries it reports are durable. */
 export type AppendResponse = AppendAccepted | AppendRejected;
 
-/** Announces the leader of `term`. Large entries do not delay this message. Thesis 3.4. */
+/**
+ * Asserts the sender's leadership in `term` (thesis 3.4). Heartbeats are separate from append
+ * requests so that large entries can't delay them.
+ */
 export type HeartbeatRequest = Header & {
   readonly type: "heartbeatRequest";
-  /** The leader's commit index, limited to the receiver's known `matchIndex`. */
+  /** The leader's commit index, capped at the receiver's known `matchIndex`. */
   readonly commitIndex: number;
   /**
-   * Numbers the leader's heartbeats within its term. The responses to a round confirm the reads
-   * that arrived before it (thesis 6.4). Round 0 requests no response: it only announces a commit
-   * or the next heartbeat.
+   * The heartbeat's sequence number within the leader's term. Responses to a round confirm any
+   * reads that arrived before it started (thesis 6.4). Round 0 doesn't ask for a response, and is
+   * only used to announce a commit or the timing of the next heartbeat.
    */
   readonly round: number;
   /**
-   * Milliseconds within which the next heartbeat follows. The receiver extends its election timeout
-   * if that exceeds its own `heartbeatMs`. If absent, the previous announcement stays valid.
+   * The maximum time until the next heartbeat, in milliseconds. If this exceeds the receiver's own
+   * `heartbeatMs`, the receiver extends its election timeout. If absent, the previously announced
+   * value still applies.
    */
   readonly nextWithinMs?: number;
-  /** The store of the receiver that has acknowledged the entries up to `commitIndex`. */
+  /** The incarnation of the receiver that acknowledged the entries up to `commitIndex`. */
   readonly matchIncarnation?: string;
 };
 
-/** The response to a heartbeat; echoes `round`. Round 0 rejects a heartbeat of an older term. */
+/**
+ * The response to a heartbeat. It echoes `round`, or uses round 0 to reject a heartbeat from an
+ * older term.
+ */
 export type HeartbeatResponse = Header & {
   readonly type: "heartbeatResponse";
   readonly round: number;
-  /** The duration of the sender's latest writes in milliseconds. Absent unless its disk is slow. */
+  /**
+   * How long the sender's recent writes took, in milliseconds. Only present if its disk is slow.
+   */
   readonly slowWriteMs?: number;
 };
 
-/** Tells the target of a leadership transfer to start an election at once. Thesis 3.10. */
+/** Tells the target of a leadership transfer to start an election immediately (thesis 3.10). */
 export type TimeoutNow = Header & {
   readonly type: "timeoutNow";
-  /** Milliseconds that the target adds to its timeout for a slow link or disk. Absent for 0. */
+  /**
+   * Extra milliseconds that the target should wait because of a slow link or disk. Omitted if 0.
+   */
   readonly backoffMs?: number;
 };
 
 /**
- * A chunk of the snapshot that ends with (`lastIncludedIndex`, `lastIncludedTerm`). Each chunk
- * repeats the metadata of the snapshot, so that chunks of different snapshots cannot be combined.
- * A request without data and checksum is a probe: it only asks for a response. Thesis figure 5.3.
+ * One chunk of the snapshot that ends at `lastIncludedIndex` and `lastIncludedTerm`. This is the
+ * InstallSnapshot RPC in thesis figure 5.3.
+ *
+ * Every chunk repeats the snapshot's metadata, so that chunks from different snapshots can't get
+ * mixed up. A request without data or a checksum is a probe, which only asks for a response.
  */
 export type SnapshotRequest = Header & {
   readonly type: "snapshotRequest";
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
-  /** The configuration as of the last included entry, as the data of a configuration entry. */
+  /** The configuration as of the last included entry, encoded like a configuration entry's data. */
   readonly configuration: Uint8Array;
-  /** Length of the whole snapshot. */
+  /** The total size of the snapshot. */
   readonly sizeBytes: number;
   /**
-   * CRC-32 of the whole snapshot. Only the last chunk has it, like `done` in the thesis. A server
-   * ignores a last chunk without it.
+   * The CRC-32 of the entire snapshot. It's only present on the last chunk, so it doubles as the
+   * `done` flag from the thesis. A last chunk without a checksum is ignored.
    */
   readonly checksum?: number;
-  /** Position of `data` in the snapshot. */
+  /** The offset of `data` within the snapshot. */
   readonly offsetBytes: number;
   readonly data: Uint8Array;
-  /** Grows with each request of the sender, also with a repetition. */
+  /** Increases with every request that the sender makes, including retransmissions. */
   readonly sequence: number;
 };
 
 /**
- * Reports how much of a snapshot was received. After the last chunk, an accepted append response is
- * sent instead.
+ * Reports how much of a snapshot has been received. The last chunk is acknowledged with a
+ * successful append response instead.
  */
 export type SnapshotResponse = Header & {
   readonly type: "snapshotResponse";
   readonly lastIncludedIndex: number;
-  /** The bytes that are written, from the start of the snapshot and without a gap. */
+  /** The number of contiguous bytes written so far, counting from the start of the snapshot. */
   readonly receivedBytes: number;
-  /** The `sequence` of the request. Several requests are in flight, and some may be lost. */
+  /**
+   * Echoes the request's `sequence`, since several requests can be in flight and some may be lost.
+   */
   readonly sequence: number;
 };
 
-/** Requests the read index for linearizable reads at a follower. Thesis 6.4. */
+/**
+ * Asks the leader for a read index, so that a follower can serve linearizable reads (thesis 6.4).
+ */
 export type ReadIndexRequest = Header & {
   readonly type: "readIndexRequest";
-  /** Chosen by the sender; one request can cover many reads. */
+  /** Chosen by the sender. A single request can cover many reads. */
   readonly requestId: number;
-  /** Asks for a lease too. The number names the sender's process. Not in the thesis. */
+  /**
+   * If present, also requests a read lease for the process that this number identifies. This is an
+   * extension to the thesis.
+   */
   readonly holderId?: number;
 };
 
@@ -203,15 +234,17 @@ export type ReadIndexResponse = Header & {
   readonly type: "readIndexResponse";
   readonly requestId: number;
   /**
-   * The read index: the sender has committed an entry of `term` there. Absent if the sender is not
-   * the leader, or has too many pending reads.
+   * The read index, at which the sender has committed an entry from `term`. Absent if the sender
+   * isn't the leader or has too many pending reads.
    */
   readonly index?: number;
-  /** Grants the lease. Reads under it need a state that has applied this index. */
+  /**
+   * If present, grants a lease. The state machine must apply this index before using it to read.
+   */
   readonly leaseIndex?: number;
 };
 
-/** A follower's response to its leader. */
+/** Any response that a follower sends to its leader. */
 export type FollowerResponse = HeartbeatResponse | AppendResponse | SnapshotResponse;
 
 /** Any message that one server can receive from another. */
@@ -234,10 +267,13 @@ export type Message =
 export type MessageType = Message["type"];
 
 /**
- * The most entries that a leader puts into one append request. A codec may reject a request with
- * more entries, to limit the memory that a hostile message needs.
+ * The maximum number of entries that a leader puts in one append request. Codecs may reject larger
+ * requests, to limit how much memory a malicious message can consume.
  */
 export const maxEntriesPerMessage = 8192;
 
-/** The memory of an entry besides its data. Without it, no byte limit would bound empty entries. */
+/**
+ * The memory that each entry is assumed to use in addition to its data. Without this overhead, any
+ * number of empty entries would fit within a byte limit.
+ */
 export const ENTRY_OVERHEAD_BYTES = 64;

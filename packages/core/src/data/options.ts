@@ -1,7 +1,7 @@
-// The options of the core. Each group has a type, and below it a table with the default and the
-// bounds of each option. To add an option, add a field and a row: the compiler requires both. It
-// then requires the option's line of help in core-options.ts of @quorate/raft, through which nodes,
-// `start` and the command line offer the option.
+// The core's options. Each group has a type, followed by a table that gives each option's default
+// and valid range. To add an option, add both a field and a table row. The compiler checks for
+// both, and also requires help text in core-options.ts in @quorate/raft, which exposes the option
+// through nodes, `start` and the CLI.
 
 import { isConfiguration, MAX_ADDRESS_LENGTH } from "./configuration.ts";
 import { invalid, RaftOptionsError } from "./errors.ts";
@@ -11,7 +11,7 @@ import type { Configuration, NodeId } from "./types.ts";
 const KiB = 1024;
 const MiB = 1024 * KiB;
 
-/** The default of one option, its check, and the hint in the error if the check fails. */
+/** An option's default value, its validator, and the hint to show if validation fails. */
 type Rule<Value> = {
   readonly default: Value;
   readonly isValid: (value: unknown) => boolean;
@@ -20,28 +20,32 @@ type Rule<Value> = {
 
 type Rules<Group> = { readonly [Name in keyof Group]: Rule<Group[Name]> };
 
-/** Timeouts and intervals, in milliseconds of the caller's monotonic time. */
+/** Timeouts and intervals, in milliseconds on the driver's monotonic clock. */
 export type TimingOptions = {
   /**
-   * Minimum and maximum of the election timeout, which is chosen at random each time. Default [150,
-   * 300]. Thesis 3.4.
+   * The minimum and maximum election timeout. A new timeout is picked at random from this range
+   * each time the timer restarts (thesis 3.4). Defaults to [150, 300].
    */
   readonly electionTimeoutMs: readonly [number, number];
-  /** Interval between heartbeats. Default 50; at most a third of the minimum election timeout. */
+  /**
+   * The interval between heartbeats. Must be at most a third of the minimum election timeout.
+   * Defaults to 50.
+   */
   readonly heartbeatMs: number;
   /**
-   * If the disk completes no write for this long, a leader steps down, and other servers start no
-   * election. Default 1000, which is longer than an ordinary slow flush. With `adaptive`, it is at
-   * least twice the duration of the previous write.
+   * How long a server's disk can go without completing a pending write before it counts as stalled.
+   * A leader with a stalled disk steps down, and any other server with one won't start an election.
+   * Defaults to 1000, which is longer than an ordinary slow fsync. With `adaptive`, the limit is at
+   * least twice the duration of the most recent slow write.
    */
   readonly diskStallMs: number;
   /**
-   * Extends the timeouts while timers or messages are repeatedly late: by up to 2 s for the
-   * leader's delays, and 2 s for this server's. An idle leader sends a fifth of its heartbeats.
-   * Slow votes extend the timeouts even without this option.
+   * Extends the timeouts when timers or messages are repeatedly late, by up to 2 s for delays on
+   * the leader and another 2 s for delays on this server. It also makes an idle leader send a fifth
+   * as many heartbeats. Slow votes extend the timeouts whether or not this option is set.
    *
-   * Default false in the core. In a node it is true unless `electionTimeoutMs` or `heartbeatMs` is
-   * given.
+   * Defaults to false in the core. A node defaults it to true unless you set `electionTimeoutMs` or
+   * `heartbeatMs`.
    */
   readonly adaptive: boolean;
 };
@@ -67,24 +71,26 @@ const timingRules: Rules<TimingOptions> = {
   adaptive: flag(false),
 };
 
-/** Protections against disruptive elections and isolated leaders. Every combination is safe. */
+/** Protections against disruptive elections and partitioned leaders. Any combination is safe. */
 export type ProtectionOptions = {
   /**
-   * Start an election only after a majority has granted a pre-vote. Default true. Thesis 9.6. With
-   * an `incarnation`, the first election of a cluster always has pre-votes. So has the election of
-   * a server that knows of its removal.
+   * Only start an election once a majority has granted a pre-vote (thesis 9.6). Defaults to true.
+   * Even if this is off, pre-vote is still used for a cluster's first election when `incarnation`
+   * is set, and by a server that knows it has been removed.
    */
   readonly preVote: boolean;
   /**
-   * After a message from a leader, a server rejects votes for the minimum election timeout, even if
-   * its role or term changes. The target of a leadership transfer is exempt. Default true. Thesis
-   * 4.2.3. Without `checkQuorum`, a leader that can send to its followers but cannot commit is
-   * never replaced.
+   * Reject vote requests for the minimum election timeout after hearing from a leader, even if this
+   * server's role or term changes in the meantime (thesis 4.2.3). Requests from the target of a
+   * leadership transfer are exempt. Defaults to true.
+   *
+   * If you use this without `checkQuorum`, a leader that can send to its followers but can't commit
+   * will never be replaced.
    */
   readonly leaderLease: boolean;
   /**
-   * A leader that has no contact with a majority for the maximum election timeout steps down.
-   * Default true. Thesis 6.2.
+   * Make the leader step down if it hasn't heard from a majority within the maximum election
+   * timeout (thesis 6.2). Defaults to true.
    */
   readonly checkQuorum: boolean;
 };
@@ -95,11 +101,11 @@ const protectionRules: Rules<ProtectionOptions> = {
   checkQuorum: flag(true),
 };
 
-/** Options of lease reads. */
+/** Options for lease reads. */
 export type ReadOptions = {
   /**
-   * The maximum drift of two clocks, as a fraction of elapsed time below 1. This server leaves that
-   * share of each of its leases unused. Default 0.1.
+   * The maximum drift between any two servers' clocks, as a fraction of elapsed time. Must be less
+   * than 1. This server shortens each lease it holds by this fraction. Defaults to 0.1.
    */
   readonly maxClockDrift: number;
 };
@@ -112,29 +118,46 @@ const readRules: Rules<ReadOptions> = {
   },
 };
 
-/** Limits of messages, queues and memory. */
+/** Limits on message sizes, queue lengths and memory use. */
 export type LimitOptions = {
-  /** The largest command in bytes. Larger commands are rejected. Default 1 MiB + 64 KiB. */
+  /**
+   * The maximum command size in bytes. Larger commands are rejected. Defaults to 1 MiB + 64 KiB.
+   */
   readonly maxCommandBytes: number;
-  /** The largest encoded configuration that a change may produce. Default 1 MiB. */
+  /** The maximum encoded size of a configuration after a membership change. Defaults to 1 MiB. */
   readonly maxConfigurationBytes: number;
-  /** Bytes of uncommitted proposals, beyond which a leader is `busy`. Default 64 MiB. */
+  /**
+   * The maximum total size of uncommitted proposals. Beyond this, the leader rejects new proposals
+   * as `busy`. Defaults to 64 MiB.
+   */
   readonly maxUncommittedBytes: number;
-  /** Reads that wait for confirmation. Further reads are rejected as `busy`. Default 10,000. */
+  /**
+   * The maximum number of reads that can be waiting for confirmation. Additional reads are rejected
+   * as `busy`. Defaults to 10,000.
+   */
   readonly maxPendingReads: number;
-  /** A learner that lacks more entries than this is not promoted. Default 1000. Thesis 4.2.1. */
+  /**
+   * The maximum number of entries that a learner can be behind and still be promoted (thesis
+   * 4.2.1). Defaults to 1000.
+   */
   readonly maxPromotionLag: number;
-  /** Bytes of entries in one append message. A larger entry is sent alone. Default 512 KiB. */
+  /**
+   * The maximum total size of the entries in one append request. An entry that exceeds the limit is
+   * sent on its own. Defaults to 512 KiB.
+   */
   readonly maxAppendBytes: number;
-  /** Unacknowledged append messages to one peer. Default 64. */
+  /** The maximum number of unacknowledged append requests per peer. Defaults to 64. */
   readonly maxInflightMessages: number;
-  /** Unacknowledged bytes of entries to one peer. Default 8 MiB. */
+  /** The maximum total size of unacknowledged entries per peer. Defaults to 8 MiB. */
   readonly maxInflightBytes: number;
-  /** Bytes of entries in one `Ready.committed`. A larger entry comes alone. Default 1 MiB. */
+  /**
+   * The maximum total size of the entries in one `Ready.committed` batch. An entry that exceeds the
+   * limit gets a batch to itself. Defaults to 1 MiB.
+   */
   readonly maxApplyBytes: number;
   /**
-   * Bytes of durable, committed entries that stay in memory while a peer or the state machine lacks
-   * them. Default 16 MiB.
+   * How many bytes of durable, committed entries to keep in memory while a peer or the state
+   * machine still needs them. Defaults to 16 MiB.
    */
   readonly maxCachedBytes: number;
 };
@@ -152,18 +175,18 @@ const limitRules: Rules<LimitOptions> = {
   maxCachedBytes: limit(16 * MiB),
 };
 
-/** The limits of a server whose option `limits` is not given. */
+/** The limits that apply if the `limits` option is omitted. */
 export const defaultLimits: LimitOptions = completeGroup(limitRules, {});
 
-/** Options of automatic membership changes. */
+/** Options for automatic membership changes. */
 export type MembershipOptions = {
   /**
-   * How a member that restarts with another incarnation is readmitted.
+   * How to readmit a member that restarts with a different incarnation.
    *
-   * - `automatic` (default): the leader waits until the old incarnation has been silent for a
-   *   maximum election timeout. It then readmits the member as a learner, and promotes it when it
+   * - `automatic` (default): the leader waits until the old incarnation has been silent for the
+   *   maximum election timeout. It then readmits the member as a learner, and promotes it once it
    *   has caught up.
-   * - `manual`: the member does not count until the caller proposes its readmission.
+   * - `manual`: the member doesn't count towards a quorum until you propose its readmission.
    */
   readonly readmission: "automatic" | "manual";
 };
@@ -176,20 +199,20 @@ const membershipRules: Rules<MembershipOptions> = {
   },
 };
 
-/** The options of one server. */
+/** Options for a single Raft server. */
 export type RaftOptions = {
   readonly id: NodeId;
   /**
-   * Identifies the server's store; a new store needs a new value. The first leader is elected by
-   * all voters and records their incarnations. From then on, votes and acknowledgements from
-   * another incarnation do not count.
+   * Identifies this server's store, and must change whenever the store is replaced. The first
+   * leader needs a vote from every voter, and records their incarnations in the log. From then on,
+   * votes and acknowledgements from any other incarnation are ignored.
    *
-   * Without this option, a server that lost its disk must never restart with its old id.
+   * If you omit this option, a server that loses its disk must never be restarted with the same ID.
    */
   readonly incarnation?: string;
-  /** The members of the cluster at its first start. */
+  /** The cluster's initial members, used when it first starts. */
   readonly configuration: Configuration;
-  /** Returns uniform random numbers in [0, 1), used for election timeouts. */
+  /** Returns a uniformly distributed random number in [0, 1). Used to pick election timeouts. */
   readonly random: () => number;
   readonly timing?: Partial<TimingOptions>;
   readonly protection?: Partial<ProtectionOptions>;
@@ -197,15 +220,16 @@ export type RaftOptions = {
   readonly membership?: Partial<MembershipOptions>;
   readonly limits?: Partial<LimitOptions>;
   /**
-   * True if the driver offers and claims tickets, with which one of two voters continues alone.
-   * A leader without this option drops the ticket of its configuration. Default false.
+   * Set this if your driver offers and claims tickets, which let one of two voters continue alone.
+   * A leader that doesn't have this option set removes any ticket from the configuration. Defaults
+   * to false.
    */
   readonly witness?: boolean;
-  /** Checks the invariants after every input, which is slower. Default false. */
+  /** Check invariants after every input, at some cost in performance. Defaults to false. */
   readonly checkInvariants?: boolean;
 };
 
-/** The options with every default filled in. */
+/** The options with all defaults filled in. */
 export type CompleteOptions = Pick<RaftOptions, "id" | "configuration" | "random"> & {
   readonly incarnation: string | undefined;
   readonly timing: TimingOptions;
@@ -219,7 +243,9 @@ export type CompleteOptions = Pick<RaftOptions, "id" | "configuration" | "random
 
 type GroupName = "timing" | "protection" | "reads" | "membership" | "limits";
 
-/** The rules of all options by group. A node checks its own options with them. */
+/**
+ * The default and validator for every option, by group. Nodes use these to check their own options.
+ */
 export const optionRules: { readonly [Name in GroupName]: Rules<CompleteOptions[Name]> } = {
   timing: timingRules,
   protection: protectionRules,
@@ -244,7 +270,10 @@ export function completeOptions(options: RaftOptions): CompleteOptions {
   return complete;
 }
 
-/** Like `completeOptions`, for the groups alone. A node calls it before it opens its store. */
+/**
+ * Like `completeOptions`, but only for the option groups. Nodes call this to catch invalid options
+ * before opening their store.
+ */
 export function completeTuning(
   options: Pick<RaftOptions, GroupName>,
 ): Pick<CompleteOptions, GroupName> {
@@ -259,7 +288,7 @@ export function completeTuning(
   return tuning;
 }
 
-/** Checks the given options of a group, and fills in the rest. Ignores unknown properties. */
+/** Validates one group of options and fills in its defaults. Unknown properties are ignored. */
 function completeGroup<Group>(
   rules: Rules<Group>,
   given: Partial<NoInfer<Group>> | undefined,
@@ -274,7 +303,7 @@ function completeGroup<Group>(
     }
     group[name] = value ?? rule.default;
   }
-  // The table has a rule for every option, so the loop has set them all.
+  // This cast is safe because the table has a rule for every option, so the loop has set them all.
   return group as Group;
 }
 
@@ -304,7 +333,7 @@ function checkRequired(options: Partial<RaftOptions> | undefined): void {
   }
 }
 
-/** Throws a {@link RaftOptionsError} unless a cluster can start with this configuration. */
+/** Throws a {@link RaftOptionsError} if the configuration can't be used to bootstrap a cluster. */
 export function checkConfiguration(configuration: Configuration): void {
   const { voters, learners, outgoing, ticket, records = [] } = configuration ?? {};
   if (!Array.isArray(voters) || !Array.isArray(learners)) {
@@ -333,7 +362,7 @@ export function checkConfiguration(configuration: Configuration): void {
   if (all.includes("")) {
     throw invalid("the configuration has a server with an empty id", "give each server a name");
   }
-  // It becomes the first entry of the log, which every server must be able to read.
+  // This configuration becomes the first log entry, so every server must be able to decode it.
   if (isConfiguration({ voters, learners, records })) return;
   throw invalid(
     "the configuration has an invalid id or record, " +

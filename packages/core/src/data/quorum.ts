@@ -1,19 +1,20 @@
-// Majorities. Any two majorities share a server, so a later decision cannot miss an earlier one.
-// Thesis 3.2.
+// Quorum calculations. Raft relies on any two majorities having a server in common, which ensures
+// that a later decision can't overlook an earlier one (thesis 3.2).
 //
-// They are computed from scratch each time, which is cheap. Incremental computations in other
-// implementations have committed entries without a majority (P21 in test/pitfalls/README.md).
+// Majorities are recomputed from scratch every time. This is cheap, and avoids a bug seen in other
+// implementations, where incremental calculations committed entries without a majority (see P21 in
+// test/pitfalls/README.md).
 
 import type { Configuration, NodeId } from "./types.ts";
 
-/** Returns the size of a majority of `voters`. */
+/** Returns the number of servers needed for a majority of `voters`. */
 export function majorityOf(voters: readonly NodeId[]): number {
   return Math.floor(voters.length / 2) + 1;
 }
 
 /**
- * Returns the largest value that a majority has reached; in a joint configuration, both majorities.
- * Thesis 4.3.
+ * Returns the highest value that a majority of voters has reached. In a joint configuration, both
+ * the old and new majorities must have reached it (thesis 4.3).
  */
 export function reachedByMajority(
   { voters, outgoing }: Configuration,
@@ -23,9 +24,9 @@ export function reachedByMajority(
   return outgoing === undefined ? reached : Math.min(reached, reachedBy(outgoing, valueOf));
 }
 
-/** The values are indexes, rounds and times, so they are never below 0. */
+/** Assumes that values are never negative, which holds for indexes, rounds and timestamps. */
 function reachedBy(voters: readonly NodeId[], valueOf: (voter: NodeId) => number): number {
-  // Counting is faster than sorting: there are few voters, and this runs at every turn.
+  // This is a hot path, and with so few voters it's faster to count than to sort.
   const values = voters.map(valueOf);
   let largest = 0;
   for (const value of values) {
@@ -36,10 +37,13 @@ function reachedBy(voters: readonly NodeId[], valueOf: (voter: NodeId) => number
   return largest;
 }
 
-/** The state of an election. `lost` means that a majority can no longer be reached. */
+/** The outcome of an election so far. `lost` means that a majority is no longer possible. */
 export type Tally = "won" | "open" | "lost";
 
-/** Counts only voters. A joint configuration requires both majorities. Thesis 3.4, 4.3. */
+/**
+ * Tallies an election, ignoring responses from non-voters (thesis 3.4). In a joint configuration,
+ * the candidate needs both the old and new majorities (thesis 4.3).
+ */
 export function tallyOfMajority(
   { voters, outgoing }: Configuration,
   votes: ReadonlyMap<NodeId, boolean>,
@@ -50,7 +54,7 @@ export function tallyOfMajority(
   return other === "won" ? verdict : other;
 }
 
-/** Counts the votes for bootstrapping a cluster, which requires all voters. */
+/** Tallies a cluster's first election, which must be unanimous. */
 export function tallyOfAll({ voters }: Configuration, votes: ReadonlyMap<NodeId, boolean>): Tally {
   return tallyOf(voters, votes, voters.length);
 }

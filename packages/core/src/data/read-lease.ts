@@ -1,13 +1,14 @@
-// A lease for reads, as the core reports it. Its rules are in additions/read-leases.ts.
+// The read lease that the core exposes to drivers. See additions/read-leases.ts for how it works.
 
 /**
- * The length of every lease. It is no option, because a new leader must know for how long the
- * leases of its predecessors last.
+ * The duration of every read lease. This isn't configurable, because a new leader has to know how
+ * long the leases granted by earlier leaders can last.
  */
 export const READ_LEASE_MS = 25;
 
 /**
- * A read that begins before the time `until` needs no message, if the state machine has applied
- * `index`. `until` is Infinity for the only voter of a cluster, whose reads depend on no clock.
+ * A read that starts before `until` can be served locally, as long as the state machine has applied
+ * `index`. If this server is the only voter, its reads don't depend on a clock and `until` is
+ * Infinity.
  */
 export type ReadLease = { readonly index: number; readonly until: number };

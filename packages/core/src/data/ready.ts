@@ -1,5 +1,5 @@
-// The outputs of the core: the work that the driver has to perform, the results of methods, and
-// events for logs and metrics.
+// The core's outputs: work for the driver to carry out, method results, and events for logging and
+// metrics.
 
 import type {
   Message,
@@ -10,76 +10,83 @@ import type {
 } from "./message.ts";
 import type { Configuration, Entry, EntryId, HardState, NodeId, Role } from "./types.ts";
 
-/** One atomic write for the storage. Call `raft.persisted(sequence)` when it is durable. */
+/** A single atomic write to storage. Call `raft.persisted(sequence)` once it's durable. */
 export type LogWrite = {
-  /** Numbers the writes, starting at 1. */
+  /** The write's sequence number, starting at 1. */
   readonly sequence: number;
-  /** Present if the term or the vote has changed. */
+  /** Only present if the term or vote has changed. */
   readonly hardState: HardState | undefined;
-  /** Delete the entries from this index on before appending. */
+  /** If set, delete all entries from this index onwards before appending. */
   readonly truncateFrom: number | undefined;
   readonly entries: readonly Entry[];
 };
 
-/** A read that may be served once the state machine has applied `index`. Thesis 6.4. */
+/** A read that can be served once the state machine has applied `index` (thesis 6.4). */
 export type ConfirmedRead = {
   readonly readId: number;
   readonly index: number;
 };
 
-/** A read that was not confirmed. It can be retried on another server. */
+/** A read that couldn't be confirmed. It's safe to retry on another server. */
 export type RejectedRead = {
   readonly readId: number;
   readonly reason:
     | "leadershipLost"
-    /** The leader changed before it responded. */
+    /** The leader changed while the read was waiting for a response. */
     | "leaderChanged"
-    /** The leader did not respond in time, or has too many pending reads. */
+    /** The leader didn't respond in time, or has too many pending reads. */
     | "noResponse";
 };
 
-/** Old entries that the core needs from storage. Pass them to `raft.logRead`. */
+/** A request to load older entries from storage. Pass the result to `raft.logRead`. */
 export type LogRead = {
   readonly logReadId: number;
   readonly firstIndex: number;
-  /** Inclusive. */
+  /** The last index to read (inclusive). */
   readonly lastIndex: number;
-  /** Maximum total size of the entries' data; at least one entry is read. */
+  /**
+   * The maximum total size of the entries' data. Always read at least one entry, even if it's
+   * larger.
+   */
   readonly maxBytes: number;
 };
 
 /**
- * The pending outputs. Independent parts may run in parallel. `messages` need not wait for `write`,
- * because the core holds back messages that depend on it.
+ * A batch of work for the driver. Independent parts can be handled in parallel. In particular, you
+ * can send `messages` before `write` completes, because the core holds back any message that
+ * depends on the write.
  */
 export type Ready = {
-  /** Write to storage in order; report each completion with `raft.persisted(sequence)`. */
+  /** Write these to storage in order, and call `raft.persisted(sequence)` as each one completes. */
   readonly write: LogWrite | undefined;
-  /** Send now. Messages may be lost. */
+  /** Send these immediately. Delivery doesn't have to be reliable. */
   readonly messages: readonly Message[];
-  /** Apply in order, then call `raft.applied(index)`, which releases the next entries. */
+  /** Apply these in order, then call `raft.applied(index)` to receive the next batch. */
   readonly committed: readonly Entry[];
   readonly confirmedReads: readonly ConfirmedRead[];
   readonly rejectedReads: readonly RejectedRead[];
   readonly logReads: readonly LogRead[];
-  /** Compact the stored log to this base, before `write`. */
+  /** Compact the stored log up to and including this entry. Do this before handling `write`. */
   readonly compactTo: EntryId | undefined;
   /**
-   * Peers that need a snapshot: send the latest one in chunks. Each peer is listed once per term of
-   * the leader.
+   * Peers that need a snapshot. Send each of them the latest snapshot in chunks. A peer is only
+   * listed when the leader finds that it needs compacted entries, not in every batch while it
+   * waits.
    */
   readonly snapshotNeeded: readonly NodeId[];
   /**
-   * Chunks of a snapshot from the leader: store them, respond with the received size and the
-   * `sequence` of the chunk, and install the complete snapshot.
+   * Snapshot chunks from the leader. Store each one and respond with the number of bytes received
+   * and the chunk's `sequence`. Install the snapshot once it's complete.
    */
   readonly snapshotChunks: readonly SnapshotRequest[];
-  /** Responses of peers to snapshot chunks. */
+  /** Peers' responses to the snapshot chunks that this server sent. */
   readonly snapshotResponses: readonly SnapshotResponse[];
   readonly events: readonly RaftEvent[];
 };
 
-/** A request that had no effect. `leaderId` is the leader, if it is known. */
+/**
+ * A request that was rejected without taking effect. `leaderId` is the current leader, if known.
+ */
 type Rejected<Reason> = {
   readonly accepted: false;
   readonly reason: Reason;
@@ -87,126 +94,148 @@ type Rejected<Reason> = {
 };
 
 /**
- * The result of a proposal. An accepted command is committed once an entry with this index and term
- * is applied.
+ * The result of proposing a command. Being accepted doesn't guarantee a commit. You know that the
+ * command was committed once an entry with this index and term is applied.
  */
 export type ProposeResult =
   | { readonly accepted: true; readonly index: number; readonly term: number }
   /**
-   * `busy`: too many uncommitted bytes. `transferring`: leadership is being transferred to
-   * `leaderId`.
+   * `busy` means that too many bytes are waiting to be committed. `transferring` means that
+   * leadership is being transferred to `leaderId`.
    */
   | Rejected<"notLeader" | "tooLarge" | "busy" | "transferring">;
 
-/** The result of a read request. A later {@link Ready} confirms or rejects an accepted read. */
+/**
+ * The result of requesting a read. An accepted read is confirmed or rejected in a later
+ * {@link Ready}.
+ */
 export type ReadIndexResult =
   | { readonly accepted: true; readonly readId: number }
   | Rejected<"notLeader" | "busy">;
 
 /**
- * The result of a membership change. An accepted change is complete when the configuration in use
- * is committed and not joint.
+ * The result of proposing a membership change. An accepted change is complete once the current
+ * configuration is committed and is no longer joint.
  */
 export type ChangeResult =
   | { readonly accepted: true; readonly index: number; readonly term: number }
-  /** `id` is the server that the reason refers to. */
+  /** `id` identifies the server that caused the rejection, if any. */
   | (Rejected<ChangeRejection> & { readonly id?: NodeId; readonly ids?: readonly NodeId[] });
 
 type ChangeRejection =
   | "notLeader"
   | "transferring"
-  /** The leader has not committed an entry of its own term yet; retry soon. */
+  /** The leader hasn't committed an entry from its own term yet. Retry shortly. */
   | "notYetCommitted"
-  /** Too few of the future voters have responded to this new leader so far; retry soon. */
+  /** The leader is new and hasn't heard from enough of the proposed voters yet. Retry shortly. */
   | "awaitingVoters"
   | "changeInProgress"
-  /** `expectedIndex` is not the log index of the configuration in use. */
+  /** `expectedIndex` doesn't match the log index of the current configuration. */
   | "configurationChanged"
-  /** A promoted learner lags; `id` names it. */
+  /** The learner identified by `id` is too far behind to be promoted. */
   | "notCaughtUp"
-  /** The voters that respond would not be a majority after the change. */
+  /** The voters that are currently responding wouldn't form a majority after the change. */
   | "wouldLoseQuorum"
-  /** `id` would have two incarnations in a joint configuration; readmit it in a separate change. */
+  /**
+   * Server `id` would have a different incarnation in each half of the joint configuration. Readmit
+   * it in a separate change.
+   */
   | "readmitAlone"
-  /** The configuration would grow beyond `maxConfigurationBytes`. */
+  /** The new configuration would exceed `maxConfigurationBytes`. */
   | "tooLarge"
   /**
-   * The members `ids` could bootstrap a second cluster after the change; see
+   * After the change, the members in `ids` could bootstrap a second cluster. See
    * `Raft.reportInitialVoters`.
    */
   | "listsTooFew"
   | InvalidChangeReason;
 
 /**
- * The result of a transfer request. An accepted transfer ends with a new leader or with the event
- * `transferAborted`.
+ * The result of requesting a leadership transfer. An accepted transfer ends with either a new
+ * leader or a `transferAborted` event.
  */
 export type TransferResult =
   | { readonly accepted: true; readonly to: NodeId }
   | Rejected<"notLeader" | "inProgress" | "alreadyLeader" | "notAVoter" | "noOtherVoter">;
 
-/** The result of a message: handled, or ignored with a reason. */
+/** Whether a message was handled and, if not, why it was ignored. */
 export type StepResult =
   | { readonly handled: true }
   | { readonly handled: false; readonly reason: IgnoredReason };
 
 /**
- * The status of a proposal. An `indeterminate` entry is no longer in this log, but another server
- * may commit it or have committed it.
+ * The status of a proposal. `indeterminate` means that the entry is no longer in the local log, but
+ * another server may have committed it or may still do so.
  */
 export type ProposalStatus = "pending" | "committed" | "lost" | "indeterminate";
 
-/** Why a change is invalid for a configuration. */
+/** Why a membership change can't be applied to a configuration. */
 export type InvalidChangeReason =
-  /** Two changes of one request set the same fact about this server. */
+  /** Two changes in the same request set the same property on this server. */
   | "contradictory"
   | "alreadyMember"
   | "unknownServer"
   | "notALearner"
   | "notAVoter"
   | "noVotersLeft"
-  /** The server has not contacted the leader yet, so the leader does not know its incarnation. */
+  /** The leader hasn't heard from the server yet, so it doesn't know the server's incarnation. */
   | "noContactYet"
-  /** A field has the wrong type, or an id or incarnation is invalid. */
+  /** A field has the wrong type, or an ID or incarnation is invalid. */
   | "malformed"
   | "addressTooLong"
   | "notAPriority";
 
-/** Why a leader gave up its leadership. */
+/** Why a leader stepped down. */
 export type StepDownReason =
-  /** Another server is in a later term. Thesis 3.3. */
+  /** Another server has a higher term (thesis 3.3). */
   | "higherTerm"
-  /** No contact with a majority for an election timeout (CheckQuorum). Thesis 6.2. */
+  /**
+   * The leader didn't hear from a majority within an election timeout (CheckQuorum, thesis 6.2).
+   */
   | "quorumLost"
-  /** The disk has not completed a write for `diskStallMs`. */
+  /** The leader's disk didn't complete a write within `diskStallMs`. */
   | "diskStalled"
-  /** The driver has called `suspend`. */
+  /** The driver called `suspend`. */
   | "suspended"
-  /** A committed configuration no longer contains this server. Thesis 4.2.2. */
+  /** The leader is no longer a voter in the committed configuration (thesis 4.2.2). */
   | "removed";
 
 /** Why a message from a peer was ignored. */
 export type IgnoredReason =
-  /** Addressed to another server. */
+  /** The message was addressed to a different server. */
   | "notForMe"
-  /** From a server that is not in the configuration, where membership matters. */
+  /**
+   * The sender isn't in the configuration, and this type of message is only accepted from members.
+   */
   | "unknownSender"
   /** The sender's term is older than this server's. */
   | "olderTerm"
-  /** The response to a request that is no longer pending. */
+  /** The message is a response to a request that's no longer pending. */
   | "staleResponse"
-  /** A field has a value that no correct server sends. */
+  /** A field has a value that a correct server would never send. */
   | "malformed"
-  /** The message conflicts with a committed entry, so a server has lost data or violates Raft. */
+  /**
+   * The message conflicts with a committed entry, which means that a server has lost data or isn't
+   * following the protocol.
+   */
   | "contradictsCommitted"
-  /** The sender's incarnation differs from the configuration. It has lost its votes and entries. */
+  /**
+   * The sender's incarnation doesn't match the configuration, so it has lost its earlier votes and
+   * entries.
+   */
   | "incarnationMismatch"
-  /** This server has lost entries that it had acknowledged to the leader. */
+  /** This server has lost entries that it previously acknowledged to the leader. */
   | "lostEntries"
-  /** This server has a leader, so it rejected a vote and kept its term. Thesis 4.2.3. */
+  /**
+   * This server has an active leader, so it rejected a vote request without updating its term
+   * (thesis 4.2.3).
+   */
   | "hearsLeader";
 
-/** A change of state with its reason, for logs and metrics. Events require no action. */
+/**
+ * Describes a state change and its cause, for logging and metrics. The driver doesn't have to act
+ * on events.
+ */
 export type RaftEvent =
   | {
       readonly type: "roleChanged";
@@ -220,9 +249,9 @@ export type RaftEvent =
       readonly type: "electionStarted";
       readonly term: number;
       readonly preVote: boolean;
-      /** How long the server had waited without contact with a leader. */
+      /** How long the server waited without hearing from a leader. */
       readonly waitedMs: number;
-      /** Set if the wait ended early because the connection to the leader had closed. */
+      /** Set if the election started early because the connection to the leader closed. */
       readonly isDisconnected?: boolean;
     }
   | {
@@ -237,7 +266,7 @@ export type RaftEvent =
       readonly term: number;
       readonly preVote: boolean;
       readonly reason: VoteRejection;
-      /** For `hearsLeader`: the leader, and the time since its last message. */
+      /** The current leader and the time since its last message. Only set for `hearsLeader`. */
       readonly leaderId?: NodeId | undefined;
       readonly heardMsAgo?: number | undefined;
     }
@@ -257,8 +286,8 @@ export type RaftEvent =
       readonly detail: string;
     }
   /**
-   * A member responds with another incarnation than `expected`. Its responses do not count until it
-   * is readmitted.
+   * A member responded with an incarnation other than `expected`. Its responses are ignored until
+   * it's readmitted.
    */
   | {
       readonly type: "incarnationChanged";
@@ -271,25 +300,25 @@ export type RaftEvent =
       readonly index: number;
       readonly configuration: Configuration;
     }
-  /** The committed configuration as of `index` no longer contains this server. */
+  /** This server is no longer in the committed configuration as of `index`. */
   | { readonly type: "removed"; readonly index: number }
   | { readonly type: "snapshotInstalled"; readonly index: number; readonly term: number }
   | { readonly type: "transferStarted"; readonly to: NodeId; readonly term: number }
-  /** The target did not take over in time; this server accepts proposals again. */
+  /** The target didn't take over in time, so this server is accepting proposals again. */
   | {
       readonly type: "transferAborted";
       readonly to: NodeId;
       readonly term: number;
-      /** True if `timeoutNow` was sent. The target may then still take over. */
+      /** True if `timeoutNow` was already sent, in which case the target may still take over. */
       readonly isTargetTold: boolean;
     }
   | { readonly type: "commitAdvanced"; readonly commitIndex: number }
   | {
       readonly type: "entriesTruncated";
-      /** First index that was removed. */
+      /** The index of the first entry that was removed. */
       readonly fromIndex: number;
       readonly lastIndex: number;
-      /** The leader whose log replaces them. */
+      /** The leader whose entries replace the removed ones. */
       readonly leaderId: NodeId;
     }
   | {
@@ -297,7 +326,9 @@ export type RaftEvent =
       readonly leaderId: NodeId;
       readonly prevLogIndex: number;
       readonly prevLogTerm: number;
-      /** This server's term at `prevLogIndex`; undefined if its log is shorter. */
+      /**
+       * The term of this server's entry at `prevLogIndex`, or undefined if its log is too short.
+       */
       readonly ownTerm: number | undefined;
     }
   | {

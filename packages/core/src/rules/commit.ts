@@ -1,15 +1,19 @@
-// The commit rule, and how committed entries reach the state machine. Thesis 3.5, 3.6.2.
+// Decides when entries are committed, and hands them to the state machine. See thesis 3.5 and
+// 3.6.2.
 //
-// An entry is committed when it is durable on a majority AND belongs to the leader's own term. All
-// entries before it are then committed too. A majority alone is not enough (figure 3.7):
+// A leader commits an entry once it's durable on a majority AND comes from the leader's current
+// term. This also commits every entry before it. Figure 3.7 shows why a majority isn't enough on
+// its own:
 //
-// 1. S1 leads term 2, copies entry 2 to S2, and crashes.
-// 2. S5 leads term 3, appends a different entry 2 to its own log, and crashes.
-// 3. S1 leads term 4 and copies its entry 2 to S3. Three of five servers now have that entry.
-// 4. S1 crashes. S5 can still win, because its last term, 3, is later than that of S2, S3 and S4.
-//    It overwrites entry 2 on all of them.
+// 1. S1 is the leader in term 2. It replicates entry 2 to S2, then crashes.
+// 2. S5 is elected in term 3. It appends a different entry 2 to its own log, then crashes.
+// 3. S1 is elected in term 4 and replicates its entry 2 to S3. Three of the five servers now have
+//    that entry.
+// 4. S1 crashes again. S5 can still be elected, because the last term in its log (3) is higher than
+//    that of S2, S3 or S4. It then overwrites entry 2 on all of them.
 //
-// So S1 must not commit entry 2 in step 3. Once an entry of term 4 is on a majority, S5 cannot win.
+// S1 therefore must not treat entry 2 as committed in step 3. It has to wait until an entry from
+// term 4 reaches a majority, at which point S5 can no longer win.
 
 import { isReplaced } from "../additions/incarnations.ts";
 import { assert, required } from "../data/errors.ts";
@@ -22,8 +26,8 @@ import type { Server } from "../state/server.ts";
 import { isReadingForApply, requestLogRead } from "./log-reads.ts";
 
 /**
- * Commits the last entry that a majority has stored, if it belongs to the leader's term. Leases for
- * reads can delay that by a few milliseconds.
+ * Advances the commit index to the last entry that's durable on a majority, provided that the entry
+ * is from the leader's current term. Read leases can delay this by a few milliseconds.
  */
 export function advanceCommit(server: Server, leader: Leader): void {
   const stored = storedByMajority(server, leader);
@@ -37,8 +41,9 @@ export function advanceCommit(server: Server, leader: Leader): void {
 }
 
 /**
- * Returns the last index that is durable on a majority. The leader writes in parallel with its
- * followers, so its own log counts only as far as it is on disk. Thesis 10.2.1.
+ * Returns the highest index that's durable on a majority. The leader writes to its disk in parallel
+ * with replicating to followers, so it only counts itself for entries that it has finished
+ * persisting (thesis 10.2.1).
  */
 export function storedByMajority(server: Server, leader: Leader): number {
   return reachedByMajority(server.configuration, (voter) =>
@@ -46,7 +51,10 @@ export function storedByMajority(server: Server, leader: Leader): number {
   );
 }
 
-/** Raises the commit index. It never decreases, and never passes the end of the log. */
+/**
+ * Advances the commit index to `index`. The commit index never decreases, and must never pass the
+ * end of the log.
+ */
 export function commitUpTo(server: Server, index: number): void {
   if (index <= server.commitIndex) return;
   assert(
@@ -63,16 +71,19 @@ export function commitUpTo(server: Server, index: number): void {
 }
 
 /**
- * Commits up to the entry that a response has reported as committed. Called once per turn on a
- * follower, because the entries may arrive after that response.
+ * Advances a follower's commit index towards an entry that a response reported as committed. This
+ * runs on every `ready()`, because the entries themselves may arrive after the response.
  */
 export function commitReported(server: Server): void {
   const { index, term } = server.commitNotices.reported;
-  // Only a log that ends in the term of that entry is certain to agree with the log that has it.
+  // The local log is only guaranteed to match the reporter's if its last entry has the same term as
+  // the reported one.
   if (term === server.log.lastTerm) commitUpTo(server, Math.min(index, server.log.lastIndex));
 }
 
-/** Sends a new commit index to the peers that have the whole log. Called once per turn. */
+/**
+ * Sends the new commit index to peers that already have the entire log. Called once per `ready()`.
+ */
 export function announceCommit(server: Server, leader: Leader): void {
   const { id: from, term, commitIndex } = server;
   if (commitIndex < server.log.lastIndex || !server.commitNotices.isDue(server.now)) return;
@@ -86,8 +97,9 @@ export function announceCommit(server: Server, leader: Leader): void {
 }
 
 /**
- * Returns the next entries to apply. They are committed and durable here. The next entries follow
- * when the driver has reported these as applied. Thesis figure 3.1 (lastApplied).
+ * Returns the next batch of entries to apply, all of which are committed and durable locally.
+ * Returns an empty batch until the driver reports that it has applied the previous one. See
+ * lastApplied in thesis figure 3.1.
  */
 export function takeCommitted(server: Server): readonly Entry[] {
   if (server.lastApplied < server.applyingIndex) return [];
@@ -108,15 +120,15 @@ export function takeCommitted(server: Server): readonly Entry[] {
   return entries;
 }
 
-/** Keeps old entries from storage, if they are still the next to apply. */
+/** Queues entries loaded from storage, provided that they're still the next ones to apply. */
 export function onEntriesForApply(server: Server, entries: readonly Entry[]): void {
   if (entries[0]?.index === server.applyingIndex + 1) server.fetchedForApply = entries;
 }
 
 /**
- * Returns the status of a proposal. An entry that was removed from this log is not lost yet,
- * because another server may have it and win an election. It is lost once another entry is
- * committed at its index.
+ * Returns the status of a proposal. Being removed from the local log doesn't mean that an entry is
+ * lost, because another server may still have it and win an election. It's only lost once a
+ * different entry is committed at the same index.
  */
 export function proposalStatus(server: Server, proposal: EntryId): ProposalStatus {
   const term = server.log.termAt(proposal.index);
@@ -125,7 +137,9 @@ export function proposalStatus(server: Server, proposal: EntryId): ProposalStatu
   return isSettled && term !== undefined ? "lost" : "indeterminate";
 }
 
-/** Returns the size of this leader's uncommitted commands up to the index `upTo`. */
+/**
+ * Returns the total size of the uncommitted commands from this leader's term, up to index `upTo`.
+ */
 function ownCommandBytes(server: Server, leader: Leader, upTo: number): number {
   const firstOwn = Math.max(server.commitIndex + 1, leader.termStartIndex);
   const entries = server.log.slice(firstOwn, upTo, Number.POSITIVE_INFINITY);

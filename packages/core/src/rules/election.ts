@@ -1,12 +1,13 @@
-// Leader election. Thesis 3.4.
+// Leader election. See thesis 3.4.
 //
-// A server that receives nothing from a leader for an election timeout increments its term, votes
-// for itself and requests votes. It becomes leader with the votes of a majority. Each server votes
-// at most once in a term, and any two majorities share a server. So a term has at most one leader.
+// If a server doesn't hear from a leader within its election timeout, it increments its term, votes
+// for itself and asks the other servers for their votes. It becomes leader once a majority has
+// voted for it. Each server votes at most once per term and any two majorities overlap, so there
+// can be at most one leader in each term.
 //
-// The file follows an election from the timeout to the new leader. Two refinements come after that:
-// the leader lease (4.2.3) and pre-votes (9.6). Both are on by default, so a timeout usually
-// reaches `startElection` through `startPreVote`.
+// This file follows an election in order, from the timeout through to the new leader, and then
+// covers two refinements: the leader lease (4.2.3) and pre-vote (9.6). Both are enabled by default,
+// so a timeout normally goes through `startPreVote` before it reaches `startElection`.
 
 import { withBackoff } from "../additions/election-backoff.ts";
 import { isForOtherStore, isFromOtherStore } from "../additions/incarnations.ts";
@@ -27,11 +28,12 @@ import { quorumSilentSince, sendHeartbeats } from "./heartbeats.ts";
 
 const NO_DATA = new Uint8Array(0);
 
-/** Campaigns after an election timeout without contact with a leader. Thesis 3.4. */
+/** Starts a campaign when the election timeout expires without word from a leader (thesis 3.4). */
 export function onElectionTimeout(server: Server): void {
   server.removal.onElectionTimeout(server);
   if (!server.mayCampaign || server.disk.hasStalled(server)) {
-    // The leader has probably failed, so clients must no longer be redirected to it.
+    // This server can't campaign, but the leader has probably failed. Forget the leader so that
+    // clients are no longer redirected to it.
     server.becomeFollower(undefined);
     server.restartElectionTimer();
   } else if (server.disk.delaysElection(server)) {
@@ -43,7 +45,7 @@ export function onElectionTimeout(server: Server): void {
   }
 }
 
-/** Increments the term, votes for this server and requests the other votes. Thesis 3.4. */
+/** Increments the term, votes for this server and requests votes from the others (thesis 3.4). */
 export function startElection(
   server: Server,
   { isTransfer }: { readonly isTransfer: boolean },
@@ -55,17 +57,18 @@ export function startElection(
   const voteSequence = server.durability.sequenceOfCurrentState(server.log);
   server.becomeRole({ name: "candidate", votes: new Map(), voteSequence });
   server.restartElectionTimer();
-  // The requests wait for the disk, because they name the end of this log. A crash could otherwise
-  // shorten the log after the voters have compared it with theirs.
+  // Vote requests advertise the end of this server's log, so they must wait until it's durable.
+  // Otherwise a crash could shorten the log after voters had already compared it with their own.
   for (const fields of requestFields(server)) {
     const request: VoteRequest = { type: "voteRequest", ...fields, isTransfer };
     server.sendWhenDurable(withBackoff(request, server.backoff.ms));
   }
 }
 
-/** Grants or rejects a vote. Thesis figure 3.1 (RequestVote RPC). */
+/** Grants or rejects a vote. See the RequestVote RPC in thesis figure 3.1. */
 export function onVoteRequest(server: Server, message: VoteRequest): IgnoredReason | undefined {
-  // This precedes the comparison of terms, so that a disruptive candidate cannot raise the term.
+  // Check the leader lease before comparing terms, so that a disruptive candidate can't force this
+  // server into a higher term.
   if (isBoundByLeaderLease(server, message)) {
     sendVoteResponse(server, message, "hearsLeader");
     return message.term > server.term ? "hearsLeader" : undefined;
@@ -92,11 +95,13 @@ function hasVotedForOther({ votedFor }: Server, candidate: NodeId): boolean {
 }
 
 /**
- * The election restriction: rejects a candidate whose log is less up to date. Thesis 3.6.1.
+ * Enforces the election restriction by rejecting a candidate whose log is less up to date than this
+ * server's (thesis 3.6.1).
  *
- * Example: S1 commits an entry on S1 and S2, then crashes. If S3 won without that entry, it would
- * overwrite the entry on S2. But S3 needs the vote of S2, and S2 denies it. Every majority contains
- * such a server, so every leader has all committed entries.
+ * For example, S1 commits an entry on S1 and S2, then crashes. If S3 were elected without that
+ * entry, it would overwrite S2's copy. However, S3 can't win without S2's vote, and S2 refuses.
+ * Every majority includes at least one server that has the entry, so every leader is guaranteed to
+ * have all committed entries.
  */
 function logRejection(
   server: Server,
@@ -111,12 +116,15 @@ function grantVote(server: Server, message: VoteRequest): void {
     server.voteFor(message.from);
     server.bootstrap.onVoteGranted(message);
   }
-  // Only a granted vote restarts the timer. Otherwise a candidate that cannot win could keep
-  // delaying the server that can.
+  // Only restart the election timer when granting a vote. If rejections restarted it too, a
+  // candidate that can't win could keep delaying the server that can.
   server.restartElectionTimer();
 }
 
-/** Responds as soon as term and vote are durable. The vote is granted if there is no `reason`. */
+/**
+ * Sends the response once the term and vote are durable. The vote is granted unless there's a
+ * `reason` to reject it.
+ */
 function sendVoteResponse(
   server: Server,
   { from, term, incarnation }: VoteRequest,
@@ -127,7 +135,10 @@ function sendVoteResponse(
   server.sendWhenDurable({ type: "voteResponse", ...server.headerTo(from), ...fields });
 }
 
-/** Counts a candidate's vote for itself once it is durable. Called after each completed write. */
+/**
+ * Counts a candidate's vote for itself once that vote is durable. Called after every completed
+ * write.
+ */
 export function countOwnVote(server: Server): void {
   const candidate = server.role;
   if (candidate.name !== "candidate" || candidate.votes.has(server.id)) return;
@@ -137,7 +148,7 @@ export function countOwnVote(server: Server): void {
   countVotes(server, candidate);
 }
 
-/** Counts a vote of the current term. Thesis 3.4. */
+/** Handles a vote response, counting it only if it's for the current term (thesis 3.4). */
 export function onVoteResponse(server: Server, message: VoteResponse): IgnoredReason | undefined {
   server.backoff.onVoteResponse(server, message);
   if (message.term > server.term) {
@@ -145,7 +156,8 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
     return undefined;
   }
   if (message.term < server.term) {
-    // A voter that is bound by the leader lease keeps its older term. Report its rejection anyway.
+    // A voter that's bound by the leader lease doesn't adopt the candidate's term, so its rejection
+    // looks stale. Emit an event for it anyway.
     if (message.reason === "hearsLeader") reportResponse(server, message);
     return "staleResponse";
   }
@@ -161,8 +173,8 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
 }
 
 /**
- * Makes the candidate the leader if it has won. A candidate that has lost still waits for its
- * random timeout, to avoid further split votes.
+ * Makes the candidate leader if it has won. A candidate that has lost still waits out its
+ * randomized timeout, because retrying immediately would invite another split vote.
  */
 function countVotes(server: Server, { votes }: Candidate): void {
   if (tallyVotes(server, votes) !== "won") return;
@@ -172,8 +184,9 @@ function countVotes(server: Server, { votes }: Candidate): void {
 }
 
 /**
- * An election is won with the votes of a majority. The first election of a cluster needs all voters
- * (additions/bootstrap.ts), and the winner of a ticket only itself (additions/witness.ts).
+ * Tallies the votes. A candidate normally needs a majority, with two exceptions: a cluster's first
+ * election must be unanimous (additions/bootstrap.ts), and a ticket's winner only needs its own
+ * vote (additions/witness.ts).
  */
 export function tallyVotes(server: Server, votes: ReadonlyMap<NodeId, boolean>): Tally {
   const { configuration } = server;
@@ -183,8 +196,9 @@ export function tallyVotes(server: Server, votes: ReadonlyMap<NodeId, boolean>):
 }
 
 /**
- * Appends an entry of the new term and sends heartbeats at once. Committing that entry also commits
- * all entries of earlier terms (see commit.ts). Thesis 3.4, 6.4.
+ * Takes over as leader, appends an entry for the new term and immediately sends heartbeats (thesis
+ * 3.4 and 6.4). A leader can't commit entries from earlier terms directly, so it needs this entry
+ * to commit them (see commit.ts).
  */
 export function becomeLeader(server: Server): void {
   const leader = newLeader(server, server.peers);
@@ -199,34 +213,41 @@ export function becomeLeader(server: Server): void {
   sendHeartbeats(server, leader);
 }
 
-// The leader lease. Thesis 4.2.3.
+// The leader lease. See thesis 4.2.3.
 //
-// S1 leads, and only the link between S1 and S2 is cut. S2 times out, and its later term would
-// depose S1 although S1 and S3 work well. So S3 refuses to vote, and keeps its term, for the
-// minimum election timeout after each message of S1. Despite the name, no read depends on this:
-// the leases for reads are in additions/read-leases.ts.
+// Suppose that S1 is the leader and only the link between S1 and S2 fails. S2 times out, and its
+// higher term would depose S1 even though S1 and S3 still form a healthy majority. To prevent this,
+// S3 refuses to vote or update its term for the minimum election timeout after each message from
+// S1. Despite the name, reads don't rely on this lease. For read leases, see
+// additions/read-leases.ts.
 
 /**
- * Returns true if this server must reject the vote because it has an active leader. A transfer is
- * exempt, because that leader has asked for the election.
+ * Returns true if this server must reject the vote request because it has an active leader.
+ * Leadership transfers are exempt, because the leader itself asked for the election.
  */
 function isBoundByLeaderLease(server: Server, message: VoteRequest): boolean {
   return server.options.protection.leaderLease && !message.isTransfer && hasActiveLeader(server);
 }
 
-/** True after recent contact with a leader or, if this server leads, with a majority. */
+/**
+ * Returns true if this server has recently heard from a leader or, if it's the leader, from a
+ * majority.
+ */
 function hasActiveLeader(server: Server): boolean {
   const { role, now } = server;
   if (role.name === "leader") {
     return now - quorumSilentSince(server, role) < server.minTimeoutMs + server.extensionMs;
   }
-  // Extend the rejection only by the extra time that the leader has announced. Adding the delays
-  // that this server alone has measured would hold up a healthy candidate.
+  // Only extend the lease by the extra time that the leader announced. Including delays that were
+  // only measured locally would hold up a healthy candidate.
   const graceMs = server.adaptive.graceMs(server);
   return now < server.leaderLeaseEnd + graceMs;
 }
 
-/** Campaigns before the timeout, as soon as the leader lease lets this server vote for itself. */
+/**
+ * Campaigns without waiting for the election timeout, as soon as the leader lease allows this
+ * server to vote for itself.
+ */
 export function campaignEarly(server: Server): void {
   if (server.options.protection.leaderLease && server.now < server.leaderLeaseEnd) {
     server.electionDeadline = server.leaderLeaseEnd;
@@ -235,16 +256,20 @@ export function campaignEarly(server: Server): void {
   }
 }
 
-// Pre-votes. Thesis 9.6.
+// Pre-vote. See thesis 9.6.
 //
-// S3 is cut off and increments its term at every timeout. When it returns, that term would depose a
-// healthy leader. So a server first asks whether a majority would vote for it, and increments its
-// term only then. A pre-vote changes neither term nor vote on any server.
+// Suppose that S3 is partitioned and increments its term on every election timeout. When it
+// rejoins, its higher term would depose a healthy leader. To prevent this, a server first asks
+// whether a majority would vote for it, and only increments its term if they would. Requesting or
+// granting a pre-vote doesn't change any server's term or vote.
 
 /**
- * Two elections have pre-votes even without the option. The first election learns the stores of the
- * initial voters from them. A removed server would take every vote of a member that has missed the
- * removal, and the other members would not even see its terms.
+ * Returns true if a campaign has to start with a pre-vote. This is required in two cases even when
+ * the `preVote` option is off:
+ *
+ * - A cluster's first election uses the pre-vote to learn the initial voters' incarnations.
+ * - A removed server would otherwise keep taking the vote of any member that missed the removal, in
+ *   terms that the other members never even see.
  */
 function needsPreVote(server: Server): boolean {
   const { options, bootstrap, removal } = server;
@@ -262,14 +287,14 @@ function startPreVote(server: Server): void {
   countPreVotes(server, preCandidate);
 }
 
-/** Reports whether this server would vote for the sender. */
+/** Tells the sender whether this server would vote for it, without actually casting a vote. */
 export function onPreVoteRequest(
   server: Server,
   message: PreVoteRequest,
 ): IgnoredReason | undefined {
   const { from, campaignTerm } = message;
   const { role } = server;
-  // The sender misses heartbeats, so an idle leader must send them more often.
+  // The sender is evidently missing heartbeats, so an idle leader should return to its normal rate.
   if (role.name === "leader" && role.peers.has(from)) role.pace.wake(server, role);
   const reason = preVoteRejection(server, message);
   if (reason === "logBehind") server.adaptive.onCandidateBehind(server);
@@ -288,18 +313,18 @@ function preVoteRejection(server: Server, message: PreVoteRequest): VoteRejectio
   if (campaignTerm < server.term) return "olderTerm";
   if (hasActiveLeader(server)) return "hearsLeader";
   if (campaignTerm === server.term && hasVotedForOther(server, from)) return "alreadyVoted";
-  // This server is still storing its vote, so the election of its current term has not failed yet.
+  // This server is still persisting its vote, so the current term's election may yet succeed.
   if (server.disk.delaysElection(server)) return "alreadyVoted";
   return logRejection(server, message);
 }
 
-/** Counts a pre-vote for the next term. */
+/** Handles a pre-vote response, and starts the real election once enough pre-votes are granted. */
 export function onPreVoteResponse(
   server: Server,
   message: PreVoteResponse,
 ): IgnoredReason | undefined {
   if (!message.granted && message.term > server.term) {
-    // The voter would reject every campaign below its own term.
+    // Catch up to the voter's term, because it would reject any campaign in a lower one.
     server.adoptTerm(message.term);
     return undefined;
   }
@@ -319,9 +344,9 @@ function countPreVotes(server: Server, { votes }: PreCandidate): void {
   if (tallyVotes(server, votes) === "won") startElection(server, { isTransfer: false });
 }
 
-// Messages and events that votes and pre-votes share.
+// Helpers shared by votes and pre-votes.
 
-/** Returns the common fields of the request to each other voter. */
+/** Returns the fields common to vote and pre-vote requests, once for each of the other voters. */
 function requestFields(server: Server): readonly Omit<PreVoteRequest, "type" | "campaignTerm">[] {
   const { lastIndex: lastLogIndex, lastTerm: lastLogTerm } = server.log;
   const others = votersOf(server.configuration).filter((voter) => voter !== server.id);

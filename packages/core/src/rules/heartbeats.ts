@@ -1,11 +1,12 @@
-// Heartbeats. Thesis 3.4.
+// Heartbeats. See thesis 3.4.
 //
-// A leader sends heartbeats so that its followers start no election. In the thesis, a heartbeat is
-// an AppendEntries request without entries. Here it is a message of its own, so that it waits
-// neither behind large entries nor for a follower's disk.
+// A leader sends regular heartbeats to stop its followers from starting elections. In the thesis, a
+// heartbeat is an AppendEntries request without any entries. Here it's a separate message type, so
+// that it doesn't get stuck behind large entries or have to wait for a follower's disk.
 //
-// The responses show that the leader still reaches a majority. They confirm reads (reads.ts), and a
-// leader steps down without them (CheckQuorum, at the end of this file).
+// Heartbeat responses prove that the leader can still reach a majority. The leader uses them to
+// confirm reads (see reads.ts), and steps down if they stop arriving (see CheckQuorum at the end of
+// this file).
 
 import { hasLostEntries, isReplaced } from "../additions/incarnations.ts";
 import { isStallOfPartner } from "../additions/witness.ts";
@@ -21,8 +22,9 @@ import { confirmReads, readIndex, repeatReadRequest } from "./reads.ts";
 import { recognizeLeader, sendEmptyAppend } from "./replication.ts";
 
 /**
- * Starts the round of one heartbeat interval, which also repairs lost appends. Rounds for reads do
- * not postpone it, or a stream of reads would prevent that repair.
+ * Starts the periodic heartbeat round, which also triggers recovery from lost append requests.
+ * Extra rounds for reads don't reset the heartbeat timer, because a steady stream of reads would
+ * then prevent that recovery.
  */
 export function sendHeartbeats(server: Server, leader: Leader): void {
   leader.heartbeatDue = server.now + server.options.timing.heartbeatMs;
@@ -30,13 +32,14 @@ export function sendHeartbeats(server: Server, leader: Leader): void {
   startRound(server, leader);
 }
 
-/** Sends a heartbeat to every peer. The peers echo the number of the round. */
+/** Starts a new round by sending a heartbeat to every peer. Peers echo the round number back. */
 function startRound(server: Server, leader: Leader): void {
   const round = leader.reads.startRound(readIndex(server, leader), server.now);
   const nextWithinMs = leader.pace.announceNextHeartbeat(server);
   for (const [to, progress] of leader.peers) {
     progress.onHeartbeatSent(server, round);
-    // A peer must not commit entries beyond its known match, because its entries there may differ.
+    // Cap the commit index at the peer's matchIndex. Beyond that point the peer's log may differ
+    // from the leader's, so it could commit the wrong entries.
     const commitIndex = isReplaced(progress)
       ? 0
       : Math.min(server.commitIndex, progress.matchIndex);
@@ -55,26 +58,28 @@ function startRound(server: Server, leader: Leader): void {
   confirmReads(server, leader);
 }
 
-/** Follows the sender, responds, and advances the commit index. */
+/** Accepts the sender as leader, responds to the heartbeat and advances the commit index. */
 export function onHeartbeatRequest(
   server: Server,
   message: HeartbeatRequest,
 ): IgnoredReason | undefined {
   const rejection = recognizeLeader(server, message);
-  // The response carries this server's term, so the old leader steps down. It must not echo the
-  // round: the sender may have won this later term meanwhile, and would count the response for a
-  // new round with the same number.
+  // Respond with the current term so that the stale leader steps down. Don't echo the round,
+  // because the sender may since have been elected in this newer term, and would mistake the
+  // response for an acknowledgement of a new round with the same number.
   if (rejection === "olderTerm") sendHeartbeatResponse(server, message.from, 0);
   if (rejection !== undefined) return rejection;
-  // Round 0 requests no response.
+  // Round 0 means that the leader doesn't want a response.
   if (message.round !== 0) sendHeartbeatResponse(server, message.from, message.round);
   repeatReadRequest(server);
   if (hasLostEntries(server, message)) return "lostEntries";
-  // The known match may be that of a lost store, and a deposed leader may have filled the new store
-  // with other entries. Only a log that ends in this term is certain to agree with the leader's.
-  // Comparing `matchIncarnation` is not enough, because an older copy of a store has the same name.
+  // Only trust the commit index if the local log ends in the leader's term, which guarantees that
+  // the two logs match. The leader's matchIndex may refer to a store that was lost, and a deposed
+  // leader may have filled its replacement with different entries. Checking `matchIncarnation`
+  // isn't enough, because an older copy of a store has the same incarnation.
   if (server.log.lastTerm !== message.term) return undefined;
-  // The leader limits the index to the known match, but this log may have lost its tail since.
+  // The leader caps the commit index at matchIndex, but the local log may have lost entries since
+  // they were acknowledged.
   commitUpTo(server, Math.min(message.commitIndex, server.log.lastIndex));
   return undefined;
 }
@@ -91,7 +96,10 @@ function sendHeartbeatResponse(server: Server, to: NodeId, round: number): void 
   });
 }
 
-/** Records that a peer has confirmed a round, and resumes replication if the peer lacks entries. */
+/**
+ * Records that a peer has acknowledged a heartbeat round, and resumes replication if the peer is
+ * behind.
+ */
 export function onHeartbeatResponse(
   server: Server,
   leader: Leader,
@@ -102,7 +110,8 @@ export function onHeartbeatResponse(
   const delayMs = progress.speed.delayOf(message, server.now);
   if (isStallOfPartner(server, delayMs)) server.adaptive.onDelay(server, delayMs);
   const mayProbe = progress.onHeartbeatResponse(message, server.now);
-  // Earlier messages may have been lost, so probe again even if the window is full.
+  // Earlier append requests may have been lost, so probe again even if the in-flight window is
+  // full.
   if (mayProbe && progress.matchIndex < server.log.lastIndex) {
     leader.pace.wake(server, leader);
     sendEmptyAppend(server, message.from, progress);
@@ -112,7 +121,10 @@ export function onHeartbeatResponse(
   return undefined;
 }
 
-/** Steps down if the leader cannot do its work. Otherwise sends heartbeats when they are due. */
+/**
+ * Steps down if the leader has lost its quorum or its disk has stalled. Otherwise, sends any
+ * heartbeats that are due.
+ */
 export function onLeaderTick(server: Server, leader: Leader): void {
   if (server.now >= leader.leases.deadline) advanceCommit(server, leader);
   if (server.now >= quorumDeadline(server, leader)) {
@@ -126,7 +138,7 @@ export function onLeaderTick(server: Server, leader: Leader): void {
   }
 }
 
-/** Returns the next time at which a leader has something to do. */
+/** Returns the earliest time at which one of the leader's timers expires. */
 export function leaderDeadline(server: Server, leader: Leader): number {
   return Math.min(
     leader.heartbeatDue,
@@ -144,36 +156,42 @@ function sendDueHeartbeats(server: Server, leader: Leader): void {
     sendHeartbeats(server, leader);
     return;
   }
-  // The leader is idle, and its last round has carried the commit index. Round 0 requests no
-  // response.
+  // The leader is idle and its last round already delivered the commit index, so these heartbeats
+  // can leave it out. Round 0 tells peers not to respond.
   for (const to of leader.peers.keys()) {
     const header = server.headerTo(to);
     server.send({ type: "heartbeatRequest", ...header, commitIndex: 0, round: 0, nextWithinMs });
   }
 }
 
-/** Starts one round for all reads that have arrived since the last round. Called once per turn. */
+/**
+ * Starts a single heartbeat round to confirm all reads that have arrived since the previous round.
+ * Called once per `ready()`.
+ */
 export function serveWaitingReads(server: Server, leader: Leader): void {
   if (!leader.reads.needsRound || readIndex(server, leader) === undefined) return;
   if (server.now >= leader.heartbeatDue) sendHeartbeats(server, leader);
   else startRound(server, leader);
 }
 
-// CheckQuorum. Thesis 6.2.
+// CheckQuorum. See thesis 6.2.
 //
-// S1 leads, and can send but not receive. It commits nothing, yet its heartbeats keep S2 and S3
-// from electing another leader. So a leader steps down after an election timeout without responses
-// from a majority.
+// Suppose that S1 is the leader, and can send messages but not receive them. It can't commit
+// anything, yet its heartbeats stop S2 and S3 from electing a replacement. To avoid this, a leader
+// steps down if it doesn't hear from a majority within an election timeout.
 
 function quorumDeadline(server: Server, leader: Leader): number {
   if (!server.options.protection.checkQuorum) return Number.POSITIVE_INFINITY;
   const silentSince = quorumSilentSince(server, leader);
-  // The leader's contact with itself is always now, so a single voter never loses its majority.
+  // The leader always counts as being in contact with itself, so a sole voter never loses quorum.
   if (silentSince === server.now) return Number.POSITIVE_INFINITY;
   return silentSince + server.maxTimeoutMs + server.extensionMs;
 }
 
-/** Records any response of a peer, and measures how long a majority took to respond. */
+/**
+ * Records a response of any type from a peer, and measures how long the leader has been waiting for
+ * a majority.
+ */
 export function onPeerContact(server: Server, leader: Leader, progress: Progress): void {
   if (progress.silence.isAwaited) {
     server.adaptive.onDelay(server, server.now - quorumSilentSince(server, leader));
@@ -181,21 +199,24 @@ export function onPeerContact(server: Server, leader: Leader, progress: Progress
   progress.onContact(server.now);
 }
 
-/** Records a closed connection, which suggests a failed peer long before any timeout does. */
+/**
+ * Records that the connection to a peer has closed, which hints at a failure much sooner than a
+ * timeout would.
+ */
 export function onPeerDisconnected(server: Server, leader: Leader, peer: NodeId): void {
   const progress = leader.peers.get(peer);
   if (progress !== undefined) progress.isDisconnected = true;
   leader.pace.wake(server, leader);
 }
 
-/** Returns the latest time at which the leader had contact with a majority, itself included. */
+/** Returns the last time that the leader was in contact with a majority, counting itself. */
 export function quorumContact(server: Server, leader: Leader): number {
   return reachedByMajority(server.configuration, (voter) =>
     voter === server.id ? server.now : progressOf(leader, voter).lastContact,
   );
 }
 
-/** Returns since when the leader has waited for the responses of a majority. */
+/** Returns the time when the leader started waiting for responses from a majority. */
 export function quorumSilentSince(server: Server, leader: Leader): number {
   return reachedByMajority(server.configuration, (voter) =>
     voter === server.id ? server.now : progressOf(leader, voter).silentSince(server),

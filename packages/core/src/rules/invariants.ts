@@ -1,5 +1,6 @@
-// Invariants of a single server: of each state, and of each transition. The simulator checks the
-// invariants that span servers (Election Safety, Log Matching, Leader Completeness).
+// Checks the invariants that hold for a single server's state and state transitions. Invariants
+// that involve several servers (Election Safety, Log Matching and Leader Completeness) are checked
+// by the simulator instead.
 
 import { storedByMajority } from "./commit.ts";
 import { assert } from "../data/errors.ts";
@@ -8,7 +9,7 @@ import type { Leader } from "../state/roles.ts";
 import type { Server } from "../state/server.ts";
 import type { Role } from "../data/types.ts";
 
-/** The part of a server's state that is compared before and after an input. */
+/** The subset of a server's state that's compared before and after each input. */
 type Observation = Pick<
   Server,
   "term" | "votedFor" | "leaderId" | "commitIndex" | "lastApplied"
@@ -18,7 +19,7 @@ type Observation = Pick<
   readonly lastIndex: number;
 };
 
-/** Copies the values that {@link checkStep} compares. */
+/** Captures the current values for {@link checkStep} to compare. */
 export function observe(server: Server): Observation {
   const { term, votedFor, leaderId, commitIndex, lastApplied, role, log } = server;
   return {
@@ -33,7 +34,7 @@ export function observe(server: Server): Observation {
   };
 }
 
-/** Checks the invariants of the current state. */
+/** Asserts that the server's current state is internally consistent. */
 export function checkState(server: Server): void {
   checkOrderOfIndexes(server);
   assert(
@@ -45,7 +46,10 @@ export function checkState(server: Server): void {
   if (server.role.name === "leader") checkCommit(server, server.role);
 }
 
-/** The configuration in use is the last in the log. Evicted entries were checked earlier. */
+/**
+ * Asserts that the current configuration is the last one in the log. Only cached entries need to be
+ * examined, because the rest were checked before they were evicted.
+ */
 function checkConfiguration({ configurations, log }: Server): void {
   const { index } = configurations.current;
   const last = log.cached.findLast(({ kind }) => kind === "configuration")?.index;
@@ -58,7 +62,9 @@ function checkConfiguration({ configurations, log }: Server): void {
   );
 }
 
-/** A leader has advanced the commit index wherever it could, unless it waits for a lease. */
+/**
+ * Asserts that the leader has committed everything it can, unless it's waiting for a read lease.
+ */
 function checkCommit(server: Server, leader: Leader): void {
   const isDelayed = leader.leases.deadline !== Number.POSITIVE_INFINITY;
   if (isDelayed) return;
@@ -111,7 +117,7 @@ function checkRole({ id, role, votedFor, log }: Server): void {
   }
 }
 
-/** Checks the invariants of a transition. */
+/** Asserts that the transition from `before` to `after` is one that Raft allows. */
 export function checkStep(before: Observation, after: Observation, log: RaftLog): void {
   const { term, votedFor, leaderId, commitIndex } = after;
   assert(before.term <= term, () => `term fell from ${before.term} to ${term}`);
@@ -132,7 +138,7 @@ export function checkStep(before: Observation, after: Observation, log: RaftLog)
     before.lastApplied <= after.lastApplied,
     () => `applied index fell to ${after.lastApplied}`,
   );
-  // A committed entry never changes. State Machine Safety depends on it.
+  // State Machine Safety depends on committed entries never changing.
   if (before.commitIndex >= log.base.index) {
     const commitTerm = log.termAt(before.commitIndex);
     assert(
@@ -140,7 +146,7 @@ export function checkStep(before: Observation, after: Observation, log: RaftLog)
       () => `committed entry ${before.commitIndex} changed its term to ${commitTerm}`,
     );
   }
-  // Leader Append-Only. Thesis figure 3.2.
+  // Leader Append-Only: a leader never removes entries from its own log (thesis figure 3.2).
   if (before.role === "leader" && after.role === "leader" && before.term === term) {
     assert(
       before.lastIndex <= after.lastIndex,

@@ -1,20 +1,20 @@
-// Old entries: when they leave memory, and how they are read back. The core never waits for the
-// disk. It requests entries from the driver, and receives them later as an input.
+// Evicts old entries from memory and reads them back when they're needed. The core never blocks on
+// the disk. Instead, it asks the driver for the entries and receives them later as another input.
 
 import type { LogRead } from "../data/ready.ts";
 import type { LogReadPurpose, Server } from "../state/server.ts";
 import type { Entry } from "../data/types.ts";
 
 /**
- * Bytes of entries that stay in memory after all peers have them, because the next leader's peers
- * may lag slightly.
+ * How many bytes of entries to keep in memory even after every peer has them. If this server
+ * becomes leader, some of its peers may be slightly behind.
  */
 const SPARE_BYTES = 64 * 1024;
 
 /**
- * Evicts entries that are durable and applied here. Entries that all peers have are evicted early,
- * because short-lived objects are cheap to collect. Entries that a peer lacks stay up to
- * `maxCachedBytes`.
+ * Evicts entries that this server has persisted and applied. Entries that every peer has are
+ * evicted early, because short-lived objects are cheaper to garbage collect. Entries that a peer
+ * still needs are kept, up to `maxCachedBytes`.
  */
 export function evictApplied(server: Server): void {
   const { maxCachedBytes } = server.options.limits;
@@ -25,8 +25,9 @@ export function evictApplied(server: Server): void {
 }
 
 /**
- * Evicts committed entries that wait for a slow state machine, beyond `maxCachedBytes`. Otherwise
- * they would fill the memory during a long `apply` or install. They are read again from storage.
+ * Evicts committed entries that are waiting for a slow state machine once they exceed
+ * `maxCachedBytes`. Otherwise they could exhaust memory during a long `apply` or snapshot install.
+ * They're read back from storage when the state machine is ready for them.
  */
 export function evictBacklog(server: Server): void {
   if (server.lastApplied >= server.applyingIndex) return;
@@ -35,8 +36,8 @@ export function evictBacklog(server: Server): void {
 }
 
 /**
- * Returns the last index that all peers have. Returns Infinity unless this server leads, because
- * only a leader sends entries.
+ * Returns the highest index that every peer has. Only leaders send entries, so this returns
+ * Infinity in any other role.
  */
 function lowestMatchIndex({ role }: Server): number {
   if (role.name !== "leader") return Number.POSITIVE_INFINITY;
@@ -45,7 +46,7 @@ function lowestMatchIndex({ role }: Server): number {
   return least;
 }
 
-/** Requests the entries from `firstIndex` to `lastIndex` (inclusive) from the driver. */
+/** Asks the driver to load the entries from `firstIndex` to `lastIndex` (inclusive). */
 export function requestLogRead(
   server: Server,
   purpose: LogReadPurpose,
@@ -56,14 +57,14 @@ export function requestLogRead(
   server.output.logReads.push({ logReadId: server.lastLogReadId, ...range });
 }
 
-/** True while a read of entries to apply is pending. */
+/** Returns true if the driver is already loading entries for the state machine. */
 export function isReadingForApply(server: Server): boolean {
   return [...server.logReadPurposes.values()].some((purpose) => purpose.for === "apply");
 }
 
 /**
- * True if entries from storage are consecutive and still in the log. Entries with a gap must reach
- * neither a peer nor the state machine, even if the storage is faulty.
+ * Returns true if entries loaded from storage are consecutive and still in the log. This stops a
+ * faulty storage adapter from passing entries with gaps to a peer or the state machine.
  */
 export function areInLog(server: Server, entries: readonly Entry[]): boolean {
   return entries.every(

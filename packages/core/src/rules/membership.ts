@@ -1,13 +1,14 @@
-// Membership changes. Thesis chapter 4.
+// Membership changes. See thesis chapter 4.
 //
-// Servers cannot all switch to a new configuration at the same instant. If S1, S2 and S3 added S4
-// and S5 in one step, S1 and S2 could elect a leader as a majority of three, while S3, S4 and S5
-// elect another as a majority of five.
+// Servers can't all switch to a new configuration at the same instant, which makes arbitrary
+// changes unsafe. If S1, S2 and S3 added S4 and S5 in a single step, S1 and S2 could elect one
+// leader as a majority of the old three, while S3, S4 and S5 elected another as a majority of the
+// new five.
 //
-// So one step adds or removes at most one voter. Every majority of the old configuration then
-// overlaps every majority of the new one (4.1). A larger change passes through a joint
-// configuration, in which decisions need both majorities (4.3). The next step begins only when the
-// previous step is committed.
+// To prevent this, a single step adds or removes at most one voter, which guarantees that any old
+// majority overlaps any new one (4.1). Larger changes go through a joint configuration, in which
+// every decision needs both the old and new majorities (4.3). Each step must be committed before
+// the next one starts.
 
 import {
   dueReadmission,
@@ -40,12 +41,17 @@ import { mostUpToDateVoter } from "./transfer.ts";
 type Rejection = Extract<ChangeResult, { accepted: false }>;
 
 /**
- * Appends the changed configuration to the log, or returns why the change is rejected.
+ * Appends a new configuration to the log, or returns the reason that the change was rejected.
  *
- * A new leader must first commit an entry of its own term (the correction to 4.1, raft-dev, 2015).
- * Example: of S1 to S4, S1 appends "add S5" only to its own log. S2 is elected, and commits "remove
- * S1" with S3. Then S1 is elected by S4 and S5, and overwrites that commit. If S2 must first commit
- * an entry on three of the four servers, S1 can no longer win.
+ * A new leader must commit an entry from its own term before it changes the membership. This is the
+ * correction to thesis 4.1 that was posted to raft-dev in 2015. To see why it's needed, take a
+ * cluster of S1 to S4:
+ *
+ * 1. S1 appends "add S5" to its own log, but doesn't replicate it.
+ * 2. S2 is elected and commits "remove S1", which only needs S2 and S3.
+ * 3. S1 is elected with votes from S4 and S5, and overwrites the committed entry.
+ *
+ * If S2 first has to commit an entry on three of the four servers, S1 can no longer win.
  */
 export function proposeChange(server: Server, request: ChangeRequest): ChangeResult {
   const leader = server.role;
@@ -71,7 +77,8 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
     if (lagging !== undefined) return reject(server, "notCaughtUp", lagging);
     const live = liveVoters(server, leader, target);
     if (live.length < majorityOf(target.voters)) return reject(server, "wouldLoseQuorum");
-    // A new leader takes every peer for live at first, even one that has been dead for days.
+    // A new leader initially assumes that every peer is alive, even one that has been down for
+    // days, so also require a majority to have actually responded.
     const proven = live.filter((voter) => leader.peers.get(voter)?.hasResponded !== false);
     if (proven.length < majorityOf(target.voters)) return reject(server, "awaitingVoters");
   }
@@ -87,15 +94,16 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
 }
 
 /**
- * Returns the first step from one configuration to another: `to` itself if at most one voter is
- * added or removed (thesis 4.1), and otherwise a joint configuration (thesis 4.3).
+ * Returns the first configuration to append when moving from `from` to `to`. This is `to` itself if
+ * at most one voter is added or removed (thesis 4.1). If more voters change, or a ticket is
+ * involved, it's a joint configuration (thesis 4.3).
  */
 export function firstStep(from: Configuration, to: Configuration): Configuration {
   const added = to.voters.filter((voter) => !from.voters.includes(voter));
   const removed = from.voters.filter((voter) => !to.voters.includes(voter));
   const maxDirectChanges = involvesTicket(from, to) ? 0 : 1;
   if (added.length + removed.length <= maxDirectChanges) return to;
-  // Outgoing voters still count, so the joint configuration keeps their records.
+  // Outgoing voters still count towards a quorum, so the joint configuration keeps their records.
   const leaving = (from.records ?? []).filter(
     ({ id }) => removed.includes(id) && recordOf(to, id) === undefined,
   );
@@ -104,7 +112,7 @@ export function firstStep(from: Configuration, to: Configuration): Configuration
   return records.length === 0 ? joint : { ...joint, records };
 }
 
-/** Returns the configuration that follows a joint configuration. Thesis 4.3. */
+/** Returns the final configuration that replaces a joint configuration (thesis 4.3). */
 export function withoutOutgoing(joint: Configuration): Configuration {
   const { outgoing: _outgoing, ...configuration } = joint;
   const isPair = configuration.voters.length === 2;
@@ -112,14 +120,16 @@ export function withoutOutgoing(joint: Configuration): Configuration {
 }
 
 /**
- * Continues a change whose latest step is committed. Leaves a joint configuration, and steps down
- * if this leader is no longer a voter. Called once per turn. Thesis 4.2.2, 4.3.
+ * Continues a membership change once its latest step is committed. The leader either moves on from
+ * the joint configuration (thesis 4.3), or steps down if it's no longer a voter (thesis 4.2.2).
+ * Called once per `ready()`.
  */
 export function concludeChange(server: Server, leader: Leader): void {
   const { index, configuration } = server.configurations.current;
   if (index > server.commitIndex) return;
   if (isJoint(configuration)) {
-    // Leaving it is a change too, so it waits for a commit in this leader's term.
+    // Leaving a joint configuration is itself a membership change, so the leader must first commit
+    // an entry from its own term.
     if (server.commitIndex >= leader.termStartIndex) {
       appendConfiguration(server, leader, withoutOutgoing(configuration));
     }
@@ -134,23 +144,27 @@ export function concludeChange(server: Server, leader: Leader): void {
 }
 
 /**
- * Readmits a member that lost its disk, or promotes a learner that has caught up. Called once per
- * turn, so a rejected change is proposed again later.
+ * Readmits a member that lost its disk, or promotes a learner that has caught up. This runs on
+ * every `ready()`, so a rejected change is retried automatically.
  */
 export function maintainMembership(server: Server, leader: Leader): void {
   const { records = [] } = server.configuration;
   if (records.length === 0) return;
-  // A readmission may have to wait for a promotion, so a rejection must not prevent the next
-  // change.
+  // Try the promotion even if the readmission is rejected, because the readmission may be waiting
+  // for that very promotion.
   for (const change of [dueReadmission(server, leader), duePromotion(server, leader)]) {
     if (change !== undefined && proposeChange(server, { changes: [change] }).accepted) return;
   }
 }
 
-/** Uses, adds or drops a ticket: see additions/witness.ts. Called once per turn. */
+/**
+ * Acts on a ticket that the leader has won, or adds or drops a ticket if needed (see
+ * additions/witness.ts). Called once per `ready()`.
+ */
 export function maintainTicket(server: Server, leader: Leader): void {
   const { witness, configuration, id } = server;
-  // The winner changes no quorum, so it waits for no commit.
+  // The winner is already a quorum by itself, so it can become the only voter without waiting for
+  // anything to commit.
   if (witness.isQuorumAlone(server)) {
     appendConfiguration(server, leader, aloneIn(configuration, id));
   } else if (leader.transfer === undefined) {
@@ -160,8 +174,9 @@ export function maintainTicket(server: Server, leader: Leader): void {
 }
 
 /**
- * An entry that fits into no message would block every later entry. A configuration that is too
- * large already, because the limit was lowered, may still shrink.
+ * Returns true if `next` would grow past the size limit. An entry that's too large to send would
+ * block every entry after it. A configuration that's already oversized because the limit was
+ * lowered is still allowed to shrink.
  */
 function growsTooLarge(server: Server, next: Configuration): boolean {
   const sizeBytes = encodeConfiguration(next).length;
@@ -169,19 +184,25 @@ function growsTooLarge(server: Server, next: Configuration): boolean {
   return sizeBytes > Math.max(server.options.limits.maxConfigurationBytes, currentBytes);
 }
 
-/** Appends a configuration, uses it at once, and returns its index. Thesis 4.1. */
+/**
+ * Appends a configuration and returns its index. It takes effect immediately, without waiting to be
+ * committed (thesis 4.1).
+ */
 function appendConfiguration(server: Server, leader: Leader, configuration: Configuration): number {
   const index = server.log.lastIndex + 1;
   const previous = server.configuration;
   const data = encodeConfiguration(configuration);
   server.append([{ index, term: server.term, kind: "configuration", data }]);
   updatePeers(server, leader, previous);
-  // The new majority may have stored more than the old majority.
+  // Changing the voters changes the quorum, so more entries may now be durable on a majority.
   advanceCommit(server, leader);
   return index;
 }
 
-/** Updates the leader's peers to the configuration. Remaining members keep their progress. */
+/**
+ * Updates the leader's peers to match the new configuration. Existing members keep their progress
+ * unless they were readmitted with a new store.
+ */
 function updatePeers(server: Server, leader: Leader, previous: Configuration): void {
   const members = server.peers;
   for (const [peer, progress] of leader.peers) {
@@ -204,8 +225,8 @@ function updatePeers(server: Server, leader: Leader, previous: Configuration): v
 }
 
 /**
- * Sends each removed member the committed entry that removed it, in one message that may be lost.
- * Not in the thesis; see additions/removal.ts.
+ * Makes one best-effort attempt to send each removed member the committed entry that removed it.
+ * This is an extension to the thesis; see additions/removal.ts.
  */
 function informRemovedMembers(server: Server, leader: Leader): void {
   if (leader.leaving.size === 0) return;
@@ -220,7 +241,10 @@ function informRemovedMembers(server: Server, leader: Leader): void {
   leader.leaving.clear();
 }
 
-/** Returns the promotion of a learner that receives entries. `proposeChange` checks its lag. */
+/**
+ * Returns a promotion for a learner that's waiting for one and is actively replicating. Checking
+ * whether it has caught up is left to `proposeChange`.
+ */
 function duePromotion(server: Server, leader: Leader): MembershipChange | undefined {
   const { records = [], learners } = server.configuration;
   const promised = records.filter(({ id, promotes }) => promotes === true && learners.includes(id));
@@ -232,10 +256,10 @@ function duePromotion(server: Server, leader: Leader): MembershipChange | undefi
   return isDue ? { type: "promote", id: live.id } : undefined;
 }
 
-/** True for a new voter that lacks many entries and would delay every commit. Thesis 4.2.1. */
+/** Returns true if a new voter is so far behind that it could hold up commits (thesis 4.2.1). */
 function isLagging(server: Server, leader: Leader, voter: NodeId): boolean {
   if (server.configuration.voters.includes(voter)) return false;
-  // A server that is added and promoted in one request has no progress yet.
+  // A server that's added and promoted in the same request doesn't have any progress yet.
   const matchIndex = leader.peers.get(voter)?.matchIndex ?? 0;
   return matchIndex + server.options.limits.maxPromotionLag < server.log.lastIndex;
 }
@@ -246,7 +270,9 @@ function liveVoters(server: Server, leader: Leader, { voters }: Configuration): 
   return voters.filter((voter) => voter === server.id || isConnected(voter));
 }
 
-/** True if the peer has responded from its expected store within the maximum election timeout. */
+/**
+ * Returns true if the peer's expected incarnation responded within the maximum election timeout.
+ */
 function isLive(server: Server, leader: Leader, id: NodeId): boolean {
   const progress = leader.peers.get(id);
   return progress !== undefined && !isReplaced(progress) && progress.isResponsive(server);

@@ -1,17 +1,20 @@
-// Linearizable reads without writing to the log (ReadIndex). Thesis 6.4.
+// Linearizable reads that don't write to the log, using the ReadIndex protocol. See thesis 6.4.
 //
-// S1 leads and is cut off. S2 is elected and commits x = 2. If S1 responded from its own state, it
-// would return x = 1 after that write has completed. So a leader takes three steps for a read:
+// Suppose that the leader, S1, is partitioned, and S2 is elected and commits x = 2. If S1 served
+// reads straight from its own state, it would return the stale value x = 1 after the write had
+// completed. To prevent this, a leader handles each read in three steps:
 //
-// 1. It notes its commit index, the read index.
-// 2. It sends heartbeats. Responses from a majority prove that it still led when the read arrived.
-// 3. It responds once the state machine has applied the read index.
+// 1. It records its current commit index as the *read index*.
+// 2. It sends a round of heartbeats. Responses from a majority prove that it was still the leader
+//    when the read arrived.
+// 3. It serves the read once the state machine has applied the read index.
 //
-// A follower requests the read index from its leader, and takes step 3 itself. If the two are a
-// majority, the request replaces step 2: see `isConfirmedByRequest`.
+// A follower asks the leader for a read index and then does step 3 locally. If the follower and
+// leader together form a majority, the request itself takes the place of step 2 (see
+// `isConfirmedByRequest`).
 //
-// A confirmed read can leave a lease, under which later reads need none of these messages: see
-// additions/read-leases.ts.
+// A confirmed read can also grant a lease, which lets later reads skip these messages altogether.
+// See additions/read-leases.ts.
 
 import { isFromOtherStore } from "../additions/incarnations.ts";
 import type { ReadIndexRequest, ReadIndexResponse } from "../data/message.ts";
@@ -21,14 +24,14 @@ import type { NodeId } from "../data/types.ts";
 import { type Leader, progressOf } from "../state/roles.ts";
 import type { Server } from "../state/server.ts";
 
-/** A follower doubles its wait for a read index after each slow request, up to this time. */
+/** A follower doubles its read index timeout after each slow request, up to this limit. */
 const MAX_WAIT_MS = 10_000;
 
 type NewRead = { readonly readId: number; readonly forward: boolean; readonly lease: boolean };
 
 /**
- * Queues a read. Only a heartbeat round that starts after this call can confirm it. A follower
- * accepts the read only with `forward`.
+ * Queues a read, which can only be confirmed by a heartbeat round that starts after this call.
+ * Followers reject the read unless `forward` is set.
  */
 export function requestRead(server: Server, { readId, forward, lease }: NewRead): ReadIndexResult {
   const { maxPendingReads } = server.options.limits;
@@ -50,14 +53,15 @@ export function requestRead(server: Server, { readId, forward, lease }: NewRead)
 }
 
 /**
- * Returns the read index for a read that arrives now. Returns undefined until an entry of this term
- * is committed, because until then the leader's commit index may be behind that of its predecessor.
+ * Returns the read index for a read that arrives now. Returns undefined until the leader has
+ * committed an entry from its own term, because until then its commit index may be behind the
+ * previous leader's.
  */
 export function readIndex(server: Server, leader: Leader): number | undefined {
   return server.commitIndex >= leader.termStartIndex ? server.commitIndex : undefined;
 }
 
-/** Releases the reads of all rounds that a majority has confirmed. */
+/** Confirms the reads in every heartbeat round that a majority has acknowledged. */
 export function confirmReads(server: Server, leader: Leader): void {
   const confirmed = reachedByMajority(server.configuration, (voter) =>
     voter === server.id ? leader.reads.lastRound : progressOf(leader, voter).confirmedRound,
@@ -69,11 +73,11 @@ export function confirmReads(server: Server, leader: Leader): void {
   }
 }
 
-// Reads at a follower.
+// Follower reads.
 
 /**
- * Requests a read index for new reads. Rejects reads after a timeout or a change of leader. Called
- * once per turn.
+ * Asks the leader for a read index on behalf of any new reads, and rejects pending reads if they
+ * time out or the leader changes. Called once per `ready()`.
  */
 export function forwardReads(server: Server): void {
   const { forwardedReads: reads, leaderId, now } = server;
@@ -99,8 +103,9 @@ export function forwardReads(server: Server): void {
 }
 
 /**
- * Repeats the pending request after a heartbeat from the leader, in case the request or its
- * response was lost. The repetition asks for no lease, which would have expired by now.
+ * Resends the pending read index request when a heartbeat arrives, in case the request or its
+ * response was lost. The retry doesn't ask for a lease, since the lease is timed from the original
+ * request and would already have expired.
  */
 export function repeatReadRequest(server: Server): void {
   const { request, leaderId } = server.forwardedReads;
@@ -110,7 +115,7 @@ export function repeatReadRequest(server: Server): void {
   sendRequest(server, leaderId, { requestId: request.requestId });
 }
 
-/** Responds to a follower's request for a read index, or queues it for the next heartbeat round. */
+/** Answers a follower's read index request, or queues it for the next heartbeat round. */
 export function onReadIndexRequest(
   server: Server,
   message: ReadIndexRequest,
@@ -122,7 +127,8 @@ export function onReadIndexRequest(
     return leader.name === "leader" ? undefined : "staleResponse";
   }
   if (!leader.peers.has(from)) return "unknownSender";
-  // The follower may ask because the heartbeats of an idle leader are too rare for its stale reads.
+  // Return to the normal heartbeat rate. The follower may only be asking because idle heartbeats
+  // are too infrequent to keep its stale reads fresh enough.
   leader.pace.wake(server, leader);
   const index = readIndex(server, leader);
   if (index !== undefined && isConfirmedByRequest(server, message)) {
@@ -134,19 +140,22 @@ export function onReadIndexRequest(
 }
 
 /**
- * Returns true if a request proves all that a heartbeat round would. Not in the thesis.
+ * Returns true if the follower's request is enough to confirm leadership without a heartbeat round.
+ * This optimization isn't in the thesis.
  *
- * A round shows that a majority was still in the leader's term after the read began. A later leader
- * needs a vote from that majority, so it had committed nothing by then. The follower has sent its
- * request after its reads began, and the leader handles it later still. So if both were in this
- * term, they count as two confirmations, which among three voters are the majority.
+ * A heartbeat round proves that a majority was still in the leader's term after the read began. Any
+ * newer leader needs a vote from that majority, so it can't have committed anything before the
+ * read. A request provides the same evidence for two servers: the follower sent it after its reads
+ * began, and the leader handles it later still. If both were in this term, that's two
+ * confirmations, which is a majority of three voters.
  *
- * A late or repeated request proves the same, because no read joins a request that was sent. But it
- * proves nothing about any other read, which may have begun after the request left.
+ * This also holds for delayed or retried requests, because reads are never added to a request once
+ * it has been sent. However, the request doesn't confirm any other reads, since those may have
+ * begun after it was sent.
  */
 function isConfirmedByRequest(server: Server, request: ReadIndexRequest): boolean {
   if (request.term !== server.term) return false;
-  // The lost store may have voted for a later leader, and the new store would not know.
+  // A follower that lost its disk may have voted for a newer leader and forgotten about it.
   if (isFromOtherStore(server, request)) return false;
   const confirmations = new Map([
     [server.id, true],
@@ -162,7 +171,7 @@ type ConfirmedRequest = {
   readonly index: number;
 };
 
-/** Sends a follower its read index, and a lease if it has asked for one and may have it. */
+/** Sends a follower its read index, along with a lease if it asked for one and is eligible. */
 function confirmRequest(server: Server, leader: Leader, request: ConfirmedRequest): void {
   const { from, requestId, holderId, index } = request;
   const progress = leader.peers.get(from);
@@ -174,8 +183,8 @@ function confirmRequest(server: Server, leader: Leader, request: ConfirmedReques
 }
 
 /**
- * Confirms the reads of a request. The response is valid in any term, because no later leader had
- * been elected when those reads began.
+ * Confirms the reads covered by a read index request. The response is valid even if the term has
+ * changed since, because it proves that no newer leader had been elected when those reads began.
  */
 export function onReadIndexResponse(
   server: Server,
@@ -191,7 +200,8 @@ export function onReadIndexResponse(
     return undefined;
   }
   for (const readId of readIds) server.output.confirmedReads.push({ readId, index });
-  // This server may lead a later term by now, and a follower's lease is not safe for a leader.
+  // Only accept a lease from the current term. This server may have become leader in a later term,
+  // and a lease granted to a follower isn't safe for a leader to use.
   if (leaseIndex !== undefined && term === server.term) {
     server.lease.take(server, { askedAt: request.askedAt, index: leaseIndex });
   }

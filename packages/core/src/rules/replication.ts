@@ -1,14 +1,17 @@
-// Log replication. Thesis 3.5, with the batching and pipelining of 10.2.
+// Log replication. See thesis 3.5, and 10.2 for batching and pipelining.
 //
-// The leader appends a command to its log and sends it to its peers, together with the index and
-// term of the entry before it. A follower accepts entries only if its log contains that previous
-// entry. By induction, two logs that share an entry are identical up to it (Log Matching).
+// The leader appends each command to its log and sends it to its peers, along with the index and
+// term of the preceding entry. A follower only accepts new entries if its log contains that
+// preceding entry. By induction, two logs that have an entry in common are identical up to that
+// point, which is the Log Matching property.
 //
-// Example: S1 led term 1 and has [a, b]. S2 leads term 2 with [a, c, d]. If S1 compared only the
-// index, it would append d and apply b where S2 applies c. But the terms of b and c differ, so S1
-// rejects d. S2 goes back one entry, and S1 replaces b.
+// For example, S1 was the leader in term 1 and has [a, b], while S2 is the leader in term 2 and has
+// [a, c, d]. If S1 only compared indexes, it would append d and end up applying b where S2 applies
+// c. Because b and c have different terms, S1 rejects d instead. S2 then backs up by one entry and
+// retries, and S1 replaces b with c.
 //
-// The file follows an entry from the proposal to the follower's log, and the response back.
+// This file follows an entry from its proposal to the follower's log, and then follows the response
+// back to the leader.
 
 import type { AppendRequest, AppendResponse, HeartbeatRequest } from "../data/message.ts";
 import type { IgnoredReason, ProposeResult } from "../data/ready.ts";
@@ -20,7 +23,7 @@ import type { Server } from "../state/server.ts";
 import { advanceCommit, commitUpTo } from "./commit.ts";
 import { requestLogRead } from "./log-reads.ts";
 
-/** Appends a command to the leader's log. A rejected command is never applied. */
+/** Appends a command to the leader's log. If the command is rejected, it will never be applied. */
 export function proposeCommand(server: Server, data: Uint8Array): ProposeResult {
   const leader = server.role;
   if (leader.name !== "leader") {
@@ -48,8 +51,8 @@ export function proposeCommand(server: Server, data: Uint8Array): ProposeResult 
 }
 
 /**
- * Sends each peer the entries that it lacks, within the limits for unacknowledged messages. Called
- * once per turn, so the proposals of that turn share their messages.
+ * Sends each peer the entries it's missing, subject to the in-flight limits. This runs once per
+ * `ready()`, so that all proposals since the previous call are batched together.
  */
 export function replicate(server: Server, leader: Leader): void {
   const { log, options } = server;
@@ -69,7 +72,7 @@ function sendEntries(server: Server, peer: NodeId, progress: Progress): void {
   else sendAppend(server, peer, progress, entries);
 }
 
-/** Sends `entries`, which begin at the peer's nextIndex. */
+/** Sends an append request containing `entries`, which must start at the peer's nextIndex. */
 export function sendAppend(
   server: Server,
   peer: NodeId,
@@ -95,14 +98,18 @@ export function sendAppend(
   progress.onSent(lastIndex, bytes);
 }
 
-/** Appends entries if the log contains their predecessor. Thesis figure 3.1 (AppendEntries RPC). */
+/**
+ * Appends the leader's entries if the local log contains the entry before them. The numbered steps
+ * match the AppendEntries RPC in thesis figure 3.1.
+ */
 export function onAppendRequest(server: Server, message: AppendRequest): IgnoredReason | undefined {
-  // Step 1: reject a leader of an older term.
+  // Step 1: reject the request if it's from an older term.
   const rejection = recognizeLeader(server, message);
   if (rejection === "olderTerm") reject(server, message);
   if (rejection !== undefined) return rejection;
 
-  // Step 2: the consistency check. Compacted entries were committed, so they always match.
+  // Step 2: check that the log contains the preceding entry. Compacted entries were committed, so
+  // they're guaranteed to match.
   const prev = { index: message.prevLogIndex, term: message.prevLogTerm };
   if (prev.index >= server.log.base.index && !server.log.contains(prev)) {
     reportMismatch(server, message);
@@ -110,7 +117,7 @@ export function onAppendRequest(server: Server, message: AppendRequest): Ignored
     return undefined;
   }
 
-  // Steps 3 and 4: delete conflicting entries, and append the new entries.
+  // Steps 3 and 4: delete any conflicting entries, then append the new ones.
   const newEntries = entriesToStore(server, message.entries);
   const first = newEntries[0];
   if (first !== undefined) {
@@ -119,14 +126,18 @@ export function onAppendRequest(server: Server, message: AppendRequest): Ignored
   }
   server.append(newEntries);
 
-  // Step 5: commit only what this message has verified. Later entries may be from an old leader.
+  // Step 5: advance the commit index, but only as far as this request has verified. Any entries
+  // beyond that could be left over from an earlier leader.
   const verifiedIndex = prev.index + message.entries.length;
   commitUpTo(server, Math.min(message.leaderCommit, verifiedIndex));
   acknowledge(server, message.from, verifiedIndex);
   return undefined;
 }
 
-/** Follows the sender if its term is current, or returns why it is not the leader. Thesis 3.4. */
+/**
+ * Accepts the sender as leader and restarts the election timer, or returns the reason that the
+ * sender can't be the current leader (thesis 3.4).
+ */
 export function recognizeLeader(
   server: Server,
   message: Pick<HeartbeatRequest, "from" | "term" | "nextWithinMs">,
@@ -134,7 +145,8 @@ export function recognizeLeader(
   const { from, term } = message;
   if (term < server.term) return "olderTerm";
   if (term > server.term) server.adoptTerm(term);
-  // A term has at most one leader (Election Safety), so a second sender cannot be a correct server.
+  // Election Safety guarantees at most one leader per term, so a second server claiming to lead
+  // this term must be faulty.
   if (server.leaderId !== undefined && server.leaderId !== from) return "malformed";
   server.becomeFollower(from);
   server.failedOffers.forget(from);
@@ -145,8 +157,9 @@ export function recognizeLeader(
 }
 
 /**
- * Returns the entries from the first entry that is missing here or has another term. A delayed
- * message whose entries are all in the log must not truncate the entries after them.
+ * Skips any entries that are already in the log, and returns the rest, starting at the first one
+ * that's missing or has a different term. Otherwise a delayed request containing only old entries
+ * would truncate the newer entries after them.
  */
 function entriesToStore(server: Server, entries: readonly Entry[]): readonly Entry[] {
   const firstNew = entries.findIndex(
@@ -161,7 +174,7 @@ function truncate(server: Server, fromIndex: number, leaderId: NodeId): void {
   server.truncateFrom(fromIndex);
 }
 
-/** Acknowledges the leader's log up to `matchIndex` as soon as that part is durable here. */
+/** Acknowledges the leader's entries up to `matchIndex` once they're durable locally. */
 export function acknowledge(server: Server, leaderId: NodeId, matchIndex: number): void {
   const { holderId } = server.lease;
   server.sendWhenDurable({
@@ -175,7 +188,10 @@ export function acknowledge(server: Server, leaderId: NodeId, matchIndex: number
   });
 }
 
-/** Rejects a request, and names the last position that may match. Thesis 3.5, last paragraph. */
+/**
+ * Rejects an append request, with a hint giving the last position at which the logs could match.
+ * See the last paragraph of thesis 3.5.
+ */
 function reject(server: Server, { from, prevLogIndex, prevLogTerm }: AppendRequest): void {
   const hint = server.log.lastPositionAtMost({ index: prevLogIndex, term: prevLogTerm });
   server.sendWhenDurable({
@@ -193,7 +209,10 @@ function reportMismatch(server: Server, { from, prevLogIndex, prevLogTerm }: App
   server.emit({ type: "appendRejected", leaderId: from, prevLogIndex, prevLogTerm, ownTerm });
 }
 
-/** Advances the peer's matchIndex, or moves its nextIndex back after a rejection. Thesis 3.5. */
+/**
+ * Advances the peer's matchIndex on success, or moves its nextIndex back after a rejection (thesis
+ * 3.5).
+ */
 export function onAppendResponse(
   server: Server,
   leader: Leader,
@@ -206,23 +225,26 @@ export function onAppendResponse(
     if (progress.onAccepted(message.matchIndex)) advanceCommit(server, leader);
     return undefined;
   }
-  // Both sides skip whole terms, so the number of probes grows with the terms, not with the
-  // entries.
+  // The leader and follower both skip a whole term at a time, so finding the match takes a probe
+  // per conflicting term rather than one per entry.
   const { hintIndex: index, hintTerm: term } = message;
   const isBehindLog = index < server.log.base.index;
   const resumeAfter = isBehindLog ? index : server.log.lastPositionAtMost({ index, term }).index;
   return progress.onRejected(message.prevLogIndex, resumeAfter) ? undefined : "staleResponse";
 }
 
-// Peers that are behind.
+// Catching up peers that have fallen behind.
 
-/** Probes whether the position before nextIndex matches, without sending entries. */
+/** Sends an empty append request to check whether the peer's log matches just before nextIndex. */
 export function sendEmptyAppend(server: Server, peer: NodeId, progress: Progress): void {
   if (progress.mode === "snapshot" || requestSnapshotIfBehind(server, peer, progress)) return;
   sendAppend(server, peer, progress, []);
 }
 
-/** Requests a snapshot and returns true if the peer needs compacted entries. Thesis 5.1. */
+/**
+ * If the peer needs entries that have been compacted, asks the driver to send it a snapshot and
+ * returns true (thesis 5.1).
+ */
 function requestSnapshotIfBehind(server: Server, peer: NodeId, progress: Progress): boolean {
   const { firstIndex } = server.log;
   if (progress.nextIndex >= firstIndex) return false;
@@ -232,7 +254,10 @@ function requestSnapshotIfBehind(server: Server, peer: NodeId, progress: Progres
   return true;
 }
 
-/** Requests entries that are no longer in memory. They arrive later in {@link onEntriesForPeer}. */
+/**
+ * Asks the driver for entries that have been evicted from memory. They're delivered later to
+ * {@link onEntriesForPeer}.
+ */
 function requestFromStorage(server: Server, peer: NodeId, progress: Progress): void {
   progress.logReadPending = true;
   const lastIndex = progress.lastIndexToSend(server.log.lastIndex);
@@ -241,7 +266,7 @@ function requestFromStorage(server: Server, peer: NodeId, progress: Progress): v
   requestLogRead(server, { for: "peer", peer, term: server.term }, { ...range, maxBytes });
 }
 
-/** Sends entries that were read from storage in `term`, if the peer still needs them. */
+/** Sends a peer the entries that were requested from storage in `term`, if it still needs them. */
 export function onEntriesForPeer(
   server: Server,
   peer: NodeId,
@@ -254,8 +279,9 @@ export function onEntriesForPeer(
   progress.logReadPending = false;
   const isNext = entries[0]?.index === progress.nextIndex;
   if (!isNext || progress.isPaused(server.options.limits)) return;
-  // A storage counts only the data of entries. Thousands of tiny entries would make a message that
-  // the transport rejects, at every attempt, and the peer would never catch up.
+  // Apply the size limit again, because storage only counts entry data and not the per-entry
+  // overhead. Thousands of tiny entries could otherwise produce a message that the transport
+  // rejects on every attempt, and the peer would never catch up.
   const range = { start: 0, end: entries.length, maxBytes: server.options.limits.maxAppendBytes };
   sendAppend(server, peer, progress, entriesWithin(entries, range));
 }

@@ -1,9 +1,9 @@
-// Log compaction and snapshots. Thesis chapter 5.
+// Log compaction and snapshots. See thesis chapter 5.
 //
-// A server discards the entries that a snapshot of its state machine covers, or its log would grow
-// without limit. If a peer needs discarded entries, the leader sends it the snapshot instead. The
-// core decides when to send a snapshot, and what a received snapshot replaces. The driver moves and
-// stores the data.
+// To stop its log from growing forever, a server discards entries once they're covered by a
+// snapshot of its state machine. If a peer needs entries that have been discarded, the leader sends
+// it the snapshot instead. The core decides when to send a snapshot and which entries a received
+// snapshot replaces, while the driver transfers and stores the actual data.
 
 import type { SnapshotRequest, SnapshotResponse } from "../data/message.ts";
 import type { IgnoredReason } from "../data/ready.ts";
@@ -12,7 +12,10 @@ import type { Progress } from "../state/progress.ts";
 import type { Server } from "../state/server.ts";
 import { acknowledge, recognizeLeader } from "./replication.ts";
 
-/** Compacts the log up to `index`, which a durable snapshot must contain. Returns the new base. */
+/**
+ * Compacts the log up to `index`, which must be covered by a durable snapshot. Returns the log's
+ * new base.
+ */
 export function compactTo(server: Server, index: number): EntryId {
   const upTo = Math.min(index, server.lastApplied, server.durability.durableIndex);
   const term = server.log.termAt(upTo);
@@ -24,7 +27,10 @@ export function compactTo(server: Server, index: number): EntryId {
   return server.log.base;
 }
 
-/** Follows the sender, and passes a chunk to the driver unless the snapshot is outdated. */
+/**
+ * Accepts the sender as leader and passes the chunk to the driver, unless the snapshot is out of
+ * date.
+ */
 export function onSnapshotRequest(
   server: Server,
   message: SnapshotRequest,
@@ -42,7 +48,8 @@ export function onSnapshotRequest(
   }
   if (rejection !== undefined) return rejection;
   if (message.lastIncludedIndex <= server.commitIndex) {
-    // This server already has all entries of the snapshot, so the leader can continue with the log.
+    // This server already has everything in the snapshot, so tell the leader to go back to sending
+    // log entries.
     acknowledge(server, from, server.commitIndex);
     return "staleResponse";
   }
@@ -50,7 +57,9 @@ export function onSnapshotRequest(
   return undefined;
 }
 
-/** Passes a peer's response to a chunk on to the driver, which sends further chunks. */
+/**
+ * Forwards a peer's snapshot response to the driver, which is responsible for sending the chunks.
+ */
 export function onSnapshotResponse(
   server: Server,
   progress: Progress,
@@ -62,9 +71,10 @@ export function onSnapshotResponse(
 }
 
 /**
- * Adopts a received snapshot. Keeps the entries after it if the log contains its last entry, and
- * otherwise discards the whole log. Returns false for an outdated snapshot, which would roll the
- * state machine back. Thesis figure 5.3, steps 6 to 8.
+ * Updates the log after a snapshot has been received (thesis figure 5.3, steps 6 to 8). If the log
+ * contains the snapshot's last entry, the entries after it are kept. Otherwise the entire log is
+ * discarded. Returns false if the snapshot is out of date, since restoring it would roll back the
+ * state machine.
  */
 export function onSnapshotInstalled(server: Server, position: SnapshotPosition): boolean {
   if (position.index <= server.commitIndex) return false;
@@ -80,7 +90,8 @@ export function onSnapshotInstalled(server: Server, position: SnapshotPosition):
   server.lastApplied = position.index;
   server.applyingIndex = position.index;
   server.fetchedForApply = [];
-  // A campaign counts votes by the replaced configuration. This server may no longer be a voter.
+  // Abandon any campaign, because it was based on the configuration that the snapshot replaced.
+  // This server may not even be a voter any more.
   server.endCampaign();
   server.emit({ type: "snapshotInstalled", index: position.index, term: position.term });
   server.removal.onConfigurationCommitted(server);

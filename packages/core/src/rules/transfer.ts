@@ -1,11 +1,12 @@
-// Leadership transfer. Thesis 3.10.
+// Leadership transfer. See thesis 3.10.
 //
-// The leader stops accepting proposals, brings the target's log up to date, and tells the target to
-// start an election at once. If it kept accepting proposals, the target's log would be behind
-// again, and the voters would reject it.
+// The leader stops accepting proposals, brings the target's log up to date, and then tells the
+// target to start an election immediately. If the leader kept accepting proposals, the target would
+// fall behind again and the voters would reject it.
 //
-// A target that has failed must not block writes, so the leader aborts the transfer after one
-// election timeout. Unlike in the thesis, the measured delays of the target extend that time.
+// So that a failed target can't block writes indefinitely, the leader aborts the transfer after one
+// election timeout. Unlike in the thesis, this deadline is extended by the target's measured
+// network and disk delays.
 
 import { withBackoff } from "../additions/election-backoff.ts";
 import type { TimeoutNow } from "../data/message.ts";
@@ -15,7 +16,7 @@ import { type Leader, progressOf } from "../state/roles.ts";
 import type { Server } from "../state/server.ts";
 import { startElection } from "./election.ts";
 
-/** Starts a transfer to `to`, or to the most up-to-date voter. */
+/** Starts transferring leadership to `to`, or to the most up-to-date voter if `to` is undefined. */
 export function beginTransfer(server: Server, to: NodeId | undefined): TransferResult {
   const leader = server.role;
   const rejected = { accepted: false, leaderId: server.leaderId } as const;
@@ -32,23 +33,24 @@ export function beginTransfer(server: Server, to: NodeId | undefined): TransferR
   return { accepted: true, to: target };
 }
 
-/** Sends `timeoutNow` to the target once it has the whole log. Called once per turn. */
+/** Sends `timeoutNow` to the target once it has the entire log. Called once per `ready()`. */
 export function continueTransfer(server: Server, leader: Leader): void {
   const { transfer } = leader;
   if (transfer === undefined || transfer.isTargetTold) return;
   const progress = leader.peers.get(transfer.to);
   if (progress?.matchIndex !== server.log.lastIndex) return;
   transfer.isTargetTold = true;
-  // Without a backoff, a slow target would give up its election before the votes arrive. This
-  // server would also start another election while the target still writes its vote.
+  // Apply a backoff on both servers. Without it, a slow target would time out before its votes
+  // arrived, and this server would start a competing election while the target was still persisting
+  // its vote.
   const backoffMs = Math.ceil(progress.speed.transferDelayMs - server.minTimeoutMs);
   server.backoff.adopt(backoffMs);
   server.send(withBackoff({ type: "timeoutNow", ...server.headerTo(transfer.to) }, backoffMs));
 }
 
 /**
- * Starts an election at once, without pre-votes. The leader lease does not apply, because the
- * leader itself wants this election.
+ * Starts an election immediately, skipping the pre-vote. The leader lease doesn't apply, because
+ * the leader itself asked for this election.
  */
 export function onTimeoutNow(server: Server, message: TimeoutNow): IgnoredReason | undefined {
   if (message.term < server.term) return "olderTerm";
@@ -59,24 +61,25 @@ export function onTimeoutNow(server: Server, message: TimeoutNow): IgnoredReason
   return undefined;
 }
 
-/** Aborts the transfer at its deadline. */
+/** Aborts the leadership transfer if its deadline has passed. */
 export function onTransferTick(server: Server, leader: Leader): void {
   const { transfer } = leader;
   if (transfer === undefined || server.now < transfer.deadline) return;
   leader.transfer = undefined;
-  // An idle leader has no next commit that would end the backoff of the transfer.
+  // The transfer's backoff would normally be cleared by the next commit, but an idle leader might
+  // not have one, so clear it here.
   if (server.commitIndex >= leader.termStartIndex) server.backoff.reset();
   const { to, isTargetTold } = transfer;
   server.emit({ type: "transferAborted", to, term: server.term, isTargetTold });
 }
 
-/** Starts a transfer if another voter should lead. Called once per turn. */
+/** Starts a transfer if another voter would make a better leader. Called once per `ready()`. */
 export function offerLeadership(server: Server, leader: Leader): void {
   const target = leader.offers.takeTarget(server, leader.peers);
   if (target !== undefined) beginTransfer(server, target);
 }
 
-/** Returns the voter with the highest matchIndex. Among equals, returns the last to respond. */
+/** Returns the voter with the highest matchIndex, breaking ties by the most recent response. */
 export function mostUpToDateVoter(server: Server, leader: Leader): NodeId | undefined {
   const voters = [...leader.peers].filter(([peer]) => server.configuration.voters.includes(peer));
   const [best] = voters.toSorted(

@@ -1,12 +1,13 @@
-// A server sends a vote or an acknowledgement only when it is durable. Thesis 3.8.
+// Ensures that votes and acknowledgements aren't sent until the state behind them is durable. See
+// thesis 3.8.
 //
-// S3 votes for S1 and crashes before the vote is on disk. After the restart it votes for S2 in the
-// same term, and the term has two leaders. In the same way, an entry that is acknowledged too early
-// can be committed and then lost. The core holds such messages back itself, so a driver cannot send
-// them too early.
+// Suppose that S3 votes for S1, but crashes before the vote reaches its disk. After restarting, it
+// could vote for S2 in the same term, and both candidates could be elected. Similarly, an entry
+// that's acknowledged too early could be committed and then lost. The core holds these messages
+// back itself, so a driver can't send them too early by mistake.
 //
-// Writes are numbered, and the storage performs them in that order. When a write is complete, all
-// earlier writes are durable too, even if their completions are reported later.
+// Writes are numbered, and storage must perform them in order. When one write completes, all
+// earlier writes are therefore durable too, even if they haven't been reported yet.
 
 import { required } from "../data/errors.ts";
 import type { Message } from "../data/message.ts";
@@ -16,20 +17,24 @@ import type { RaftLog } from "./log.ts";
 
 type InFlight = {
   readonly sequence: number;
-  /** When this write was handed out, or when the previous write completed if that was later. */
+  /**
+   * When this write was given to the driver or the previous write completed, whichever was later.
+   */
   startedAt: number;
   readonly hasVote: boolean;
-  /** The last index that this write makes durable. A later truncation lowers it. */
+  /**
+   * The last index that this write makes durable. Lowered if the log is truncated in the meantime.
+   */
   lastIndex: number;
 };
 
-/** The pending writes of one server, and the messages that wait for them. */
+/** Tracks a server's pending writes and the messages that are waiting for them. */
 export class Durability {
   #lastSequence = 0;
   #durableSequence = 0;
   #inFlight: InFlight[] = [];
   #durableIndex: number;
-  /** The first index that no write has carried yet. */
+  /** The first index that hasn't been included in a write yet. */
   #unwrittenFrom: number;
   #truncateFrom: number | undefined;
   #hardState: HardState | undefined;
@@ -40,29 +45,30 @@ export class Durability {
     this.#unwrittenFrom = durableIndex + 1;
   }
 
-  /** The log on disk equals the log in memory up to this index. */
+  /** The highest index up to which the log on disk matches the log in memory. */
   get durableIndex(): number {
     return this.#durableIndex;
   }
 
-  /** When the disk began the oldest pending write. Undefined if no write is pending. */
+  /** When the disk started on the oldest pending write, or undefined if there isn't one. */
   get waitingSince(): number | undefined {
     return this.#inFlight[0]?.startedAt;
   }
 
-  /** True while a pending write contains a vote. */
+  /** True if any pending write contains a vote. */
   get isStoringVote(): boolean {
     return this.#inFlight.some(({ hasVote }) => hasVote);
   }
 
-  /** Records a new term or vote for the next write. */
+  /** Queues a new term or vote to be included in the next write. */
   hardStateChanged(hardState: HardState): void {
     this.#hardState = hardState;
   }
 
   /**
-   * Records that the log was truncated from `index` on. Pending writes may contain the removed
-   * entries. Their completion must not make the new entries at the same indexes count as durable.
+   * Records that the log was truncated from `index` onwards. Pending writes may still contain the
+   * removed entries, so this also ensures that completing those writes won't mark the replacement
+   * entries as durable.
    */
   truncated(index: number): void {
     this.#durableIndex = Math.min(this.#durableIndex, index - 1);
@@ -73,9 +79,9 @@ export class Durability {
   }
 
   /**
-   * Records that the log now begins after `index`, because a durable snapshot covers the rest. The
-   * storage replaces its whole log if it lacks that entry, so a pending truncation up to `index` is
-   * no longer needed.
+   * Records that the log now starts after `index`, because a durable snapshot covers everything up
+   * to that point. Storage discards its entire log if it doesn't contain the snapshot's last entry,
+   * so a pending truncation at or before `index` is no longer needed.
    */
   rebased(index: number, { keepsTail }: { readonly keepsTail: boolean }): void {
     for (const write of this.#inFlight) {
@@ -86,7 +92,7 @@ export class Durability {
     if (!keepsTail || (this.#truncateFrom ?? index + 1) <= index) this.#truncateFrom = undefined;
   }
 
-  /** Returns all changes since the last call as one write, or undefined if there are none. */
+  /** Returns all changes since the last call as a single write, or undefined if nothing changed. */
   takeWrite(log: RaftLog, now: number): LogWrite | undefined {
     if (!this.#isDirty(log)) return undefined;
     const entries = this.#unwrittenEntries(log);
@@ -109,22 +115,22 @@ export class Durability {
     return write;
   }
 
-  /** Returns the sequence number of the write that makes the current state durable. */
+  /** Returns the sequence number of the write that will make the current state durable. */
   sequenceOfCurrentState(log: RaftLog): number {
     return this.#isDirty(log) ? this.#lastSequence + 1 : this.#lastSequence;
   }
 
-  /** True once the write with this number and all earlier writes are durable. */
+  /** Returns true if all writes up to and including `sequence` are durable. */
   isDurable(sequence: number): boolean {
     return sequence <= this.#durableSequence;
   }
 
-  /** Holds a message back until the current state is durable. */
+  /** Holds a message until the current state is durable. */
   hold(message: Message, log: RaftLog): void {
     this.#held.push({ sequence: this.sequenceOfCurrentState(log), message });
   }
 
-  /** Records a completed write. Completions may arrive in any order and more than once. */
+  /** Records a completed write. Completions can be reported out of order or more than once. */
   completed(sequence: number, now: number): void {
     if (sequence <= this.#durableSequence || sequence > this.#lastSequence) return;
     this.#durableSequence = sequence;
@@ -132,11 +138,12 @@ export class Durability {
       this.#durableIndex = Math.max(this.#durableIndex, this.#inFlight[0].lastIndex);
       this.#inFlight.shift();
     }
-    // A disk that works through a queue has not stalled.
+    // Restart the clock for the next write, so that a disk that's steadily working through a
+    // backlog isn't considered stalled.
     if (this.#inFlight[0] !== undefined) this.#inFlight[0].startedAt = now;
   }
 
-  /** Returns the held messages whose state is durable now, in order. */
+  /** Removes and returns the held messages that are now safe to send, in their original order. */
   takeReleased(): readonly Message[] {
     const count = this.#held.findLastIndex(({ sequence }) => this.isDurable(sequence)) + 1;
     return this.#held.splice(0, count).map((held) => held.message);

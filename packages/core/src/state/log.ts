@@ -1,18 +1,18 @@
-// The replicated log of one server: the terms of all entries, and the recent entries themselves.
-// Older entries are only in storage.
+// The in-memory view of a server's log. It knows the term of every entry, but only caches the most
+// recent entries. Older ones have to be read from storage.
 
 import { assert } from "../data/errors.ts";
 import { ENTRY_OVERHEAD_BYTES } from "../data/message.ts";
 import type { Entry, EntryId, LogSummary, TermRun } from "../data/types.ts";
 
-/** Returns the size of an entry as counted by all byte limits. */
+/** Returns the size of an entry, including overhead, as counted towards all byte limits. */
 export function sizeOf(entry: Entry): number {
   return entry.data.byteLength + ENTRY_OVERHEAD_BYTES;
 }
 
 /**
- * Returns the entries from position `start` to `end` (exclusive): as many as fit in `maxBytes`, but
- * at least one.
+ * Returns as many entries from array position `start` to `end` (exclusive) as fit in `maxBytes`.
+ * The first entry is always included, even if it exceeds the limit.
  */
 export function entriesWithin(
   entries: readonly Entry[],
@@ -29,13 +29,16 @@ export function entriesWithin(
   return entries.slice(start, position);
 }
 
-/** The log of one server. The entries up to `base` were compacted. */
+/** A server's log. Entries up to and including `base` have been compacted away. */
 export class RaftLog {
   #base: EntryId;
-  /** The terms of all entries, ascending. A log has few terms, so this list stays short. */
+  /**
+   * The term of every entry, run-length encoded in ascending order. Terms rarely change, so this
+   * list stays short.
+   */
   #runs: TermRun[];
   #lastIndex: number;
-  /** The newest entries, consecutive up to `lastIndex`. Earlier entries were evicted. */
+  /** The most recent entries, ending at `lastIndex`. Earlier entries have been evicted. */
   #cache: Entry[] = [];
   #cacheBytes = 0;
 
@@ -57,7 +60,7 @@ export class RaftLog {
     return this.#lastIndex;
   }
 
-  /** The entries that are in memory. */
+  /** The entries that are currently in memory. */
   get cached(): readonly Entry[] {
     return this.#cache;
   }
@@ -66,7 +69,10 @@ export class RaftLog {
     return this.#runs.at(-1)?.term ?? this.#base.term;
   }
 
-  /** Returns the term of the entry at `index`, which may be the base. Undefined outside the log. */
+  /**
+   * Returns the term of the entry at `index`, or undefined if it's outside the log. The base counts
+   * as part of the log.
+   */
   termAt(index: number): number | undefined {
     if (index < this.#base.index || index > this.#lastIndex) return undefined;
     for (let position = this.#runs.length - 1; position >= 0; position--) {
@@ -76,20 +82,27 @@ export class RaftLog {
     return this.#base.term;
   }
 
-  /** True if this log has this entry, and so all before it (Log Matching). Thesis 3.5. */
+  /**
+   * Returns true if the log contains this entry. By the Log Matching property, all earlier entries
+   * then match too (thesis 3.5).
+   */
   contains(position: EntryId): boolean {
     return this.termAt(position.index) === position.term;
   }
 
-  /** True if a log that ends with `candidate` is at least as up to date. Thesis 3.6.1. */
+  /**
+   * Returns true if a log that ends with `candidate` is at least as up to date as this one. The log
+   * with the higher last term wins, or the longer log if the terms are equal (thesis 3.6.1).
+   */
   isAtMostAsUpToDateAs(candidate: EntryId): boolean {
     if (candidate.term !== this.lastTerm) return candidate.term > this.lastTerm;
     return candidate.index >= this.#lastIndex;
   }
 
   /**
-   * Returns the last position that may match a log that contains `position`. That is the largest
-   * index ≤ `position.index` whose term is ≤ `position.term`. Thesis 3.5, last paragraph.
+   * Returns the last position at which this log could match another log that contains `position`.
+   * This is the highest index ≤ `position.index` whose term is ≤ `position.term`. See the last
+   * paragraph of thesis 3.5.
    */
   lastPositionAtMost(position: EntryId): EntryId {
     let index = Math.min(position.index, this.#lastIndex);
@@ -102,7 +115,7 @@ export class RaftLog {
     return this.#base;
   }
 
-  /** Adds entries at the end of the log. */
+  /** Appends entries, which must directly follow the last entry and must not have a lower term. */
   append(entries: readonly Entry[]): void {
     for (const entry of entries) {
       assert(
@@ -122,7 +135,7 @@ export class RaftLog {
     }
   }
 
-  /** Removes the entry at `index` and all after it. */
+  /** Removes the entry at `index` and all entries after it. */
   truncateFrom(index: number): void {
     assert(
       index > this.#base.index,
@@ -134,7 +147,9 @@ export class RaftLog {
     this.#lastIndex = index - 1;
   }
 
-  /** Removes the entries up to `base`. Removes all entries if `base` is not in this log. */
+  /**
+   * Discards entries up to and including `base`, or the entire log if it doesn't contain `base`.
+   */
   rebase(base: EntryId): void {
     const hasBase = this.contains(base);
     const firstKept = this.#runs.findLastIndex(({ firstIndex }) => firstIndex <= base.index + 1);
@@ -150,8 +165,8 @@ export class RaftLog {
   }
 
   /**
-   * Returns the entries from `firstIndex` to `lastIndex` (inclusive): as many as fit in `maxBytes`,
-   * but at least one. Returns undefined if the first entry is not in memory.
+   * Returns as many entries from `firstIndex` to `lastIndex` (inclusive) as fit in `maxBytes`,
+   * always including the first. Returns undefined if the first entry is no longer in memory.
    */
   slice(firstIndex: number, lastIndex: number, maxBytes: number): readonly Entry[] | undefined {
     const start = firstIndex - this.#cacheStart;
@@ -159,9 +174,12 @@ export class RaftLog {
     return entriesWithin(this.#cache, { start, end: lastIndex + 1 - this.#cacheStart, maxBytes });
   }
 
-  /** Evicts the oldest entries up to `index` from memory while more than `keepBytes` remain. */
+  /**
+   * Evicts the oldest entries from memory until at most `keepBytes` remain, but never evicts past
+   * `index`.
+   */
   evict(index: number, keepBytes: number): void {
-    // Removal copies the array, so wait until many entries can be removed at once.
+    // Eviction copies the array, so wait until there are enough entries to make it worthwhile.
     if (this.#cacheBytes <= 2 * keepBytes || index < this.#cacheStart) return;
     let count = 0;
     for (const entry of this.#cache) {

@@ -1,5 +1,5 @@
-// A leader's view of one peer's log: nextIndex and matchIndex (thesis 3.5), and the window of
-// entries in flight (thesis 10.2.2).
+// Tracks replication to a single peer: its nextIndex and matchIndex (thesis 3.5), and the window of
+// in-flight entries used for pipelining (thesis 10.2.2).
 
 import { PeerSilence } from "../additions/adaptive-timeouts.ts";
 import { PeerStore } from "../additions/incarnations.ts";
@@ -10,13 +10,13 @@ import { assert } from "../data/errors.ts";
 import { type HeartbeatResponse, maxEntriesPerMessage } from "../data/message.ts";
 import type { LimitOptions } from "../data/options.ts";
 
-/** How a leader sends to a peer. */
+/** How the leader is currently replicating to a peer. */
 export type ReplicationMode =
-  /** Searches for the last matching entry, with one message at a time. */
+  /** The leader is looking for the last matching entry, sending one request at a time. */
   | "probe"
-  /** Streams entries without waiting for each response. */
+  /** The leader is pipelining entries without waiting for each response. */
   | "replicate"
-  /** Sends no entries until the peer has installed a snapshot. */
+  /** The leader has stopped sending entries until the peer installs a snapshot. */
   | "snapshot";
 
 type Inflight = { readonly lastIndex: number; readonly bytes: number };
@@ -27,36 +27,46 @@ type InitialProgress = {
   readonly sinceRound: number;
 };
 
-/** A leader's view of one peer, for one term of the leader and one membership of the peer. */
+/**
+ * The leader's view of one peer. It's recreated for each term, and whenever the peer rejoins the
+ * cluster.
+ */
 export class Progress {
   mode: ReplicationMode = "probe";
-  /** The peer's log is known to match and to be durable up to this index. It never decreases. */
+  /**
+   * The highest index known to match the leader's log and be durable on the peer. Never decreases.
+   */
   matchIndex = 0;
-  /** The index of the next entry to send. Always above matchIndex. */
+  /** The index of the next entry to send. Always greater than matchIndex. */
   nextIndex: number;
-  /** The highest commit index that was sent to the peer. */
+  /** The highest commit index that has been sent to the peer. */
   sentCommit = 0;
-  /** The time of the peer's last response. */
+  /** When the peer last responded. */
   lastContact: number;
-  /** False while `lastContact` is only the time at which this record began. */
+  /**
+   * False until the peer's first response. Until then, `lastContact` is just the time when this
+   * object was created.
+   */
   hasResponded = false;
   /** True if the connection to the peer has closed since its last response. */
   isDisconnected = false;
-  /** Responses to rounds up to this number belong to an earlier membership of the peer. */
+  /**
+   * Responses to this round or earlier ones predate the peer's current membership and are ignored.
+   */
   readonly sinceRound: number;
-  /** The highest heartbeat round that the peer has echoed. */
+  /** The highest heartbeat round that the peer has acknowledged. */
   confirmedRound = 0;
-  /** True while the driver reads old entries for this peer. */
+  /** True while the driver is loading entries from storage for this peer. */
   logReadPending = false;
-  /** Unacknowledged messages with entries, oldest first. */
+  /** Append requests that haven't been acknowledged yet, oldest first. */
   #inflight: Inflight[] = [];
   #inflightBytes = 0;
-  /** True while a probe is unacknowledged. */
+  /** True while a probe is waiting for a response. */
   #probeOutstanding = false;
-  /** True until the first response to a heartbeat in each heartbeat interval. */
+  /** Limits probing to the first heartbeat response in each heartbeat interval. */
   #mayProbe = true;
 
-  // Additions to the thesis.
+  // State for extensions to the thesis.
   readonly lag: PeerLag = new PeerLag();
   readonly silence: PeerSilence = new PeerSilence();
   readonly speed: PeerSpeed = new PeerSpeed();
@@ -65,26 +75,27 @@ export class Progress {
   constructor({ nextIndex, now, sinceRound }: InitialProgress) {
     this.nextIndex = nextIndex;
     this.sinceRound = sinceRound;
-    // CheckQuorum must not depose the leader before a new peer could respond.
+    // Treat a new peer as recently heard from, so that CheckQuorum doesn't depose the leader before
+    // the peer has had a chance to respond.
     this.lastContact = now;
   }
 
-  /** Returns a new progress for the same peer, which has lost its log. */
+  /** Returns a fresh `Progress` to use after this peer has lost its log. */
   restarted({ log, now }: ServerView): Progress {
     return new Progress({ nextIndex: log.lastIndex + 1, now, sinceRound: this.confirmedRound });
   }
 
-  /** Returns since when the leader has waited for a response of this peer. */
+  /** Returns the time when the leader started waiting for a response from this peer. */
   silentSince(server: ServerView): number {
     return this.silence.since(server, this.lastContact);
   }
 
-  /** True if the peer has been silent for less than the maximum election timeout. */
+  /** Returns true if the peer has been silent for less than the maximum election timeout. */
   isResponsive(server: ServerView): boolean {
     return server.now - this.silentSince(server) < server.maxTimeoutMs + server.extensionMs;
   }
 
-  /** Records a response of any type. */
+  /** Records that the peer has sent a response of any type. */
   onContact(now: number): void {
     this.lastContact = now;
     this.hasResponded = true;
@@ -97,14 +108,15 @@ export class Progress {
     this.speed.onHeartbeatSent(round, server.now);
   }
 
-  /** Allows one more probe, because the last probe or the last entries may have been lost. */
+  /** Allows one more probe, in case the previous probe or the most recent entries were lost. */
   allowProbe(): void {
     this.#mayProbe = true;
   }
 
   /**
-   * Records a response, and returns true if a probe may follow. Reads start thousands of rounds in
-   * a second, and each would otherwise probe for entries that are merely on their way.
+   * Records a heartbeat response, and returns true if the leader may follow it with a probe. Probes
+   * are rate limited because reads can start thousands of rounds per second, and each round would
+   * otherwise probe for entries that are simply still in flight.
    */
   onHeartbeatResponse(message: HeartbeatResponse, now: number): boolean {
     this.confirmedRound = Math.max(this.confirmedRound, message.round);
@@ -116,8 +128,9 @@ export class Progress {
   }
 
   /**
-   * Returns the last index, up to `lastIndex`, that the next message may contain. A limit on bytes
-   * is not enough: a storage counts only the data, so any number of tiny entries would fit.
+   * Returns the highest index, up to `lastIndex`, that the next request can include. A byte limit
+   * isn't enough on its own, because storage only counts entry data and could return any number of
+   * tiny entries.
    */
   lastIndexToSend(lastIndex: number): number {
     return Math.min(lastIndex, this.nextIndex + maxEntriesPerMessage - 1);
@@ -132,8 +145,8 @@ export class Progress {
   }
 
   /**
-   * True while no entries may be sent. The window is full, or the leader waits for a probe, a read
-   * from storage or a snapshot.
+   * Returns true if the leader can't send this peer more entries yet, either because the in-flight
+   * window is full or because it's waiting for a probe response, a storage read or a snapshot.
    */
   isPaused(limits: LimitOptions): boolean {
     if (this.logReadPending || this.mode === "snapshot") return true;
@@ -144,7 +157,10 @@ export class Progress {
     );
   }
 
-  /** Records that entries up to `lastIndex` were sent; nextIndex - 1 for an empty append. */
+  /**
+   * Records that entries up to `lastIndex` were sent. For an empty append request, `lastIndex` is
+   * nextIndex - 1.
+   */
   onSent(lastIndex: number, bytes: number): void {
     if (this.mode === "probe") {
       this.#probeOutstanding = true;
@@ -157,15 +173,16 @@ export class Progress {
   }
 
   /**
-   * Records an acknowledged index, and returns true if matchIndex has increased. Delayed and
-   * repeated responses have no effect.
+   * Records that the peer has acknowledged an index, and returns true if matchIndex advanced.
+   * Delayed and duplicate responses are harmless.
    */
   onAccepted(matchIndex: number): boolean {
     const hasIncreased = matchIndex > this.matchIndex;
     this.matchIndex = Math.max(this.matchIndex, matchIndex);
     this.nextIndex = Math.max(this.nextIndex, this.matchIndex + 1);
     this.#freeUpTo(this.matchIndex);
-    // A response below matchIndex is delayed, and does not belong to the current probe.
+    // An acknowledgement below matchIndex is a delayed response to an earlier request, so it must
+    // not end the current probe.
     if (this.mode !== "replicate" && matchIndex >= this.matchIndex) {
       this.#enter("replicate", this.matchIndex + 1);
     }
@@ -173,12 +190,13 @@ export class Progress {
   }
 
   /**
-   * Moves nextIndex back after the peer rejected the position `rejectedIndex`. `resumeAfter` is the
-   * last position that may match. Returns false if the rejection is outdated.
+   * Moves nextIndex back after the peer rejects a request whose previous index was `rejectedIndex`.
+   * `resumeAfter` is the last index at which the logs could match. Returns false if the rejection
+   * is stale.
    */
   onRejected(rejectedIndex: number, resumeAfter: number): boolean {
     if (rejectedIndex <= this.matchIndex) return false;
-    // Only one probe is pending, so a rejection of another position is outdated.
+    // Only one probe is outstanding at a time, so a rejection for any other index must be stale.
     if (this.mode === "probe" && rejectedIndex !== this.nextIndex - 1) return false;
     this.#enter("probe", Math.max(this.matchIndex, Math.min(resumeAfter, rejectedIndex - 1)) + 1);
     return true;
@@ -189,7 +207,7 @@ export class Progress {
     this.#enter("snapshot", this.nextIndex);
   }
 
-  /** Changes the mode, and forgets the messages in flight. */
+  /** Switches to a new mode and resets the in-flight window. */
   #enter(mode: ReplicationMode, nextIndex: number): void {
     assert(
       nextIndex > this.matchIndex,

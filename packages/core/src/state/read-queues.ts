@@ -1,22 +1,25 @@
-// The reads that wait at a leader or at a follower. Their rules are in rules/reads.ts.
+// Queues for pending reads on leaders and followers. See rules/reads.ts for the protocol.
 
 import type { NodeId } from "../data/types.ts";
 
-/** A read that waits at a leader. The request of a follower has `from`, and may have `holderId`. */
+/**
+ * A read that's waiting on the leader. Reads forwarded by a follower have `from`, and also
+ * `holderId` if the follower wants a lease.
+ */
 type QueuedRead = {
   readonly readId: number;
   readonly from?: NodeId;
   readonly holderId?: number | undefined;
 };
 
-/** A read that requires the state machine to have applied `index`. Its round began at `askedAt`. */
+/** A read that has been assigned a read index. `askedAt` is when its heartbeat round started. */
 type IndexedRead = QueuedRead & { readonly index: number; readonly askedAt: number };
 
-/** The reads that wait at a leader, and the heartbeat rounds that confirm them. */
+/** Tracks the leader's pending reads and the heartbeat rounds that confirm them. */
 export class ReadQueue {
-  /** Reads that no heartbeat round covers yet. */
+  /** Reads that haven't been assigned to a heartbeat round yet. */
   #waiting: QueuedRead[] = [];
-  /** Reads that a pending round will confirm, ascending by round. */
+  /** Reads whose heartbeat round is still in flight, in round order. */
   readonly #asked: (IndexedRead & { readonly round: number })[] = [];
   #lastRound = 0;
 
@@ -24,12 +27,12 @@ export class ReadQueue {
     return this.#waiting.length + this.#asked.length;
   }
 
-  /** The number of the latest heartbeat round. */
+  /** The number of the most recent heartbeat round. */
   get lastRound(): number {
     return this.#lastRound;
   }
 
-  /** True if reads wait for a round and no earlier round with reads is pending. */
+  /** True if reads are waiting for a round, and no earlier round with reads is still in flight. */
   get needsRound(): boolean {
     return this.#waiting.length > 0 && this.#asked.length === 0;
   }
@@ -39,8 +42,8 @@ export class ReadQueue {
   }
 
   /**
-   * Starts a heartbeat round and returns its number. The round covers all waiting reads at
-   * `readIndex`. Without a read index, the reads continue to wait.
+   * Starts a heartbeat round and returns its number. All waiting reads join the round with
+   * `readIndex` as their read index. If `readIndex` is undefined, they keep waiting.
    */
   startRound(readIndex: number | undefined, now: number): number {
     this.#lastRound += 1;
@@ -53,7 +56,7 @@ export class ReadQueue {
     return this.#lastRound;
   }
 
-  /** Removes and returns the reads of all rounds up to `round`, in order of arrival. */
+  /** Removes and returns the reads from all rounds up to `round`, in the order they arrived. */
   confirmUpTo(round: number): readonly IndexedRead[] {
     const pending = this.#asked.findIndex((read) => read.round > round);
     return this.#asked.splice(0, pending === -1 ? this.#asked.length : pending);
@@ -73,20 +76,26 @@ type PendingRequest = {
   sentAt: number;
 };
 
-/** The reads of a follower that wait for its leader. At most one request is in flight. */
+/**
+ * Tracks a follower's reads that are waiting for a read index from the leader. Only one request is
+ * in flight at a time.
+ */
 export class ForwardedReads {
-  /** The leader that the reads wait for. */
+  /** The leader that these reads are waiting on. */
   leaderId: NodeId | undefined;
-  /** Reads that no request covers yet. */
+  /** Reads that haven't been included in a request yet. */
   readonly waiting: number[] = [];
-  /** True if one of the waiting reads has asked for a lease. */
+  /** True if any of the waiting reads asked for a lease. */
   wantsLease = false;
   request: PendingRequest | undefined;
-  /** Starts at a random number, so that responses from before a restart do not match. */
+  /** Starts at a random value, so that responses to requests from before a restart won't match. */
   lastRequestId: number | undefined;
-  /** How long the previous request was pending. On a slow link, the next request takes as long. */
+  /** How long the previous request took. On a slow link, the next one is likely to take as long. */
   lastWaitMs = 0;
-  /** When a leader last sent a read index. No heartbeat needs to precede that response. */
+  /**
+   * When this follower last received a read index. The response counts as contact with the leader
+   * even if there hasn't been a recent heartbeat.
+   */
   confirmedAt: number = Number.NEGATIVE_INFINITY;
 
   get size(): number {
@@ -99,7 +108,7 @@ export class ForwardedReads {
     return this.waiting.splice(0);
   }
 
-  /** Closes the pending request, if there is one, and returns its reads. */
+  /** Clears the pending request, if any, and returns the reads that it covered. */
   closeRequest(): readonly number[] {
     const readIds = this.request?.readIds ?? [];
     this.request = undefined;

@@ -1,6 +1,6 @@
-// Rejects a restored state that no correct server can have stored. The safety of Raft depends on
-// the persistent state (thesis figure 3.1), so a server must not vote or acknowledge with a
-// corrupted store.
+// Validates restored state at startup, rejecting anything that a correct server couldn't have
+// written. Raft's safety depends on persistent state (thesis figure 3.1), so a server with a
+// corrupt store must not be allowed to vote or acknowledge entries.
 
 import { decodeConfiguration, isConfiguration } from "../data/configuration.ts";
 import { RaftOptionsError } from "../data/errors.ts";
@@ -8,7 +8,7 @@ import { RaftLog } from "./log.ts";
 import { isId } from "../data/message-fields.ts";
 import type { LogSummary, RestoredState } from "../data/types.ts";
 
-/** The state of a server that has never run. */
+/** The initial state for a server that has never run before. */
 export const emptyState: RestoredState = {
   hardState: { term: 0, votedFor: undefined },
   log: { base: { index: 0, term: 0 }, lastIndex: 0, termRuns: [] },
@@ -16,7 +16,7 @@ export const emptyState: RestoredState = {
   applied: 0,
 };
 
-/** Throws a `RaftOptionsError` with the code `QUORATE_LOG_CORRUPT` if the state is impossible. */
+/** Throws a `RaftOptionsError` with the code `QUORATE_LOG_CORRUPT` if the state is inconsistent. */
 export function checkRestoredState(restored: RestoredState): void {
   checkTypes(restored);
   checkLog(restored.log);
@@ -27,23 +27,28 @@ export function checkRestoredState(restored: RestoredState): void {
 }
 
 /**
- * A server saves a term no later than the first entry of that term. So a log with a later term
- * means that the saved term and vote were lost. The server could vote a second time in that term,
- * and the term could have two leaders.
+ * A server always persists a new term before, or together with, the first entry from that term. If
+ * the log has a higher term than the saved one, the saved term and vote must have been lost. The
+ * server could then vote twice in that term and help elect two leaders.
  */
 function checkSavedTerm({ hardState }: RestoredState, { lastTerm }: RaftLog): void {
   if (lastTerm <= hardState.term) return;
   throw corrupt(`the last entry has term ${lastTerm}, but the saved term is ${hardState.term}`);
 }
 
-/** The state machine must end where the log can continue it. */
+/**
+ * Checks that the applied index is within the log, so that the state machine can resume from it.
+ */
 function checkApplied({ applied }: RestoredState, { base, lastIndex }: RaftLog): void {
   const fact = `the state machine has applied entry ${applied}`;
   if (applied > lastIndex) throw corrupt(`${fact}, but the log ends at index ${lastIndex}`);
   if (applied < base.index) throw corrupt(`${fact}, but the log begins after index ${base.index}`);
 }
 
-/** The election restriction requires that each entry has one term, and terms never decrease. */
+/**
+ * Checks that every entry has exactly one term and that terms never decrease, both of which the
+ * election restriction relies on.
+ */
 function checkLog({ base, lastIndex, termRuns }: LogSummary): void {
   if ((base.index === 0) !== (base.term === 0)) {
     throw corrupt(`the log is not valid: its base has index ${base.index} and term ${base.term}`);
@@ -68,7 +73,10 @@ function checkLog({ base, lastIndex, termRuns }: LogSummary): void {
   }
 }
 
-/** A configuration that is not in the log would make this server count other majorities. */
+/**
+ * Checks that each configuration entry is valid and really is in the log. Otherwise this server
+ * could calculate majorities from the wrong set of voters.
+ */
 function checkConfigurations({ configuration, configurations }: RestoredState, log: RaftLog): void {
   if (configuration !== undefined && !isConfiguration(configuration)) {
     throw corrupt("the configuration is not valid");
@@ -92,7 +100,10 @@ function checkConfigurations({ configuration, configurations }: RestoredState, l
   }
 }
 
-/** Every comparison with NaN or undefined is false, so such a value would pass the other checks. */
+/**
+ * Checks types up front, because comparisons with NaN or undefined are always false and those
+ * values would slip past the other checks.
+ */
 function checkTypes(restored: Partial<RestoredState> | null): void {
   const { hardState, log, configurations, applied } = restored ?? {};
   checkWholeNumber("hardState.term", hardState?.term);

@@ -1,4 +1,4 @@
-// The roles of a server (thesis 3.3), each with the state that only this role has.
+// The roles that a server can have (thesis 3.3), and the state that's specific to each one.
 
 import { LeaderPace } from "../additions/leader-pace.ts";
 import { LeadershipOffers } from "../additions/preferred-leader.ts";
@@ -11,52 +11,60 @@ import { ReadQueue } from "./read-queues.ts";
 
 export type RoleState = Follower | PreCandidate | Candidate | Leader;
 
-/** Follows a leader, or waits for a leader. */
+/** A server that's following a leader, or waiting to hear from one. */
 type Follower = { readonly name: "follower"; readonly leaderId: NodeId | undefined };
 
-/** Requests pre-votes for an election in the next term. Thesis 9.6. */
+/**
+ * A server that's collecting pre-votes before starting an election in the next term (thesis 9.6).
+ */
 export type PreCandidate = { readonly name: "preCandidate"; readonly votes: Map<NodeId, boolean> };
 
-/** Requests votes in the current term. */
+/** A server that's collecting votes to become leader in the current term. */
 export type Candidate = {
   readonly name: "candidate";
   readonly votes: Map<NodeId, boolean>;
-  /** The write that makes the candidate's own vote durable. That vote counts only afterwards. */
+  /**
+   * The sequence number of the write that persists the candidate's vote for itself. The vote
+   * doesn't count until that write completes.
+   */
   readonly voteSequence: number;
 };
 
-/** Replicates its log to all other members. */
+/** A server that has won an election and is replicating its log to all other members. */
 export type Leader = {
   readonly name: "leader";
-  /** The nextIndex and matchIndex of every other member. Thesis figure 3.1. */
+  /**
+   * The replication progress (nextIndex and matchIndex) of every other member. See thesis figure
+   * 3.1.
+   */
   readonly peers: Map<NodeId, Progress>;
-  /** Removed members that have not been sent the committed removal yet. */
+  /** Removed members that haven't yet been sent the committed entry that removes them. */
   readonly leaving: Map<NodeId, Progress>;
-  /** The index of the first entry of this term. */
+  /** The index of the first entry in this leader's term. */
   readonly termStartIndex: number;
   readonly reads: ReadQueue;
   heartbeatDue: number;
-  /** The leadership transfer in progress. Proposals are rejected meanwhile. */
+  /** The leadership transfer in progress, if any. Proposals are rejected while this is set. */
   transfer: Transfer | undefined;
-  /** The size of this leader's proposals that are not committed yet. */
+  /** The total size of this leader's uncommitted proposals. */
   uncommittedBytes: number;
 
-  // Additions to the thesis.
+  // State for extensions to the thesis.
   readonly leases: GrantedLeases;
   readonly pace: LeaderPace;
   readonly offers: LeadershipOffers;
 };
 
-/** A leadership transfer in progress. Thesis 3.10. */
+/** An in-progress leadership transfer (thesis 3.10). */
 type Transfer = {
   readonly to: NodeId;
-  /** When the leader aborts the transfer. */
+  /** When the leader will give up on the transfer. */
   readonly deadline: number;
-  /** True once the target has the whole log and was sent `timeoutNow`. */
+  /** True once the target has caught up and has been sent `timeoutNow`. */
   isTargetTold: boolean;
 };
 
-/** Returns the state of a server that has just won an election. Thesis figure 3.1. */
+/** Creates the leader state for a server that has just won an election (thesis figure 3.1). */
 export function newLeader(server: ServerView, peers: readonly NodeId[]): Leader {
   const { log, now } = server;
   const nextIndex = log.lastIndex + 1;
@@ -75,7 +83,7 @@ export function newLeader(server: ServerView, peers: readonly NodeId[]): Leader 
   };
 }
 
-/** Returns the progress of another member of the configuration in use. */
+/** Returns the replication progress of a peer, which must be in the current configuration. */
 export function progressOf(leader: Leader, member: NodeId): Progress {
   return required(leader.peers.get(member), "the progress of a member");
 }

@@ -1,5 +1,5 @@
-// The state of one server (thesis figure 3.1), and its transitions of term and role. The rules of
-// Raft are functions over this state, in rules/.
+// A server's state (thesis figure 3.1), along with its basic term and role transitions. The Raft
+// algorithm itself is in rules/, as functions that operate on this state.
 
 import { AdaptiveTimeouts } from "../additions/adaptive-timeouts.ts";
 import { CommitNotices } from "../additions/commit-notices.ts";
@@ -22,32 +22,34 @@ import { RaftLog } from "./log.ts";
 import { ForwardedReads } from "./read-queues.ts";
 import type { Leader, RoleState } from "./roles.ts";
 
-/** Why entries are being read from storage. */
+/** What a storage read is for: applying entries to the state machine, or sending them to a peer. */
 export type LogReadPurpose =
   | { readonly for: "apply" }
   | { readonly for: "peer"; readonly peer: NodeId; readonly term: number };
 
-/** The outputs since the last call of `ready()`: a {@link Ready} to which the rules add. */
+/** A mutable {@link Ready}, in which the rules accumulate outputs between calls to `ready()`. */
 type Output = {
   -readonly [Part in keyof Ready]: Part extends "committed" ? Ready[Part] : Growing<Ready[Part]>;
 };
 
 type Growing<Value> = Value extends readonly (infer Item)[] ? Item[] : Value;
 
-/** The state of one server. All times are the caller's monotonic milliseconds. */
+/**
+ * The state of a single Raft server. All times are milliseconds on the driver's monotonic clock.
+ */
 export class Server {
   readonly id: NodeId;
   readonly options: CompleteOptions;
 
-  // Persistent state. Thesis figure 3.1.
+  // Persistent state (thesis figure 3.1).
   term: number;
   votedFor: NodeId | undefined;
   readonly log: RaftLog;
   readonly configurations: ConfigurationHistory;
-  /** Tracks which part of the persistent state is already on disk. */
+  /** Tracks how much of the persistent state has actually reached the disk. */
   readonly durability: Durability;
 
-  // Volatile state. Thesis figure 3.1.
+  // Volatile state (thesis figure 3.1).
   role: RoleState = { name: "follower", leaderId: undefined };
   commitIndex: number;
   /** The last index that the driver has reported as applied. */
@@ -55,28 +57,28 @@ export class Server {
   readonly forwardedReads: ForwardedReads = new ForwardedReads();
 
   // Time.
-  /** The time of the latest input. */
+  /** The time of the most recent input. */
   now = 0;
-  /** The lower bound of the election timeout. */
+  /** The minimum election timeout. */
   readonly minTimeoutMs: number;
-  /** The upper bound of the election timeout, which is also the unit of most other waits. */
+  /** The maximum election timeout. Most other timeouts are multiples of this. */
   readonly maxTimeoutMs: number;
   electionTimerStarted = 0;
-  /** When the election timeout expires. Undefined before the first `tick`. */
+  /** When the election timeout expires. Undefined until the first `tick`. */
   electionDeadline: number | undefined;
-  /** When a message from a leader was last accepted. Changes of role and term do not reset it. */
+  /** When this server last accepted a message from a leader. Not reset by role or term changes. */
   leaderContactAt: number | undefined;
 
   // Work for the driver.
   output: Output = emptyOutput();
-  /** The last index that was handed to the driver to be applied. */
+  /** The last index that has been given to the driver to apply. */
   applyingIndex: number;
-  /** Old entries from storage that wait to be handed over. */
+  /** Entries loaded from storage that are waiting to be given to the driver to apply. */
   fetchedForApply: readonly Entry[] = [];
   readonly logReadPurposes: Map<number, LogReadPurpose> = new Map();
   lastLogReadId = 0;
 
-  // Additions to the thesis. Skip them on a first reading.
+  // State for extensions to the thesis. You can skip these on a first read.
   readonly adaptive: AdaptiveTimeouts = new AdaptiveTimeouts();
   readonly backoff: ElectionBackoff = new ElectionBackoff();
   readonly commitNotices: CommitNotices = new CommitNotices();
@@ -86,7 +88,7 @@ export class Server {
   readonly bootstrap: Bootstrap = new Bootstrap();
   readonly removal: Removal;
   readonly witness: Witness = new Witness();
-  /** True while the driver forbids this server to lead. */
+  /** True if the driver has called `suspend` to stop this server from leading. */
   isSuspended = false;
 
   constructor(options: CompleteOptions, restored: RestoredState) {
@@ -109,28 +111,32 @@ export class Server {
     this.removal = new Removal({ isCommitted });
   }
 
-  /** The leader of the current term, if it is known. */
+  /** The leader of the current term, if known. */
   get leaderId(): NodeId | undefined {
     if (this.role.name === "leader") return this.id;
     return this.role.name === "follower" ? this.role.leaderId : undefined;
   }
 
-  /** The configuration in use: the newest in the log, committed or not. Thesis 4.1. */
+  /**
+   * The current configuration, which is the latest one in the log whether or not it's committed
+   * (thesis 4.1).
+   */
   get configuration(): Configuration {
     return this.configurations.current.configuration;
   }
 
-  /** All other members. */
+  /** All members other than this server. */
   get peers(): readonly NodeId[] {
     return membersOf(this.configuration).filter((member) => member !== this.id);
   }
 
   /**
-   * True for a voter of any configuration that may still be in use. A server whose removal is not
-   * committed may be the only server that can win an election. Thesis 4.2.2.
+   * True if this server is a voter in any configuration that could still be in use. A server must
+   * keep campaigning until its removal is committed, because it may be the only one that can win an
+   * election (thesis 4.2.2).
    *
-   * False even for a voter if it is suspended, if it has lost its store, or if its log is empty and
-   * the driver forbids the first election.
+   * Even a voter can't campaign if it's suspended, if it has lost its store, or if its log is empty
+   * and the driver has disallowed bootstrapping.
    */
   get mayCampaign(): boolean {
     if (this.isSuspended) return false;
@@ -142,8 +148,9 @@ export class Server {
   // Terms and roles
 
   /**
-   * Adopts a later term from a message, and becomes a follower. Only a granted vote or contact with
-   * a leader restarts the election timer, so this does not. Thesis 3.3.
+   * Adopts a higher term seen in a message and reverts to follower (thesis 3.3). A higher term
+   * alone doesn't restart a follower's or candidate's election timer; only granting a vote or
+   * hearing from a leader does.
    */
   adoptTerm(term: number): void {
     if (this.role.name === "leader") {
@@ -154,7 +161,10 @@ export class Server {
     this.becomeFollower(undefined);
   }
 
-  /** Moves to a later term and clears the vote. Term and vote are stored as one record. */
+  /**
+   * Moves to a higher term and clears the vote. The term and vote are persisted together
+   * atomically.
+   */
   enterTerm(term: number): void {
     this.emit({ type: "termChanged", term, previousTerm: this.term });
     this.term = term;
@@ -162,13 +172,13 @@ export class Server {
     this.durability.hardStateChanged({ term, votedFor: undefined });
   }
 
-  /** Casts the one vote of this term. */
+  /** Casts this server's single vote for the current term, and queues it to be persisted. */
   voteFor(candidate: NodeId): void {
     this.votedFor = candidate;
     this.durability.hardStateChanged({ term: this.term, votedFor: candidate });
   }
 
-  /** Changes the role, and reports a change of role or leader. */
+  /** Switches to a new role, and emits events if the role or leader has changed. */
   becomeRole(role: RoleState): void {
     const previousRole = this.role.name;
     const previousLeader = this.leaderId;
@@ -185,24 +195,27 @@ export class Server {
     }
   }
 
-  /** Follows `leaderId`, or waits for a leader if it is undefined. Does not restart the timer. */
+  /**
+   * Becomes a follower of `leaderId`, or a follower without a leader if it's undefined. Doesn't
+   * restart the election timer.
+   */
   becomeFollower(leaderId: NodeId | undefined): void {
     if (this.role.name === "follower" && this.role.leaderId === leaderId) return;
     this.becomeRole({ name: "follower", leaderId });
   }
 
-  /** Turns a candidate or pre-candidate into a follower. Does nothing in other roles. */
+  /** Reverts a candidate or pre-candidate to follower. Does nothing in any other role. */
   endCampaign(): void {
     const { name } = this.role;
     if (name === "candidate" || name === "preCandidate") this.becomeFollower(undefined);
   }
 
-  /** Gives up leadership and rejects pending reads. Thesis 3.3, 6.2. */
+  /** Steps down as leader and rejects any pending reads (thesis 3.3 and 6.2). */
   stepDown(leader: Leader, reason: StepDownReason, detail: string): void {
     this.emit({ type: "steppedDown", term: this.term, reason, detail });
     this.becomeFollower(undefined);
     this.restartElectionTimer();
-    // Only a leader sends snapshots.
+    // Cancel any queued snapshot requests, since only a leader can send snapshots.
     this.output.snapshotNeeded = [];
     for (const { readId, from } of leader.reads.takeAll()) {
       if (from === undefined) this.output.rejectedReads.push({ readId, reason: "leadershipLost" });
@@ -212,8 +225,8 @@ export class Server {
   // Timeouts
 
   /**
-   * Restarts the election timer, and returns its deadline. The timeout is random, so that servers
-   * rarely campaign together and split the vote. Thesis 3.4.
+   * Restarts the election timer and returns the new deadline. The timeout is randomized so that
+   * servers rarely campaign at the same time and split the vote (thesis 3.4).
    */
   restartElectionTimer(): number {
     const share = this.options.random();
@@ -225,15 +238,18 @@ export class Server {
   }
 
   /**
-   * The end of this server's promise to its last leader. With `leaderLease`, the server refuses to
-   * vote until then, even for itself, except in a leadership transfer. Neither a later term nor
-   * another role ends it earlier. Thesis 4.2.3.
+   * When the most recent leader's lease expires (thesis 4.2.3). If the `leaderLease` option is on,
+   * this server won't vote before then, even for itself, except during a leadership transfer.
+   * Changing term or role doesn't end the lease early.
    */
   get leaderLeaseEnd(): number {
     return (this.leaderContactAt ?? Number.NEGATIVE_INFINITY) + this.minTimeoutMs;
   }
 
-  /** The time that the additions add to every timeout now. In the thesis it is always 0. */
+  /**
+   * The extra time that Quorate's extensions currently add to every timeout. Treat this as 0 when
+   * comparing the code with the thesis.
+   */
   get extensionMs(): number {
     const adaptiveMs = this.adaptive.extensionMs(this);
     if (this.role.name !== "leader") return adaptiveMs;
@@ -242,7 +258,9 @@ export class Server {
 
   // The log
 
-  /** Appends entries to the log, and uses any configuration among them at once. Thesis 4.1. */
+  /**
+   * Appends entries to the log. Any configuration among them takes effect immediately (thesis 4.1).
+   */
   append(entries: readonly Entry[]): void {
     const previous = this.configurations.current;
     this.log.append(entries);
@@ -252,7 +270,7 @@ export class Server {
     if (this.configurations.current !== previous) this.reportConfiguration();
   }
 
-  /** Removes the entries from `index` on, with their configurations. */
+  /** Removes all entries from `index` onwards, reverting any configurations that they contain. */
   truncateFrom(index: number): void {
     const previous = this.configurations.current;
     this.log.truncateFrom(index);
@@ -264,19 +282,19 @@ export class Server {
   // Outputs
 
   /**
-   * Returns the header of a message. Frequent messages list these fields themselves, because a
-   * spread is slower.
+   * Returns the header fields for a message to `to`. Hot paths write these fields out by hand
+   * instead, because object spread is slower.
    */
   headerTo(to: NodeId): Pick<Message, "from" | "to" | "term"> {
     return { from: this.id, to, term: this.term };
   }
 
-  /** Sends a message that does not depend on pending writes. */
+  /** Sends a message without waiting for pending writes. Only safe if it doesn't depend on them. */
   send(message: Message): void {
     this.output.messages.push(message);
   }
 
-  /** Sends a message as soon as the current state is durable. See durability.ts. */
+  /** Sends a message once the current state is durable. See durability.ts for why this matters. */
   sendWhenDurable(message: Message): void {
     if (this.durability.isDurable(this.durability.sequenceOfCurrentState(this.log))) {
       this.send(message);
@@ -291,7 +309,7 @@ export class Server {
     this.emit({ type: "configurationChanged", ...this.configurations.current });
   }
 
-  /** Removes and returns all outputs. */
+  /** Returns the accumulated outputs and starts a new batch. */
   takeOutput(): Output {
     const output = this.output;
     this.output = emptyOutput();

@@ -1,5 +1,5 @@
-// Ends the calls of an archive that make no progress. A connection that hangs would otherwise stop
-// all uploads, or a restore, without any error.
+// Times out archive requests that stop making progress. Otherwise a hung connection would silently
+// block all uploads, or a restore.
 
 import {
   type Archive,
@@ -14,9 +14,9 @@ import { aborted } from "@quorate/contracts/internal";
 
 type Bounds = {
   readonly clock: Clock;
-  /** Ends all calls. */
+  /** Aborts all requests. */
   readonly signal?: AbortSignal | undefined;
-  /** The longest wait for one chunk or result. Default 10 000. */
+  /** How long to wait for each chunk or result, in milliseconds. Defaults to 10,000. */
   readonly stallMs?: number;
 };
 
@@ -29,12 +29,18 @@ const MIN_STALL_MS = 10_000;
 const MAX_STALL_MS = 320_000;
 const JOINED_BYTES_PER_MS = 20_000;
 
-/** Every call settles and has a coded error, even if the adapter ignores its signal. */
+/**
+ * Wraps an archive so that every call eventually settles, even if the adapter ignores the abort
+ * signal, and every failure has an error code.
+ */
 export class BoundedArchive implements Archive {
   readonly name: string;
   readonly #archive: Archive;
   readonly #bounds: Bounds;
-  /** Doubles with each stall. On a slow link, every attempt would otherwise end too early. */
+  /**
+   * The stall timeout doubles each time it fires. Otherwise, on a slow link, every retry would time
+   * out too.
+   */
   #stallMs: number;
 
   constructor(archive: Archive, bounds: Bounds) {
@@ -58,12 +64,14 @@ export class BoundedArchive implements Archive {
         yield chunk;
         signal.throwIfAborted();
       }
-      // A server shows no progress while it joins the parts of a large object.
+      // Allow extra time, because the server doesn't report progress while it assembles a multipart
+      // upload.
       call.progressAtMs = clock.now() + Math.floor(options.sizeBytes / JOINED_BYTES_PER_MS);
     }
     const startMs = clock.now();
     await this.#wait(call, () => this.#archive.put(key, watched(), { ...options, signal }));
-    // Lower the limit again after an outage, or the next call that hangs causes minutes of lag.
+    // Bring the timeout back down after an outage, or the next hung request would cause minutes of
+    // lag.
     const wasFast = clock.now() - startMs < this.#stallMs / 4;
     if (wasFast) this.#stallMs = Math.max(MIN_STALL_MS, this.#stallMs / 2);
   }
@@ -93,7 +101,7 @@ export class BoundedArchive implements Archive {
         yield step.value;
       }
     } finally {
-      // It is not awaited, because it would wait behind a `next` that hangs.
+      // Don't await `return()`, because it would be queued behind any `next()` call that's hung.
       items.return().catch(() => {});
     }
   }
@@ -119,7 +127,7 @@ export class BoundedArchive implements Archive {
     }
   }
 
-  /** Calls `end` if the call makes no progress. Returns a function that cancels the timer. */
+  /** Calls `end` if the request stalls. Returns a function that cancels the timer. */
   #onStall(call: Call, end: (error: Error) => void): () => void {
     const { clock } = this.#bounds;
     const stallMs = this.#stallMs;

@@ -1,10 +1,11 @@
-// Lists the archive after the start of a node.
+// Checks the archive when a node starts.
 //
-// To an empty node, a lost disk looks like a first start. Only the archive shows the difference, so
-// such a node bootstraps no cluster unless a recent listing has found none.
+// A node with no data can't tell whether it's starting for the first time or has lost its disk.
+// Only the archive can answer that, so the node refuses to bootstrap unless a recent listing showed
+// that the archive has no clusters.
 //
-// A node with data never waits for the listing. It only reports wrong credentials, which a follower
-// would otherwise notice when it becomes the leader.
+// A node that has data never waits for this check. It only runs it to report bad credentials early,
+// which a follower otherwise wouldn't notice until it became leader.
 
 import { type Archive, isQuorateError, messageOf } from "@quorate/contracts";
 import type { Loop } from "../loop/loop.ts";
@@ -17,12 +18,14 @@ import type { Reports } from "./upload/reports.ts";
 type Parts = { readonly loop: Loop; readonly archive: Archive; readonly reports: Reports };
 
 const REPEAT_MS = 5000;
-/** An empty listing expires, because another cluster may begin to upload after it. */
+/** How long to trust an empty listing, since another cluster could start uploading at any time. */
 const EMPTY_FOR_MS = 2 * REPEAT_MS;
 
 export class StartCheck {
   readonly #parts: Parts;
-  /** The result of the latest listing, unless the archive was empty. */
+  /**
+   * The reason that the latest listing blocks bootstrapping, or undefined if the archive was empty.
+   */
   #obstacle: ArchiveWaitReason | undefined;
   #listedAtMs = Number.NEGATIVE_INFINITY;
 
@@ -30,7 +33,7 @@ export class StartCheck {
     this.#parts = parts;
   }
 
-  /** Why the archive does not permit an empty node to bootstrap a cluster now. */
+  /** The reason that an empty node can't bootstrap yet, or undefined if the archive allows it. */
   get waitReason(): ArchiveWaitReason | undefined {
     if (this.#obstacle !== undefined) return this.#obstacle;
     const { loop, archive } = this.#parts;
@@ -38,7 +41,10 @@ export class StartCheck {
     return isRecent ? undefined : { type: "archivePending", archive: archive.name };
   }
 
-  /** Resolves when the node has data and a listing has succeeded, or when the signal aborts. */
+  /**
+   * Polls the archive until the node has data and a listing has succeeded, or until the signal is
+   * aborted.
+   */
   async run(signal: AbortSignal): Promise<void> {
     const { loop, reports } = this.#parts;
     const archive = new BoundedArchive(this.#parts.archive, { clock: loop.clock, signal });
@@ -69,7 +75,8 @@ export class StartCheck {
 
   async #list(archive: BoundedArchive): Promise<ArchiveWaitReason | undefined> {
     if (this.#hasData) {
-      // No object is in this folder, so the listing is short.
+      // We only need to test access, so list a folder that's always empty to keep the request
+      // cheap.
       for await (const _ of archive.list("access-check/")) break;
       return undefined;
     }

@@ -1,35 +1,45 @@
-// The call with which a follower forwards a bundle of commands, and the leader's response.
+// The wire format for a bundle of commands that a follower forwards to the leader, and for the
+// leader's response.
 //
-//   request    the type (1 byte) and the term (float64), and then for each command:
-//              its timeout in ms (float64), its length (uint32), and its bytes
-//   response   a JSON list with the index or the error of each command: see leader-response.ts
+//   request    call type (1 byte) and term (float64), followed by each command's
+//              timeout in ms (float64), length (uint32) and data
+//   response   a JSON array with each command's index or error (see leader-response.ts)
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { ErrorData } from "@quorate/contracts/internal";
 import type { Capacity } from "../loop/capacity.ts";
 import { failureSchema } from "./leader-response.ts";
 
-/** See `peer-calls.ts`. */
+/** See `peer-calls.ts` for how call types are allocated. */
 export const BUNDLE_CALL_TYPE = 0x85;
 const HEADER_BYTES = 9;
 const COMMAND_HEADER_BYTES = 12;
-/** The leader begins with one bundle while the follower still sends the next. */
+/**
+ * Keep bundles small, so that the leader can start on one while the follower is still sending the
+ * next.
+ */
 const MAX_BYTES = 64 * 1024;
 const MAX_COMMANDS = 128;
-/** The room for one error. A response must fit into a message even if every command fails. */
+/**
+ * The space reserved for each command's error, so that the response fits in one message even if
+ * every command fails.
+ */
 const OUTCOME_BYTES = 1024;
 
 export type BundledCommand = { readonly timeoutMs: number; readonly data: Uint8Array };
 export type BundleRequest = { readonly term: number; readonly commands: readonly BundledCommand[] };
-/** The index at which the leader has committed a command, or the error of that command. */
+/** The index at which the leader committed a command, or the error that the command failed with. */
 export type CommandOutcome = number | ErrorData;
 
-/** Returns the bytes that a command adds to a request. */
+/** Returns the number of bytes that a command adds to a request. */
 export function bundledSize(data: Uint8Array): number {
   return COMMAND_HEADER_BYTES + data.byteLength;
 }
 
-/** Cuts a list of commands into bundles, in order. A large command forms a bundle of its own. */
+/**
+ * Splits commands into bundles, preserving their order. An oversized command gets a bundle to
+ * itself.
+ */
 export function* cutIntoBundles<Command extends { readonly data: Uint8Array }>(
   commands: readonly Command[],
   { commandBytes }: Pick<Capacity, "commandBytes">,
@@ -67,7 +77,10 @@ export function encodeBundle({ term, commands }: BundleRequest): Uint8Array {
   return bytes;
 }
 
-/** Returns undefined unless all bytes are a valid request. The commands are views of `bytes`. */
+/**
+ * Decodes a request, or returns undefined if it's malformed. The returned commands are views into
+ * `bytes`, not copies.
+ */
 export function decodeBundle(bytes: Uint8Array): BundleRequest | undefined {
   if (bytes[0] !== BUNDLE_CALL_TYPE || bytes.byteLength <= HEADER_BYTES) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -84,8 +97,8 @@ export function decodeBundle(bytes: Uint8Array): BundleRequest | undefined {
 }
 
 /**
- * Accepts one outcome for each of `count` commands. Their indexes must rise from `afterIndex` on:
- * with an old or a repeated index, a caller would get the result of another command.
+ * Returns a schema that requires exactly `count` outcomes, with strictly increasing indexes above
+ * `afterIndex`. An old or duplicate index would give a caller the result of someone else's command.
  */
 export function outcomesSchema(count: number, afterIndex: number): schema.Schema {
   return schema.is("the outcomes of a bundle", (outcomes) => {

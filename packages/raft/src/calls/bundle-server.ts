@@ -1,5 +1,5 @@
-// The leader's end of forwarded-proposals.ts: it proposes the commands of a follower's bundle, and
-// responds when each of them is committed or has failed.
+// The leader's side of forwarded-proposals.ts. Proposes each command in a follower's bundle, and
+// responds once they have all committed or failed.
 
 import { fieldsOf } from "@quorate/contracts/internal";
 import type { Proposed } from "../api.ts";
@@ -22,10 +22,13 @@ type Host<Result> = {
   readonly lastLedTerm: () => number | undefined;
 };
 
-/** The most proposals of all followers that a leader has in progress. */
+/**
+ * The maximum number of forwarded proposals that a leader will have in flight, across all
+ * followers.
+ */
 const MAX_SERVING = 10_000;
 
-/** Lets a node respond to the bundles of its followers. */
+/** Registers the handler for bundles forwarded by followers. */
 export function serveBundles<Result>({ raft, clock }: Loop, host: Host<Result>): void {
   const { id } = raft.options;
   let serving = 0;

@@ -1,6 +1,5 @@
-// The membership change and the leadership transfer that a leader has in progress. The core allows
-// one of each at a time. This file turns the core's rejections and events into the results of the
-// calls.
+// Tracks a leader's in-progress membership change and leadership transfer. The Raft core allows one
+// of each at a time, and this file turns its rejections and events into results for the caller.
 
 import { QuorateError } from "@quorate/contracts";
 import type {
@@ -16,9 +15,9 @@ import { notLeader, outcomeUnknown, transferring } from "../errors.ts";
 import type { Loop } from "../loop/loop.ts";
 import { Waiting } from "../loop/waiting.ts";
 
-/** The calls of `changeMembership` and `transferLeadership` that have not ended. */
+/** Tracks pending `changeMembership` and `transferLeadership` calls. */
 export class PendingChanges {
-  /** The latest term in which this process has led. */
+  /** The most recent term in which this process was the leader. */
   lastLedTerm: number | undefined;
   readonly #loop: Loop;
   #transfer: Waiting<Transferred> | undefined;
@@ -60,13 +59,13 @@ export class PendingChanges {
     return this.#transfer.promise;
   }
 
-  /** Ends the calls that the outputs of the core decide. */
+  /** Settles any pending calls that the core's latest output has decided. */
   perform({ events }: Ready): void {
     for (const event of events) this.#onEvent(event);
     if (isPending(this.#change)) this.#resolveChangeIfCommitted();
   }
 
-  /** Rejects the calls whose deadline has passed. */
+  /** Rejects any calls that have timed out. */
   expire(nowMs: number): void {
     for (const call of [this.#transfer, this.#change]) {
       if (call === undefined || call.isSettled || nowMs < call.deadlineMs) continue;
@@ -79,7 +78,10 @@ export class PendingChanges {
     this.#change?.reject(error());
   }
 
-  /** A joint configuration is only the first half of a change. Thesis 4.3. */
+  /**
+   * Resolves the pending change once the final configuration commits. Committing the joint
+   * configuration is only the first half of the change (thesis 4.3).
+   */
   #resolveChangeIfCommitted(): void {
     const { configuration, configurationIndex, commitIndex, term } = this.#loop.raft.status();
     if (configurationIndex <= commitIndex && configuration.outgoing === undefined) {
@@ -103,10 +105,12 @@ export class PendingChanges {
   }
 
   #onSteppedDown({ reason, detail }: Extract<RaftEvent, { type: "steppedDown" }>): void {
-    // A leader that removes itself steps down because its change has succeeded. Thesis 4.2.2.
+    // A leader that removes itself steps down once the change commits, so this isn't a failure
+    // (thesis 4.2.2).
     if (reason === "removed") return;
     this.#change?.reject(outcomeUnknown(`leadership was lost during the change: ${detail}`));
-    // A higher term is the expected next step of a transfer: its target has started an election.
+    // Seeing a higher term is expected during a transfer, since it means that the target has
+    // started its election.
     if (reason === "higherTerm") return;
     const message = `leadership was lost before it was handed over: ${detail}`;
     this.#transfer?.reject(outcomeUnknown(message));
@@ -117,7 +121,10 @@ function isPending(call: { readonly isSettled: boolean } | undefined): boolean {
   return call !== undefined && !call.isSettled;
 }
 
-/** `timeoutNow` cannot be withdrawn: a target that receives it late still starts its election. */
+/**
+ * Builds the error for a transfer that timed out. If `timeoutNow` was already sent the outcome is
+ * unknown, because the target will start an election however late the message arrives.
+ */
 function transferAborted(event: Extract<RaftEvent, { type: "transferAborted" }>): QuorateError {
   const { to, isTargetTold } = event;
   const message = isTargetTold
@@ -127,7 +134,10 @@ function transferAborted(event: Extract<RaftEvent, { type: "transferAborted" }>)
   return new QuorateError({ code: "QUORATE_TRANSFER_ABORTED", message, outcome, details: { to } });
 }
 
-/** The reasons for which a leader rejects a call, while it remains the leader. */
+/**
+ * The reasons for rejecting a call, other than the node not being the leader or being in the middle
+ * of a transfer.
+ */
 type Rejection<Result> = Result extends { reason: infer Reason }
   ? Exclude<Reason, "notLeader" | "transferring">
   : never;
@@ -152,7 +162,9 @@ function transferRejected(reason: Rejection<TransferResult>, to: NodeId | undefi
 }
 
 type ChangeRejection = {
-  /** Continues a sentence that begins with the ids of the nodes, if the core names any. */
+  /**
+   * If the rejection names specific nodes, this text is appended to their IDs to form a sentence.
+   */
   readonly problem: string;
   readonly hint?: string;
 };

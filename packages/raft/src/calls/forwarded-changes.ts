@@ -1,5 +1,5 @@
-// Forwards a membership change or a leadership transfer from any node to the leader. The request
-// is sent only once: a retried transfer would move the leadership again.
+// Forwards membership changes and leadership transfers from any node to the leader. Requests are
+// never retried, because repeating a transfer would move the leadership a second time.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
@@ -12,14 +12,14 @@ import { DEFAULT_TIMEOUT_MS } from "../loop/waiting.ts";
 import type { PendingChanges } from "./changes.ts";
 import { respondWith, resultOf } from "./leader-response.ts";
 
-/** A membership change if it has `changes`, and otherwise a leadership transfer. */
+/** A membership change if `changes` is set, or a leadership transfer otherwise. */
 type Task = Omit<ChangeOptions, keyof CallOptions> & {
   readonly changes?: readonly MembershipChange[];
   readonly to?: NodeId | undefined;
 };
 type Request = Task & { readonly term: number; readonly timeoutMs: number };
 
-/** See `peer-calls.ts`. */
+/** See `peer-calls.ts` for how call types are allocated. */
 const CALL_TYPE = 0x80;
 
 const { count, duration, flag, object, optional, text } = schema;
@@ -38,7 +38,10 @@ const changedSchema = object<Changed>({
 });
 const transferredSchema = object<Transferred>({ leaderId: text, term: count });
 
-/** Both ends of the forwarding on one node: it sends as a follower, and responds as the leader. */
+/**
+ * Handles both sides of forwarding: sends requests while this node is a follower, and serves them
+ * while it's the leader.
+ */
 export class ForwardedChanges {
   readonly #raft: Raft;
   readonly #local: PendingChanges;
@@ -62,7 +65,7 @@ export class ForwardedChanges {
   }
 
   async #respond(data: Uint8Array): Promise<Uint8Array> {
-    // `decodeJson` validates the value.
+    // The cast is safe because `decodeJson` validates the value.
     const request = decodeJson(data.subarray(1), requestSchema) as Request | undefined;
     if (request === undefined) {
       return new Uint8Array(0);
@@ -75,7 +78,8 @@ export class ForwardedChanges {
     if (term !== this.#local.lastLedTerm) {
       throw mayHaveRun(status.id, term);
     }
-    // A delayed request must not take effect when this node leads again.
+    // Reject requests from an earlier term, so that a delayed one can't take effect after this node
+    // is re-elected.
     if (status.term !== term) {
       throw notLeader({ ...status, leaderId: undefined });
     }
@@ -90,11 +94,11 @@ export class ForwardedChanges {
     if (leaderId === undefined) {
       throw notLeader(status);
     }
-    // JSON has no Infinity.
+    // Clamp the timeout, because JSON can't represent Infinity.
     const timeoutMs = Math.min(options.timeoutMs ?? DEFAULT_TIMEOUT_MS, Number.MAX_SAFE_INTEGER);
     const request = Uint8Array.of(CALL_TYPE, ...encodeJson({ ...task, term, timeoutMs }));
     const bytes = await this.#peers.call(leaderId, request, options);
-    // `resultOf` validates the value.
+    // The cast is safe because `resultOf` validates the value.
     return resultOf(bytes, expected, leaderId) as Result;
   }
 }

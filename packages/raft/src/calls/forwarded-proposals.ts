@@ -1,11 +1,11 @@
-// Lets a follower take a proposal, by sending its command to the leader. Thesis 6.2.
+// Lets a follower accept proposals by forwarding them to the leader (thesis 6.2).
 //
-// The commands of one turn share a call, as a bundle. The leader responds with the index at which
-// it has committed each command, or with its error: see bundle-server.ts. The result comes from the
-// follower's own `apply` of that index, so results need no encoding.
+// Commands proposed in the same turn of the loop are sent together as a bundle. The leader replies
+// with the commit index or error for each one (see bundle-server.ts). The follower gets each result
+// by applying that index itself, so results never need to be serialized.
 //
-// A bundle is sent once, and is valid only in the term of its leader. A command has no identity by
-// which a leader could recognise a retry, so a second request could apply it twice.
+// A bundle is only valid in the leader's current term and is never resent. Commands don't have IDs
+// that the leader could use to detect duplicates, so a retry could apply them twice.
 
 import { type CommittedCommand, type Outcome, QuorateError } from "@quorate/contracts";
 import type { Entry, EntryId, NodeId, Ready } from "@quorate/core";
@@ -27,7 +27,7 @@ import type { Proposals } from "./proposals.ts";
 import { deliver } from "./results.ts";
 import { SentCommands } from "./sent-commands.ts";
 
-/** The node, as its forwarded proposals use it. */
+/** The parts of the node that proposal forwarding depends on. */
 type Host<Result> = {
   readonly peerCalls: PeerCalls;
   readonly proposals: Proposals<Result>;
@@ -35,35 +35,41 @@ type Host<Result> = {
   readonly conditions: () => readonly Condition[];
 };
 
-/** Proposals for the leader of one term. */
+/** A batch of proposals addressed to the leader of a specific term. */
 type Bundle<Result> = {
   readonly proposals: Proposal<Result>[];
   readonly leaderId: NodeId;
   readonly term: number;
-  /** The entries will have higher indexes than this. */
+  /** The proposals' entries are guaranteed to come after this index. */
   readonly afterIndex: number;
 };
 
-/** Half of a transport's usual queue. A full queue drops requests, with an unknown outcome. */
+/**
+ * Half the size of a typical transport queue. If that queue filled up, requests would be dropped
+ * and their outcome would be unknown.
+ */
 const MAX_PENDING_BYTES = 8 * 2 ** 20;
 const MAX_PENDING = 10_000;
-/** Limits the results that one lost response can keep in memory. */
+/** Caps the number of results that are held in memory because of a lost response. */
 const MAX_KEPT_RESULTS = 100_000;
 
-/** The proposals of one follower, until the leader has responded to them. */
+/** Tracks a follower's forwarded proposals until the leader responds to them. */
 export class ForwardedProposals<Result> {
   readonly #loop: Loop;
   readonly #host: Host<Result>;
-  /** The proposals since the last turn. */
+  /** Proposals made since the last turn of the loop. */
   #unsent: Bundle<Result> | undefined;
-  /** The bundles without a response, oldest first, and the cancellations of their calls. */
+  /**
+   * Bundles that are awaiting a response, oldest first, each with a controller for cancelling its
+   * request.
+   */
   readonly #sent = new Map<Bundle<Result>, AbortController>();
   readonly #sentCommands = new SentCommands();
   #size = 0;
   #sizeBytes = 0;
   /**
-   * The results of recent commands, by index. This node may apply a command before the leader's
-   * response has told it whose command that is.
+   * Recent command results, keyed by index. They're kept because this node may apply a command
+   * before the leader's response says which caller it belongs to.
    */
   readonly #kept = new Map<number, Proposed<Result>>();
 
@@ -76,7 +82,7 @@ export class ForwardedProposals<Result> {
     return this.#size;
   }
 
-  /** Keeps a proposal for {@link flush}, or rejects it. */
+  /** Queues a proposal for the next {@link flush}, or rejects it if it can't be forwarded. */
   add(proposal: Proposal<Result>): void {
     this.#loop.scheduleTurn();
     try {
@@ -91,7 +97,7 @@ export class ForwardedProposals<Result> {
     this.#sizeBytes += bundledSize(proposal.data);
   }
 
-  /** Sends the proposals since the last turn, except those that were aborted meanwhile. */
+  /** Sends the proposals queued since the last turn, skipping any that have been aborted. */
   flush(): void {
     const unsent = this.#unsent;
     if (unsent === undefined) return;
@@ -103,20 +109,27 @@ export class ForwardedProposals<Result> {
     }
   }
 
-  /** True if the command may belong to a proposal whose index the leader has not reported yet. */
+  /**
+   * Returns true if the command could be one of our proposals whose index the leader hasn't
+   * reported yet.
+   */
   mayAwait(command: CommittedCommand): boolean {
     return this.#sentCommands.mayInclude(command);
   }
 
   onApplied({ index, term, kind }: Entry, result: Result | undefined): void {
     if (this.#sent.size === 0 || kind !== "command") return;
-    // A command has a result.
+    // The cast is safe because command entries always have a result.
     this.#kept.set(index, { index, term, result: result as Result });
   }
 
-  /** Shortens the deadlines when another leader is elected. The old one responds soon, or never. */
+  /**
+   * Shortens the deadlines of in-flight proposals when a new leader is elected, since the old
+   * leader will either respond soon or not at all.
+   */
   perform({ events }: Ready, nowMs: number): void {
-    // A callback may have made a proposal in this turn, before the leader changed.
+    // Flush first, in case a callback made a proposal earlier in this turn, before the leader
+    // changed.
     this.flush();
     for (const event of events) {
       if (event.type !== "leaderChanged") continue;
@@ -128,7 +141,7 @@ export class ForwardedProposals<Result> {
     }
   }
 
-  /** Rejects the proposals whose deadline has passed, and drops the results that none can need. */
+  /** Rejects proposals that have timed out, and discards results that no caller can still need. */
   expire(nowMs: number): void {
     for (const [{ proposals, leaderId }, cancellation] of this.#sent) {
       for (const { caller } of proposals) {
@@ -153,12 +166,16 @@ export class ForwardedProposals<Result> {
     this.#kept.clear();
   }
 
-  /** Throws if this node has no leader to which it may send commands. */
+  /**
+   * Starts a bundle for the current leader. Throws if there's no leader that this node can forward
+   * to.
+   */
   #newBundle(): Bundle<Result> {
     const status = this.#loop.raft.status();
     const { leaderId, term, commitIndex: afterIndex } = status;
-    // An empty node may still join another cluster, which has other entries at the same indexes.
-    // A removed node would never receive the entry.
+    // Don't forward from an empty node, because it could still join a different cluster with
+    // different entries at the same indexes. Don't forward from a removed node either, since it
+    // would never receive the entry.
     if (leaderId === undefined || status.lastIndex === 0 || status.isRemoved) {
       throw notLeader({ ...status, leaderId: undefined, conditions: this.#host.conditions() });
     }
@@ -195,11 +212,13 @@ export class ForwardedProposals<Result> {
     this.#release(proposals);
   }
 
-  /** Throws if the leader has rejected the whole bundle, or if its response is invalid. */
+  /**
+   * Handles the leader's response. Throws if the response is invalid or rejects the whole bundle.
+   */
   #onResponse(bundle: Bundle<Result>, response: Uint8Array): void {
     const { proposals, leaderId, term, afterIndex } = bundle;
     const expected = outcomesSchema(proposals.length, afterIndex);
-    // The schema confirms the type, and an outcome for each proposal.
+    // The cast is safe because the schema checks that there's a valid outcome for every proposal.
     const outcomes = resultOf(response, expected, leaderId) as readonly CommandOutcome[];
     for (const [position, { caller }] of proposals.entries()) {
       const outcome = outcomes[position];

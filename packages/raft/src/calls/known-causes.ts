@@ -1,5 +1,5 @@
-// Adds a lasting cause to the error of a call. The part that rejects a call sees only a symptom,
-// such as a missing leader or a deadline, and advises a retry that cannot succeed.
+// Adds the underlying cause to a call's error. The code that rejects a call only sees a symptom,
+// such as a missing leader or a timeout, so on its own it would suggest a retry that can't succeed.
 
 import { isQuorateError, type QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
@@ -9,12 +9,15 @@ type Node = { currentStatus(): NodeStatus };
 
 const TIMEOUTS = ["QUORATE_PROPOSAL_TIMEOUT", "QUORATE_READ_TIMEOUT", "QUORATE_MEMBER_BEHIND"];
 const SYMPTOMS_OF_REMOVAL = [...TIMEOUTS, "QUORATE_NO_LEADER", "QUORATE_STALE_TOO_OLD"];
-/** Under load some `apply` is always in progress, so a short one explains no timeout. */
+/**
+ * Under load there's always an `apply` in progress, so only blame a timeout on one that has been
+ * running for at least this long.
+ */
 const LONG_APPLY_MS = 100;
 
 /**
- * Names the removal of the node. The error stays retryable, so that a client continues at another
- * node, unless `isCallerLocal` is true.
+ * If the node has been removed from the cluster, says so in the error. Unless `isCallerLocal` is
+ * set, the error stays retryable so that the client can move on to another node.
  */
 export function withRemoval<Thrown>(
   error: Thrown,
@@ -26,7 +29,8 @@ export function withRemoval<Thrown>(
   if (!isRemoved) return error;
   const willReturn = desiredVoters !== undefined && !isLeaving;
   const remedy = willReturn ? "The leader adds this node again" : "Stop this node, or add it again";
-  // An error may pass several entrances, such as a node's method and then an HTTP route.
+  // Avoid adding the prefix twice when an error passes through several layers, such as a node
+  // method and then an HTTP route.
   const isNamed = [error, error.cause].some((each) => Object(each).details?.isRemoved === true);
   return copyError(error, {
     message: isNamed ? error.message : `${id} was removed from the cluster: ${error.message}`,
@@ -36,7 +40,10 @@ export function withRemoval<Thrown>(
   });
 }
 
-/** Names an `apply` that has been in progress for `applyingMs`. All calls wait for its end. */
+/**
+ * Adds context to a timeout error if `apply` has been running for a long time (`applyingMs`), since
+ * a slow `apply` blocks every other call.
+ */
 export function withLongApply(error: unknown, applyingMs: number): unknown {
   if (applyingMs < LONG_APPLY_MS) return error;
   if (!isQuorateError(error) || !TIMEOUTS.includes(error.code)) return error;

@@ -1,4 +1,5 @@
-// The leader's response to a forwarded proposal or change: its result or its error, as JSON.
+// Encodes and decodes the leader's response to a forwarded proposal or change. The response is JSON
+// containing either a result or an error.
 
 import { QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
@@ -19,7 +20,10 @@ export const failureSchema: schema.Schema = object<ErrorData>({
   details: anyObject,
 });
 
-/** Runs the request of another node. Does not reject: errors are responses too. */
+/**
+ * Runs another node's request and encodes the outcome. Never rejects, because errors are sent back
+ * in the response.
+ */
 export async function respondWith(run: () => Promise<unknown>): Promise<Uint8Array> {
   try {
     return encodeJson({ result: await run() });
@@ -29,10 +33,10 @@ export async function respondWith(run: () => Promise<unknown>): Promise<Uint8Arr
   }
 }
 
-/** Returns the result in a response, or throws its error. */
+/** Decodes a response, returning its result or throwing its error. */
 export function resultOf(bytes: Uint8Array, expected: schema.Schema, from: NodeId): unknown {
   const responseSchema = object({ result: optional(expected), failure: optional(failureSchema) });
-  // `decodeJson` validates the value.
+  // The cast is safe because `decodeJson` validates the value.
   const response = decodeJson(bytes, responseSchema) as Response | undefined;
   if (response?.failure !== undefined) throw new QuorateError(response.failure);
   if (response?.result === undefined) throw outcomeUnknown(`${from} has sent no readable response`);

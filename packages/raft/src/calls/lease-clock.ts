@@ -1,36 +1,44 @@
-// Decides whether a lease covers a read that begins now.
+// Decides whether a read that starts now is covered by the lease.
 //
-// The monotonic clock may stop while a machine is suspended, or while a virtual machine is moved or
-// restored. The other nodes continue to commit. If the holder of a lease trusted its monotonic
-// clock, it would then serve stale reads. The wall clock reveals the missing time.
+// The monotonic clock can stop while a host is suspended, or while a VM is migrated or restored.
+// Other nodes keep committing in the meantime, so a leaseholder that trusted its monotonic clock
+// alone would serve stale reads. We use the wall clock to detect the missing time.
 
 import type { Clock } from "@quorate/contracts";
 import type { ReadLease } from "@quorate/core";
 import { READ_LEASE_MS } from "@quorate/core/internal";
 import type { Consistency } from "../api.ts";
 
-/** Wall clocks count whole milliseconds, so a smaller difference between the clocks is noise. */
+/**
+ * The wall clock only has millisecond resolution, so differences up to this size are treated as
+ * noise.
+ */
 const MARGIN_MS = 2;
 
 type Clocks = Pick<Clock, "now" | "wallTime">;
 
-/** Compares the monotonic clock with the wall clock whenever a lease read needs the time. */
+/** Cross-checks the monotonic clock against the wall clock on every lease read. */
 export class LeaseClock {
   readonly #clock: Clocks;
-  /** Wall time minus monotonic time, as measured at the start or after the latest disagreement. */
+  /**
+   * Wall-clock time minus monotonic time, measured at startup and again whenever the clocks
+   * disagree.
+   */
   #offsetMs: number;
   #distrustedUntilMs: number;
 
   constructor(clock: Clocks) {
     this.#clock = clock;
     this.#offsetMs = offsetOf(clock);
-    // A lease may be older than this object, and the machine may have been suspended since.
+    // Distrust any lease that predates this object, since the host may have been suspended after it
+    // was granted.
     this.#distrustedUntilMs = clock.now() + READ_LEASE_MS;
   }
 
   /**
-   * Returns true if a read of this level may use the lease. One check is enough, however late the
-   * query runs: the read has begun, and need not see writes that are committed from now on.
+   * Returns true if a read at this consistency level can use the lease. There's no need to check
+   * again if the query runs later, because a read doesn't have to see writes that commit after it
+   * starts.
    */
   covers(lease: ReadLease, consistency: Consistency): boolean {
     const needsNoClock = lease.until === Number.POSITIVE_INFINITY;
@@ -38,13 +46,13 @@ export class LeaseClock {
   }
 
   /**
-   * Returns monotonic time in milliseconds, plus any time that the monotonic clock has missed.
+   * Returns the monotonic time in milliseconds, plus any time that the monotonic clock has missed.
    *
-   * If the clocks disagree by more than the margin, returns Infinity until every earlier lease has
-   * expired. Setting the wall clock has the same effect.
+   * If the two clocks disagree by more than the margin, this returns Infinity until all existing
+   * leases have expired. That also happens if the wall clock is adjusted.
    */
   #now(): number {
-    // Read the monotonic clock first, so that a suspension between the two readings counts as
+    // Read the monotonic clock first, so that being suspended between the two readings counts as
     // missed time.
     const nowMs = this.#clock.now();
     const missedMs = this.#clock.wallTime() - nowMs - this.#offsetMs;
@@ -58,8 +66,8 @@ export class LeaseClock {
 }
 
 /**
- * Reads the wall clock first, so that a suspension between the two readings counts as missed time
- * in the next comparison.
+ * Measures the offset between the clocks. The wall clock is read first, so that being suspended
+ * between the two readings shows up as missed time in the next comparison.
  */
 function offsetOf(clock: Clocks): number {
   const wallMs = clock.wallTime();

@@ -1,5 +1,6 @@
-// Group commit: the proposals that arrive during a disk write of the leader share its next write.
-// Writes therefore grow with the load, up to a limit, and a single proposal is not delayed.
+// Implements group commit. Proposals that arrive while the leader is writing to disk are batched
+// into its next write. Batches grow with the load, up to a limit, without adding any latency to a
+// lone proposal.
 
 import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
 import type { Proposed } from "../api.ts";
@@ -8,28 +9,28 @@ import type { Loop } from "../loop/loop.ts";
 import { MAX_TIMEOUTS, MAX_WRITE_BYTES } from "../loop/turn-limits.ts";
 import type { Waiting } from "../loop/waiting.ts";
 
-/** A command that the core has not received yet. */
+/** A command that hasn't been submitted to the Raft core yet. */
 export type Proposal<Result> = {
   readonly type: "proposal";
   readonly data: Uint8Array;
   readonly caller: Waiting<Proposed<Result>>;
-  /** The only term in which a forwarded proposal may be appended. */
+  /** For a forwarded proposal, the only term in which it may be appended. */
   readonly term?: number;
 };
 
 type Host<Result> = {
   readonly isWriting: () => boolean;
-  /** Passes a proposal to the core. */
+  /** Submits a proposal to the Raft core. */
   readonly submit: (proposal: Proposal<Result>) => void;
 };
 
-/** The proposals that wait for a write, in the order of their calls. */
+/** A FIFO queue of proposals that are waiting for a disk write. */
 export class ProposalQueue<Result> {
   readonly #loop: Loop;
   readonly #host: Host<Result>;
   #queued: Proposal<Result>[] = [];
   #queuedBytes = 0;
-  /** The size of the proposals that the core has received for its next write. */
+  /** The total size of the proposals already submitted for the core's next write. */
   #nextWriteBytes = 0;
 
   constructor(loop: Loop, host: Host<Result>) {
@@ -41,7 +42,10 @@ export class ProposalQueue<Result> {
     return this.#queued.length;
   }
 
-  /** Submits a proposal, keeps it for a later write, or rejects it if the queue is full. */
+  /**
+   * Submits a proposal immediately if possible. Otherwise queues it for a later write, or rejects
+   * it if the queue is full.
+   */
   add(proposal: Proposal<Result>): void {
     const { maxUncommittedBytes } = this.#loop.raft.options.limits;
     if (this.size === 0 && this.#fitsNextWrite(proposal)) {
@@ -54,7 +58,10 @@ export class ProposalQueue<Result> {
     }
   }
 
-  /** Fills the next write. Called in each turn, directly before the core hands over that write. */
+  /**
+   * Submits as many queued proposals as fit in the next write. Called on every turn, just before
+   * that write is collected from the core.
+   */
   flush(): void {
     let count = 0;
     for (const proposal of this.#queued) {
@@ -66,11 +73,12 @@ export class ProposalQueue<Result> {
     this.#nextWriteBytes = 0;
     if (count === 0) return;
     this.#queued.splice(0, count);
-    // If the core has rejected all of these, no write ends to cause the next turn.
+    // Schedule a turn explicitly. If the core rejected the whole batch, there won't be a write
+    // completion to trigger one.
     if (this.size > 0) this.#loop.scheduleTurn();
   }
 
-  /** Rejects the proposals whose deadline has passed, and forgets the aborted proposals. */
+  /** Rejects proposals that have timed out, and removes any that were aborted. */
   expire(nowMs: number): void {
     const late = this.#queued.filter(({ caller }) => nowMs >= caller.deadlineMs);
     for (const { caller } of late.slice(0, MAX_TIMEOUTS)) caller.reject(busy("proposals"));
@@ -84,7 +92,8 @@ export class ProposalQueue<Result> {
   }
 
   #fitsNextWrite(proposal: Proposal<Result>): boolean {
-    // A former leader only rejects its proposals, and needs no disk for that.
+    // Only wait for the disk while we're the leader. A former leader is just going to reject the
+    // proposals, which it can do right away.
     if (this.#host.isWriting() && this.#loop.raft.isLeader) return false;
     return this.#nextWriteBytes === 0 || this.#nextWriteBytes + sizeOf(proposal) <= MAX_WRITE_BYTES;
   }
@@ -95,7 +104,10 @@ export class ProposalQueue<Result> {
   }
 }
 
-/** Counts as the core does, so that the limits in bytes also limit the number of tiny commands. */
+/**
+ * Includes the same per-entry overhead as the core does, so that the byte limits also cap the
+ * number of tiny commands.
+ */
 function sizeOf({ data }: { readonly data: Uint8Array }): number {
   return data.byteLength + ENTRY_OVERHEAD_BYTES;
 }

@@ -1,5 +1,5 @@
-// Follows each proposal from its call to its end. A proposal ends as committed, as dropped, or with
-// an unknown outcome. Thesis 6.3 explains why unknown outcomes cannot be avoided.
+// Tracks each proposal until it's committed, dropped, or ends with an unknown outcome. See thesis
+// 6.3 for why unknown outcomes are unavoidable.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import { BytePool } from "@quorate/contracts/adapter-kit";
@@ -14,26 +14,30 @@ import type { Waiting } from "../loop/waiting.ts";
 import { type Proposal, ProposalQueue } from "./proposal-queue.ts";
 import { deliver } from "./results.ts";
 
-/** The caller of a proposal that is in the log, and the term of its entry. */
+/** A proposal that has been appended to the log: its caller and the term of its entry. */
 type Appended<Result> = {
   readonly term: number;
   readonly caller: Waiting<Proposed<Result>>;
-  /** False for the proposal of a follower, which takes the result from its own `apply`. */
+  /** False for a forwarded proposal, because the follower gets the result from its own `apply`. */
   readonly needsResult: boolean;
 };
 
-/** The proposals of one node that have not ended. */
+/** Tracks a node's pending proposals. */
 export class Proposals<Result> {
   readonly queue: ProposalQueue<Result>;
   readonly #raft: Raft;
   readonly #commandLimitCause: string | undefined;
   readonly #conditions: () => readonly Condition[];
   /**
-   * The proposals in the log. An index can have several: this node may lose an entry, lead again,
-   * and reuse the index while the first caller still waits.
+   * Appended proposals, keyed by log index. An index can have more than one, because this node
+   * could lose an entry, get re-elected and reuse the index while the first caller is still
+   * waiting.
    */
   readonly #byIndex = new RecentMap<Appended<Result>[]>();
-  /** The size of the commands that this node appended in its latest term, and has not applied. */
+  /**
+   * The total size of the commands that this node appended in its latest term but hasn't applied
+   * yet.
+   */
   #unapplied = { term: 0, sizeBytes: 0 };
 
   constructor(loop: Loop, log: LogWork, conditions: () => readonly Condition[]) {
@@ -50,7 +54,7 @@ export class Proposals<Result> {
     return this.queue.size + this.#byIndex.size;
   }
 
-  /** Ends a call when this node applies the index of its entry. */
+  /** Registers a caller to be settled when this node applies the given index. */
   follow({ index, term }: EntryId, caller: Waiting<Proposed<Result>>, needsResult = true): void {
     const others = this.#byIndex.get(index);
     if (others === undefined) {
@@ -60,13 +64,16 @@ export class Proposals<Result> {
     }
   }
 
-  /** True if a caller waits for the result at this index. */
+  /** Returns true if a caller is waiting for the result at this index. */
   awaits({ index }: EntryId): boolean {
     const waiting = this.#byIndex.get(index) ?? [];
     return waiting.some(({ caller, needsResult }) => needsResult && !caller.isSettled);
   }
 
-  /** Ends the proposals at the index of an applied entry. Only a command has a `result`. */
+  /**
+   * Settles any proposals waiting on the index that was just applied. `result` is only set for
+   * command entries.
+   */
   onApplied(entry: Entry, result: Result | undefined): void {
     this.#countApplied(entry);
     const waiting = this.#byIndex.get(entry.index);
@@ -74,7 +81,8 @@ export class Proposals<Result> {
     this.#byIndex.delete(entry.index);
     for (const { term, caller } of waiting) {
       if (term === entry.term) {
-        // Index and term identify an entry, so this is the caller's command, and it has a result.
+        // An index and term uniquely identify an entry, so this must be the caller's command and
+        // therefore has a result.
         deliver(caller, { index: entry.index, term, result: result as Result });
       } else {
         caller.reject(dropped(entry, term));
@@ -82,7 +90,10 @@ export class Proposals<Result> {
     }
   }
 
-  /** Ends the proposals up to `lastIndex`. A snapshot does not show whether they were committed. */
+  /**
+   * Rejects proposals up to `lastIndex` with an unknown outcome, because the snapshot doesn't tell
+   * us whether they were committed.
+   */
   onSnapshotInstalled(lastIndex: number): void {
     for (const [index, waiting] of this.#byIndex.entries()) {
       if (index > lastIndex) continue;
@@ -95,8 +106,9 @@ export class Proposals<Result> {
   }
 
   /**
-   * Shortens the deadlines if this node has stepped down. The next leader usually decides the
-   * proposals soon. If it does not, their callers should retry instead of waiting for a long time.
+   * Shortens the deadlines of pending proposals when this node steps down. The next leader usually
+   * commits or overwrites them quickly, and if it doesn't, callers are better off retrying than
+   * waiting.
    */
   perform({ events }: Ready, nowMs: number): void {
     for (const { type } of events) {
@@ -105,7 +117,7 @@ export class Proposals<Result> {
     }
   }
 
-  /** Rejects the proposals whose deadline has passed, and forgets the aborted proposals. */
+  /** Rejects proposals that have timed out, and removes any that were aborted. */
   expire(nowMs: number): void {
     this.queue.expire(nowMs);
     let timeouts = 0;
@@ -129,7 +141,7 @@ export class Proposals<Result> {
     this.#byIndex.clear();
   }
 
-  /** Passes a proposal to the core, which appends it to the log or rejects it. */
+  /** Submits a proposal to the Raft core, which either appends it to the log or rejects it. */
   #submit({ data, caller, term: requiredTerm }: Proposal<Result>): void {
     if (requiredTerm !== undefined && requiredTerm !== this.#raft.term) {
       caller.reject(notLeader({ ...this.#raft.status(), leaderId: undefined }));
@@ -158,8 +170,8 @@ export class Proposals<Result> {
   }
 
   /**
-   * The core limits only uncommitted entries. Without this limit, a slow state machine would fall
-   * ever further behind.
+   * Applies backpressure when the state machine can't keep up. The core only limits uncommitted
+   * entries, so without this a slow state machine could fall arbitrarily far behind.
    */
   get #isMachineBehind(): boolean {
     const { isLeader, options } = this.#raft;
@@ -168,7 +180,8 @@ export class Proposals<Result> {
 
   #countApplied({ term, kind, data }: Entry): void {
     const unapplied = this.#unapplied;
-    // Terms never decrease along the log, so the rest of the counted commands will never commit.
+    // Terms never decrease in the log, so once we apply an entry from a later term, the remaining
+    // commands we counted can never commit.
     if (term > unapplied.term) unapplied.sizeBytes = 0;
     if (term === unapplied.term && kind === "command") unapplied.sizeBytes -= data.byteLength;
   }
@@ -187,7 +200,9 @@ export class Proposals<Result> {
   }
 }
 
-/** Returns the error for a proposal of `term` at whose index another entry was committed. */
+/**
+ * Builds the error for a proposal made in `term` whose log index was taken by a different entry.
+ */
 function dropped({ index, term: committedTerm }: Entry, term: number): QuorateError {
   const message =
     `the proposal at index ${index} (term ${term}) was lost: ` +
@@ -202,11 +217,13 @@ function dropped({ index, term: committedTerm }: Entry, term: number): QuorateEr
 const pool = new BytePool();
 
 /**
- * Returns the command as a plain `Uint8Array` that will not change. The log keeps it for followers
- * that lag, long after its proposal has resolved and its caller may have reused `data`.
+ * Returns the command as a plain `Uint8Array` that won't be modified. The log holds on to commands
+ * for lagging followers long after the proposal resolves, by which time the caller may have reused
+ * `data`.
  *
- * Even with `zeroCopy`, a `Buffer` is copied, because it has other methods than the bytes that
- * arrive at the other nodes. So is a view, whose owner is likely to overwrite its buffer.
+ * Two cases are copied even with `zeroCopy`: a `Buffer`, because its methods differ from those of
+ * the `Uint8Array` that other nodes receive, and a view into a larger buffer, because its owner is
+ * likely to overwrite it.
  */
 export function ownBytes(data: Uint8Array, zeroCopy: boolean): Uint8Array {
   if (!zeroCopy) return pool.copy(data);

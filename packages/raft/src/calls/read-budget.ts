@@ -1,12 +1,12 @@
-// Limits the reads that a lease serves without a turn of the event loop.
+// Limits how many lease reads can be served without yielding to the event loop.
 //
-// Such a read resolves at once. A caller that polls with `while (!(await isDone()))` would never
-// let the loop run, and so would prevent the very write that it waits for.
+// Lease reads resolve immediately, so a caller that polls with `while (!(await isDone()))` would
+// starve the event loop and block the very write that it's waiting for.
 
 import type { Clock } from "@quorate/contracts";
 
 const BUDGET_MS = 5;
-/** The limit for a virtual clock, which stands still during such a loop. */
+/** A fallback limit for virtual clocks, which don't advance during a busy loop. */
 const MAX_READS = 4096;
 
 export class ReadBudget {
@@ -18,7 +18,10 @@ export class ReadBudget {
     this.#clock = clock;
   }
 
-  /** Counts a read. Returns false if it must wait for the next turn of the event loop. */
+  /**
+   * Counts a read against the budget. Returns false if the read has to wait for the next turn of
+   * the event loop.
+   */
   take(): boolean {
     const nowMs = this.#clock.now();
     if (this.#reads === 0) {

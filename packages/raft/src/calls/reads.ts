@@ -1,9 +1,10 @@
-// Serves queries at their consistency level. Thesis 6.4.
+// Serves queries at the requested consistency level (thesis 6.4).
 //
-// A linearizable read has two waits. First it is unconfirmed, until a majority has confirmed the
-// leader. Then it is confirmed, and waits until the state machine has applied the index that was
-// committed at its arrival. Stale reads and reads under a lease skip the first wait, and often the
-// second. A `lease` read without a lease is linearizable, and asks for a lease for later reads.
+// A linearizable read waits twice. It's *unconfirmed* until a majority confirms that the leader is
+// still in charge. Once *confirmed*, it waits for the state machine to apply everything that was
+// committed when the read arrived. Stale reads and lease reads skip the first wait, and often the
+// second. If there's no valid lease, a `lease` read falls back to a linearizable read and requests
+// a lease for next time.
 
 import { QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
@@ -20,7 +21,7 @@ import { ReadBudget } from "./read-budget.ts";
 type PendingRead<Query, Result> = {
   readonly query: Query;
   readonly consistency: Consistency;
-  /** The index that the caller requires to be applied; 0 by default. */
+  /** The index that must be applied before the read is served. Defaults to 0. */
   readonly minIndex: number;
   readonly caller: Waiting<Queried<Result>>;
 };
@@ -31,21 +32,21 @@ const rejections = {
   noResponse: "asked its leader about the read and got no response",
 };
 
-/** True if a follower serves this read, instead of rejecting it. */
+/** Returns true if a follower should serve this read rather than reject it. */
 export function mayForward({ forward, consistency }: QueryOptions): boolean {
   return forward ?? consistency === "lease";
 }
 
-/** The reads of one node that have not ended. */
+/** Tracks a node's pending reads. */
 export class PendingReads<Query, Result> {
   readonly #loop: Loop;
   readonly #replica: Replica<Query, Result, unknown>;
-  /** They tell a caller why a suspended node has no leader. */
+  /** Used to explain to the caller why a suspended node has no leader. */
   readonly #conditions: () => readonly Condition[];
   readonly #leaseClock: LeaseClock;
   readonly #budget: ReadBudget;
   readonly #unconfirmed = new RecentMap<PendingRead<Query, Result>>();
-  /** The reads that wait until the state machine has applied `index` and is not busy. */
+  /** Reads that are waiting for the state machine to apply `index` and become idle. */
   #confirmed: { readonly index: number; readonly read: PendingRead<Query, Result> }[] = [];
 
   constructor(
@@ -65,7 +66,8 @@ export class PendingReads<Query, Result> {
   }
 
   /**
-   * Returns the result, or a promise if the read must wait. May throw the caller's error at once.
+   * Runs a query. Returns the result directly if it can be served right away, or a promise if it
+   * has to wait. Errors may be thrown synchronously.
    */
   run(query: Query, options: QueryOptions): Queried<Result> | Promise<Queried<Result>> {
     const { consistency = "linearizable", minIndex = 0 } = options;
@@ -79,14 +81,17 @@ export class PendingReads<Query, Result> {
     return this.#waitFor(index, query, { ...options, consistency });
   }
 
-  /** True if a read of this level that begins now may use the present state, without any wait. */
+  /**
+   * Returns true if a read at this consistency level can be served immediately from the current
+   * state.
+   */
   tryAdmitLocalRead(consistency: Consistency): boolean {
     const index = this.#leasedIndex(consistency);
     return index !== undefined && this.#tryAdmitImmediateRead(index);
   }
 
   /**
-   * Handles the reads that the core has confirmed or rejected, and serves the reads that are due.
+   * Processes the reads that the core has confirmed or rejected, then serves any that are ready.
    */
   perform({ confirmedReads, rejectedReads }: Ready): void {
     for (const { readId, index } of confirmedReads) {
@@ -104,7 +109,7 @@ export class PendingReads<Query, Result> {
     this.serveWaiting();
   }
 
-  /** Serves the reads whose index is applied, unless the state machine is busy. */
+  /** Serves the reads whose index has been applied, unless the state machine is busy. */
   serveWaiting(): void {
     if (this.#confirmed.length === 0 || this.#replica.isBusy) return;
     const lastApplied = this.#replica.last.index;
@@ -122,7 +127,7 @@ export class PendingReads<Query, Result> {
     }
   }
 
-  /** Rejects the reads whose deadline has passed, and forgets the aborted reads. */
+  /** Rejects reads that have timed out, and removes any that were aborted. */
   expire(nowMs: number): void {
     for (const [readId, { caller }] of this.#unconfirmed.entries()) {
       if (nowMs >= caller.deadlineMs) caller.reject(this.#timeout(caller.timeoutMs));
@@ -150,7 +155,7 @@ export class PendingReads<Query, Result> {
     return read.caller.promise;
   }
 
-  /** Asks the core to confirm the leader with a majority. Returns the id of that read. */
+  /** Asks the core to confirm the leader with a majority, and returns the read ID. */
   #requestConfirmation(options: QueryOptions): number {
     const { raft } = this.#loop;
     const lease = options.consistency === "lease";
@@ -160,12 +165,16 @@ export class PendingReads<Query, Result> {
     throw notLeader({ ...raft.status(), conditions: this.#conditions() });
   }
 
-  /** Returns the index that a read under the lease must see, or undefined if the read must ask. */
+  /**
+   * Returns the index that a lease read must wait for, or undefined if the lease can't be used and
+   * the read needs confirmation.
+   */
   #leasedIndex(consistency: Consistency): number | undefined {
     const { raft } = this.#loop;
     const { lease } = raft;
     if (lease === undefined || !this.#leaseClock.covers(lease, consistency)) return undefined;
-    // A read must not wait for a stored entry, which may never be committed.
+    // Only use the lease if its index is committed. Otherwise the read could end up waiting for an
+    // entry that never commits.
     return lease.index <= raft.lastCommitted.index ? lease.index : undefined;
   }
 
@@ -177,7 +186,8 @@ export class PendingReads<Query, Result> {
   #stale(query: Query, options: QueryOptions): Queried<Result> | Promise<Queried<Result>> {
     const { minIndex = 0, maxAgeMs } = options;
     const { last, isBusy } = this.#replica;
-    // The core knows only the age of its commit index, and a slow machine may be far behind that.
+    // The core only knows how fresh its commit index is, and a slow state machine could be far
+    // behind that, so wait for it to catch up.
     const index = maxAgeMs === undefined ? 0 : this.#loop.raft.status().commitIndex;
     if (last.index >= minIndex) {
       if (maxAgeMs !== undefined && this.#needsHeartbeat(maxAgeMs)) {
@@ -192,7 +202,9 @@ export class PendingReads<Query, Result> {
     });
   }
 
-  /** Responds when the state machine has applied `index` and the caller's `minIndex`. */
+  /**
+   * Serves the query once the state machine has applied both `index` and the caller's `minIndex`.
+   */
   #waitFor(index: number, query: Query, options: QueryOptions): Promise<Queried<Result>> {
     this.#rejectBeyondLimit();
     const read = this.#pending(query, options.consistency ?? "stale", options);
@@ -200,7 +212,10 @@ export class PendingReads<Query, Result> {
     return read.caller.promise;
   }
 
-  /** True if the state counts as too old only because the leader has slowed its heartbeats. */
+  /**
+   * Returns true if the state only looks too stale because the leader has slowed down its
+   * heartbeats.
+   */
   #needsHeartbeat(maxAgeMs: number): boolean {
     const { raft, clock } = this.#loop;
     const { stateAgeMs = Number.POSITIVE_INFINITY, contactTimeoutMs } = raft.status(clock.now());
@@ -209,8 +224,8 @@ export class PendingReads<Query, Result> {
   }
 
   /**
-   * Serves a stale read after the leader has confirmed the state. Waits for that confirmation for
-   * at most an election timeout.
+   * Serves a stale read after checking with the leader that the state is current. Waits at most one
+   * election timeout for the confirmation.
    */
   async #afterHeartbeat(query: Query, options: QueryOptions): Promise<Queried<Result>> {
     const [, maxTimeoutMs] = this.#loop.raft.options.timing.electionTimeoutMs;
@@ -239,7 +254,10 @@ export class PendingReads<Query, Result> {
     };
   }
 
-  /** If the state machine throws on a query, only that query is rejected. */
+  /**
+   * Runs the query. If the state machine throws, only this read is rejected and the node keeps
+   * running.
+   */
   #serve(read: PendingRead<Query, Result>): void {
     const { query, consistency, caller } = read;
     if (caller.isSettled) return;
@@ -262,7 +280,10 @@ export class PendingReads<Query, Result> {
     return readTimeout(this.#loop.raft.options.id, { timeoutMs, minIndex, lastApplied });
   }
 
-  /** The core counts only the unconfirmed reads. This check counts the confirmed reads too. */
+  /**
+   * Enforces `maxPendingReads` across both confirmed and unconfirmed reads, since the core only
+   * counts unconfirmed ones.
+   */
   #rejectBeyondLimit(): void {
     if (this.size >= this.#loop.raft.options.limits.maxPendingReads) throw busy("reads");
   }

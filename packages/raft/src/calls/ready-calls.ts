@@ -1,5 +1,6 @@
-// The calls of `RaftNode.ready`. Each is like a linearizable read without a query, and is retried
-// until it succeeds. The status alone would not do: it may name a leader that is already dead.
+// Implements `RaftNode.ready`. Each call is effectively a linearizable read with no query, retried
+// until it succeeds. Checking the status isn't enough, because it could name a leader that has
+// already died.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Ready } from "@quorate/core";
@@ -12,9 +13,9 @@ type Host = { currentStatus(): NodeStatus; explain(): string };
 
 type Call = {
   readonly caller: Waiting<void>;
-  /** The read that the core has accepted, and not rejected. */
+  /** The ID of the outstanding read, if the core has accepted one and not rejected it since. */
   readId?: number | undefined;
-  /** The leader's commit index, once a majority has confirmed that read. */
+  /** The leader's commit index, set once a majority has confirmed the read. */
   index?: number | undefined;
 };
 
@@ -52,7 +53,7 @@ export class ReadyCalls {
     }
   }
 
-  /** Rejects the calls whose deadline has passed, and forgets those that have ended. */
+  /** Rejects calls that have timed out, and removes any that have settled. */
   expire(nowMs: number): void {
     for (const call of this.#calls) {
       if (nowMs >= call.caller.deadlineMs) call.caller.reject(this.#timeout(call));
@@ -83,7 +84,8 @@ export class ReadyCalls {
     const message = `${id} reached no leader in ${caller.timeoutMs} ms: ${this.#host.explain()}`;
     const { conditions, isRemoved } = this.#host.currentStatus();
     const cause = conditions.find(({ rejectsWrites }) => rejectsWrites);
-    // The explanation names a removal, which `withRemoval` must not repeat.
+    // The explanation already mentions the removal, so set `isRemoved` to stop `withRemoval` from
+    // repeating it.
     const details = isRemoved ? { isRemoved } : {};
     return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint: cause?.hint, details });
   }

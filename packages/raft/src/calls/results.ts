@@ -1,14 +1,18 @@
-// Passes the result of a command from the guard to its caller.
+// Passes a command's result from the state machine guard to the caller.
 //
-// Only a result for which a caller may wait is copied. `map.set(key, value)` returns the whole map,
-// and a copy for each command of a long log would exhaust the memory at every start.
+// A result is only copied if a caller might be waiting for it. Results can be huge (`map.set(key,
+// value)` returns the whole map), so copying every one while replaying a long log would run out of
+// memory on each restart.
 
 import type { CommittedCommand } from "@quorate/contracts";
 import { copyCommandResult, type TakeResult } from "@quorate/contracts/internal";
 import type { Proposed } from "../api.ts";
 import type { Waiting } from "../loop/waiting.ts";
 
-/** Replaces a result that cannot be copied. An exception would stop the node of its caller. */
+/**
+ * Stands in for a result that couldn't be copied. Throwing instead would stop the node that the
+ * caller is using.
+ */
 class RejectedResult {
   readonly error: unknown;
 
@@ -17,9 +21,9 @@ class RejectedResult {
   }
 }
 
-/** Returns the function with which the guard of a node takes each result. */
+/** Returns the callback that the state machine guard runs on each result. */
 export function copyIfAwaited(isAwaited: (command: CommittedCommand) => boolean): TakeResult {
-  // The two replacements lack the type of a result, but no caller receives them.
+  // The two placeholder values don't match the result type, but they're never returned to a caller.
   return (result, command) => {
     const isPrimitive = typeof result !== "object" && typeof result !== "function";
     if (isPrimitive) return result;
@@ -32,7 +36,7 @@ export function copyIfAwaited(isAwaited: (command: CommittedCommand) => boolean)
   };
 }
 
-/** Ends the call of an applied command. */
+/** Settles the caller's promise with the result of an applied command. */
 export function deliver<Result>(
   caller: Waiting<Proposed<Result>>,
   applied: Proposed<Result>,

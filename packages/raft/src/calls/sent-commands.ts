@@ -1,17 +1,18 @@
-// Recognises a follower's own commands by their bytes, until the leader has reported their indexes.
-// Otherwise one forwarded proposal would make a follower that catches up copy every result.
+// Lets a follower recognize its own forwarded commands by checksum until the leader reports their
+// indexes. Without this, a single forwarded proposal would force a follower that's catching up to
+// copy every result.
 
 import type { CommittedCommand } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";
 
-/** The commands with one checksum. Their entries will have higher indexes than `afterIndex`. */
+/** The in-flight commands that share a checksum. Their entries will all come after `afterIndex`. */
 type Group = { count: number; readonly afterIndex: number };
 
 export class SentCommands {
-  /** A collision of checksums costs only a needless copy. */
+  /** Checksum collisions are harmless; they only cause an unnecessary copy. */
   readonly #byChecksum = new Map<number, Group>();
 
-  /** Returns the checksum for {@link delete}. */
+  /** Records a command and returns its checksum, to be passed to {@link delete} later. */
   add(data: Uint8Array, afterIndex: number): number {
     const checksum = crc32(data);
     const group = this.#byChecksum.get(checksum);

@@ -1,4 +1,5 @@
-// What a node reports about itself: the feed behind `status()`, and the text of `explain()`.
+// Status reporting for a node: the stream returned by `status()` and the text returned by
+// `explain()`.
 
 import type { CompleteOptions, RaftStatus, Ready } from "@quorate/core";
 import type { Condition, DiagnosisLine, NodeStatus } from "../api.ts";
@@ -6,7 +7,7 @@ import { storageFull } from "../errors.ts";
 import { Broadcast, toDo } from "../loop/events.ts";
 import type { Loop } from "../loop/loop.ts";
 
-/** Sends the status to its readers after each turn that may have changed it. */
+/** Publishes the status to subscribers after any turn that could have changed it. */
 export class StatusFeed {
   readonly #statuses = new Broadcast<NodeStatus>();
   readonly #current: () => NodeStatus;
@@ -23,7 +24,8 @@ export class StatusFeed {
   }
 
   afterTurn({ events }: Ready, lastApplied: number, isLeader: boolean): void {
-    // `reportedStatus` hides a leader without contact. No event reports that the contact is back.
+    // `reportedStatus` hides a leader that has lost contact with the majority. There's no event for
+    // regaining contact, so keep publishing until the role is reported again.
     const isHiddenLeader = isLeader && this.#sent?.role !== "leader";
     const mayHaveChanged = events.length > 0 || lastApplied !== this.#lastApplied || isHiddenLeader;
     if (mayHaveChanged) this.onChange();
@@ -31,14 +33,14 @@ export class StatusFeed {
   }
 
   /**
-   * Sends the status if `isAwaitingVoters` has changed. An announcement changes it without any
-   * event.
+   * Publishes the status if `isAwaitingVoters` has changed. This needs its own hook because a
+   * peer's announcement can change the value without producing an event.
    */
   onAwaitingVoters(isAwaitingVoters: boolean): void {
     if (isAwaitingVoters !== this.#sent?.isAwaitingVoters) this.onChange();
   }
 
-  /** Sends the current status, if there are readers. */
+  /** Publishes the current status if there are any subscribers. */
   onChange(): void {
     if (!this.#statuses.hasReaders) return;
     this.#sent = this.#current();
@@ -52,11 +54,12 @@ export class StatusFeed {
 }
 
 /**
- * Returns the core's status as callers should see it. A stopped node reports no leader.
+ * Returns the core's status, adjusted for callers. A stopped node reports that there's no leader.
  *
- * Neither does a leader that has had no contact with a majority for its whole timeout, for example
- * because its process was suspended. Another leader may have been elected. The core steps down only
- * if its next heartbeat gets no majority, and callers must not rely on the role until then.
+ * So does a leader that hasn't heard from a majority for a full timeout, for example because its
+ * process was suspended. Another leader may have been elected by then. The core won't step down
+ * until its next heartbeat fails to reach a majority, and callers shouldn't trust its role in the
+ * meantime.
  */
 export function reportedStatus(
   status: RaftStatus,
@@ -69,20 +72,23 @@ export function reportedStatus(
   return isRunning && !isOutdatedLeader ? status : withoutLeader(status);
 }
 
-/** Returns the status of a follower that has no leader and no peers. */
+/** Returns a copy of the status that shows a follower with no leader and no peers. */
 export function withoutLeader<Status extends RaftStatus>(status: Status): Status {
   const noLeader = { leaderId: undefined, leaderHeardMsAgo: undefined, stateAgeMs: undefined };
   return { ...status, ...noLeader, role: "follower", transferringTo: undefined, peers: [] };
 }
 
-/** The conditions of the membership, as `Members` reports them. */
+/** The membership-related conditions reported by `Members`. */
 type MemberConditions = {
   readonly isWaitingToBeAdded: boolean;
   readonly notBootstrapped: Condition | undefined;
   readonly conditions: readonly Condition[];
 };
 
-/** Returns the core's explanation, with the conditions that the core does not see. */
+/**
+ * Returns the core's explanation of its state, plus any conditions that the core doesn't know
+ * about.
+ */
 export function diagnoseRunningNode(
   loop: Loop,
   members: MemberConditions,

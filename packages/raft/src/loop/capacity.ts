@@ -1,24 +1,31 @@
-// The sizes that a node's transport and codec permit. Every part that chooses the size of a message
-// takes its limit from here, or from `maxCommandBytes`, which follows from here.
+// Works out the message sizes that a node's transport and codec can handle. Any code that sizes a
+// message should take its limit from here, or from `maxCommandBytes`, which is derived from it.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
 import { measureCapacity, type MessageCapacity } from "@quorate/contracts/internal";
 import { defaultLimits } from "@quorate/core/internal";
 
 export type Capacity = MessageCapacity & {
-  /** Why `maxCommandBytes` is below its option or default. Undefined if it is not. */
+  /**
+   * Explains why `maxCommandBytes` had to be lowered from its configured or default value.
+   * Undefined if it wasn't.
+   */
   readonly commandLimitCause: string | undefined;
 };
 
-/** With less room, the announcements and the configuration of a small cluster would not fit. */
+/** Anything smaller wouldn't fit the announcements and configuration of even a small cluster. */
 const MIN_COMMAND_BYTES = 1024;
 
-/** Throws `QUORATE_OPTIONS_INVALID` if the messages are too small, or the codec fails. */
+/**
+ * Measures the transport's capacity. Throws `QUORATE_OPTIONS_INVALID` if its message size limit is
+ * too small or the codec fails.
+ */
 export function capacityOf(
   transport: Transport,
   maxCommandBytes: number = defaultLimits.maxCommandBytes,
 ): Capacity {
-  // A low limit for commands must not shrink snapshot chunks, batches and configurations.
+  // Ask for at least the default size, so that a low command limit doesn't also shrink snapshot
+  // chunks, batches and configurations.
   const wantedBytes = Math.max(maxCommandBytes, defaultLimits.maxCommandBytes);
   const capacity = measureCapacity(transport, wantedBytes);
   const { commandBytes, origin } = capacity;

@@ -1,13 +1,17 @@
-// Hands a batch of committed entries to the state machine in slices, with breaks for the loop.
+// Feeds a batch of committed entries to the state machine in slices, yielding to the event loop in
+// between.
 //
-// A batch has up to 1 MiB, which may be thousands of commands. If each took a millisecond, a leader
-// that applied them all at once would be replaced meanwhile.
+// A batch can be up to 1 MiB, which may be thousands of commands. At a millisecond per command,
+// applying them all at once would block the leader for long enough to trigger an election.
 
 import type { Entry } from "@quorate/core";
 import type { Loop } from "./loop.ts";
 import { MAX_MACHINE_MS } from "./turn-limits.ts";
 
-/** Slices double up to this length, so that few slow commands run before the clock is read. */
+/**
+ * Slices start small and double up to this length, which limits how many slow commands can run
+ * between clock checks.
+ */
 const MAX_SLICE_LENGTH = 32;
 
 type Scheduling = Pick<Loop, "clock" | "scheduleTurn">;
@@ -17,12 +21,15 @@ export class CommittedEntries {
   readonly #takesBatches: boolean;
   #entries: readonly Entry[] = [];
   #position = 0;
-  /** When the machine began with this batch, or continued after a break. */
+  /** When the state machine started on this batch, or last resumed after yielding. */
   #sinceMs: number | undefined;
   #sliceLength = 1;
   #isYielding = false;
 
-  /** With `takesBatches`, a batch stays whole, because its commands may share a disk write. */
+  /**
+   * If `takesBatches` is set, batches are never split, because their commands may share a single
+   * disk write.
+   */
   constructor(loop: Scheduling, { takesBatches }: { readonly takesBatches: boolean }) {
     this.#loop = loop;
     this.#takesBatches = takesBatches;
@@ -38,7 +45,10 @@ export class CommittedEntries {
     this.#sinceMs = undefined;
   }
 
-  /** Returns the next entries up to `lastIndex`, or none during a break. */
+  /**
+   * Returns the next slice of entries up to `lastIndex`, or an empty array while yielding to the
+   * event loop.
+   */
   take(lastIndex: number): readonly Entry[] {
     const next = this.#entries[this.#position];
     if (next === undefined || next.index > lastIndex) return [];

@@ -1,15 +1,17 @@
-// Delivers events to `for await` loops.
+// Delivers events to async iterators.
 
 import type { ConditionEvent } from "../api.ts";
 
-/** The number of values that wait for one reader. Beyond it, the oldest values are dropped. */
+/**
+ * The maximum number of values buffered per reader. Past this limit, the oldest values are dropped.
+ */
 const MAX_BUFFERED = 10_000;
 
 type Reader<T> = { readonly buffer: T[]; wake?: () => void };
 
 /**
- * Sends values to any number of `for await` loops. A slow reader loses its oldest values, and does
- * not delay the node.
+ * Broadcasts values to any number of `for await` loops. A slow reader never holds up the node; it
+ * loses its oldest values instead.
  */
 export class Broadcast<T> {
   readonly #readers = new Set<Reader<T>>();
@@ -27,13 +29,16 @@ export class Broadcast<T> {
     }
   }
 
-  /** Ends each loop after it has read its buffered values. */
+  /** Ends every reader's loop once it has consumed its buffered values. */
   close(): void {
     this.#isClosed = true;
     for (const reader of this.#readers) reader.wake?.();
   }
 
-  /** Yields `first`, and then every value published after this call, even before `next()`. */
+  /**
+   * Yields the values in `first`, followed by everything published from now on. Buffering starts
+   * immediately rather than on the first `next()`.
+   */
   read(first: readonly T[] = []): AsyncIterableIterator<T> {
     const reader: Reader<T> = { buffer: [...first] };
     this.#readers.add(reader);
@@ -60,7 +65,7 @@ export class Broadcast<T> {
   }
 }
 
-/** Returns the condition for a node that has a durable log but no snapshot store. */
+/** Returns the condition reported by a node that has a durable log but no snapshot store. */
 export function endlessLog(nodeId: string): ConditionEvent {
   return {
     type: "condition",
@@ -75,7 +80,7 @@ export function endlessLog(nodeId: string): ConditionEvent {
   };
 }
 
-/** Returns the hint as a sentence. The hints of the error catalogue already have a full stop. */
+/** Formats a hint as a sentence. Hints from the error catalogue already end with a full stop. */
 export function toDo(hint: string): string {
   return hint.endsWith(".") ? `To do: ${hint}` : `To do: ${hint}.`;
 }

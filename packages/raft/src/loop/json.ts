@@ -1,4 +1,5 @@
-// JSON in the messages between nodes. A reader validates the value, because any bytes may arrive.
+// JSON encoding for messages between nodes. Decoding always validates against a schema, because a
+// peer could send arbitrary bytes.
 
 import type { schema } from "@quorate/contracts/adapter-kit";
 
@@ -9,7 +10,7 @@ export function encodeJson(value: unknown): Uint8Array {
   return encoder.encode(JSON.stringify(value));
 }
 
-/** Returns undefined unless the bytes are JSON that matches the schema. */
+/** Parses the bytes as JSON. Returns undefined if they're malformed or don't match the schema. */
 export function decodeJson(bytes: Uint8Array, expected: schema.Schema): unknown {
   try {
     const value: unknown = JSON.parse(decoder.decode(bytes));

@@ -1,5 +1,5 @@
-// Starts the operations on the log storage that the core requests: writes, compactions and reads of
-// old entries. They run outside of the loop, and report their completion as an input.
+// Starts the log storage operations that the Raft core asks for: writes, compactions and reads of
+// older entries. They run asynchronously and report back to the main loop as inputs.
 
 import { codeOf } from "@quorate/contracts";
 import type { Entry, Ready } from "@quorate/core";
@@ -7,14 +7,14 @@ import type { Loop } from "./loop.ts";
 import type { LostFiles } from "./lost-files.ts";
 
 /**
- * The pause between two leadership transfers of a node that is short of space. If all nodes are
- * short of space, the leadership must not circulate quickly.
+ * The minimum interval between leadership transfers caused by low disk space. This stops leadership
+ * from bouncing rapidly around the cluster when every node is low on space.
  */
 const TRANSFER_EVERY_MS = 60_000;
 
-/** The storage work of one node. */
+/** Manages a node's log storage operations. */
 export class LogWork {
-  /** True while the files of the state machine have no space. */
+  /** True while the state machine is out of disk space for its own files. */
   isMachineDiskLow = false;
   readonly #loop: Loop;
   readonly #lostFiles: LostFiles;
@@ -32,19 +32,21 @@ export class LogWork {
   }
 
   /**
-   * True if new commands must be rejected. Elections and writes in flight use the remaining space.
+   * True if new commands should be rejected, so that the remaining space is kept for elections and
+   * in-flight writes.
    */
   get isDiskLow(): boolean {
     return this.#loop.storage.isDiskLow === true || this.isMachineDiskLow;
   }
 
-  /** Starts the operations that the core requests, without waiting for any of them. */
+  /** Starts the operations requested by the core, without waiting for them to finish. */
   perform({ compactTo, write, logReads }: Ready): void {
     const { clock, storage, input, onStorageFailed: onError } = this.#loop;
     if (write !== undefined) this.#lostFiles.checkIfDue(clock.now(), "writing");
-    // Votes are rare, so each of them can afford a check.
+    // Votes are rare, so we can afford to check for lost files before persisting each one.
     if (write?.hardState !== undefined) this.#lostFiles.check();
-    // The core holds back every vote and acknowledgement whose write does not complete.
+    // Dropping the write is safe, because the core never sends a vote or acknowledgement until its
+    // write completes.
     if (this.#lostFiles.error !== undefined) return;
     if (compactTo !== undefined) {
       storage.compact({ index: compactTo.index, term: compactTo.term }).catch(onError);
@@ -60,7 +62,8 @@ export class LogWork {
       const onRead = (entries: readonly Entry[]) => input({ type: "logRead", logReadId, entries });
       storage.read(range).then(onRead, (error: unknown) => {
         if (codeOf(error) === "QUORATE_OUT_OF_RANGE") {
-          // The log was compacted while the read waited. The core then requests what remains.
+          // The log was compacted while the read was queued. Return nothing, and the core will
+          // request whatever is left.
           onRead([]);
         } else {
           onError(error);
@@ -75,7 +78,8 @@ export class LogWork {
   }
 
   /**
-   * Reports a nearly full disk, and transfers the leadership to a node that may have more space.
+   * Reports when disk space runs low, and tries to transfer leadership to a node that may have
+   * more.
    */
   checkSpace(nowMs: number): void {
     const { raft, publish } = this.#loop;
@@ -84,7 +88,7 @@ export class LogWork {
     this.#wasDiskLow = isDiskLow;
     if (!isDiskLow || !raft.isLeader || nowMs < this.#nextTransferMs) return;
     this.#nextTransferMs = nowMs + TRANSFER_EVERY_MS;
-    // If no other node can lead, this one stays the leader without accepting commands.
+    // If no other node can take over, this one remains the leader but keeps rejecting commands.
     raft.transferLeadership(undefined, nowMs);
   }
 }

@@ -1,5 +1,5 @@
-// The interface between the loop in raft-node.ts and the parts that work for it: the inputs that
-// the parts produce, and the functions that they may call.
+// The interface between the main loop in raft-node.ts and the components around it: the inputs they
+// produce and the functions they can call.
 
 import type {
   Clock,
@@ -14,43 +14,46 @@ import type { Descent } from "../members/identity/descent.ts";
 import type { Metadata } from "../members/identity/metadata.ts";
 import type { Capacity } from "./capacity.ts";
 
-/** Everything that happens to a node, except the calls of its methods. */
+/** Anything that can happen to a node, other than a call to one of its methods. */
 export type Input =
   | { readonly type: "message"; readonly message: RaftMessage; readonly now: number }
   | { readonly type: "transportEvent"; readonly event: TransportEvent }
   | { readonly type: "persisted"; readonly sequence: number }
   | { readonly type: "logRead"; readonly logReadId: number; readonly entries: readonly Entry[] }
-  /** A snapshot of this node's state is durable. */
+  /** A snapshot of this node's own state has been persisted. */
   | { readonly type: "snapshotStored"; readonly index: number }
-  /** A snapshot from the leader is durable. */
+  /** A snapshot received from the leader has been persisted. */
   | {
       readonly type: "snapshotReceived";
       readonly snapshot: StoredSnapshot;
-      /** Called when the snapshot is installed, or was found to be outdated. */
+      /** Called once the snapshot has been installed, or discarded as out of date. */
       readonly onHandled: () => void;
     }
   | { readonly type: "metadataStored"; readonly metadata: Metadata }
   | { readonly type: "storageFailed"; readonly error: unknown };
 
-/** The loop as the parts of a node use it. */
+/** The view of the main loop that's available to a node's components. */
 export type Loop = {
   readonly raft: Raft;
   readonly clock: Clock;
   readonly storage: LogStorage;
-  /** Only `Members` sends through the transport. Other parts use `send`. */
+  /** Only `Members` should send on the transport directly. Everything else must use `send`. */
   readonly transport: Transport;
   readonly capacity: Capacity;
-  /** Returns the durable id of the cluster whose data this node stores. */
+  /** Returns the persisted ID of the cluster that this node's data belongs to. */
   readonly clusterId: () => string;
-  /** Undefined unless that cluster was restored. */
+  /** Returns where the cluster was restored from, or undefined if it wasn't restored. */
   readonly descent: () => Descent | undefined;
-  /** Sends a message with the stamp by which its receiver recognises this process. */
+  /** Sends a message, stamped so that the receiver can identify this process. */
   readonly send: (message: RaftMessage) => void;
   /** Handles an input, unless the node has stopped. */
   readonly input: (input: Input) => void;
-  /** Reports the error of a store as an input, which stops the node unless its files are lost. */
+  /**
+   * Reports a storage error as an input. This stops the node, unless the cause is that its files
+   * were lost.
+   */
   readonly onStorageFailed: (error: unknown) => void;
-  /** Requests a turn, in which the outputs of the core are performed. */
+  /** Schedules a turn of the loop, which acts on the Raft core's pending output. */
   readonly scheduleTurn: () => void;
   readonly publish: (event: NodeEvent) => void;
 };

@@ -1,19 +1,26 @@
-// Notices that files of this node's stores were deleted, moved or replaced. Writes to them may
-// still succeed, but the next start would lack those entries and votes.
+// Detects when this node's storage files have been deleted, moved or replaced. Writes to those
+// files can still succeed, but the entries and votes would be gone after a restart.
 //
-// The node then stores nothing more (log-work.ts), and leaves the work to its peers
-// (members/suspension/suspension.ts). It does not stop, because its state may be the only copy.
+// When that happens, the node stops persisting anything (log-work.ts) and lets its peers take over
+// (members/suspension/suspension.ts). It keeps running, because it may hold the only copy of the
+// state.
 
 import { isQuorateError, type LogStorage, type QuorateError } from "@quorate/contracts";
 import { storageLost } from "../errors.ts";
 
 type Store = Pick<LogStorage, "findLostFile">;
 
-/** An idle node acknowledges nothing, and frequent checks would be a tenth of its work. */
+/**
+ * Check less often when idle. An idle node isn't acknowledging anything, and frequent checks would
+ * account for a tenth of its work.
+ */
 const checkEveryMs = { writing: 1000, idle: 3000 };
 
 export class LostFiles {
-  /** `QUORATE_STORAGE_LOST`. It stays even if the file returns, because writes were dropped. */
+  /**
+   * The `QUORATE_STORAGE_LOST` error, once a file is lost. It's never cleared, even if the file
+   * comes back, because writes have been dropped in the meantime.
+   */
   error: QuorateError | undefined;
   #stores: readonly (Store | undefined)[];
   readonly #onLost: (error: QuorateError) => void;
@@ -37,7 +44,7 @@ export class LostFiles {
     }
   }
 
-  /** A store that closes removes some of its files itself. */
+  /** Stops checking, because a store deletes some of its own files when it closes. */
   stop(): void {
     this.#stores = [];
   }
@@ -48,7 +55,10 @@ export class LostFiles {
     this.#onLost(this.error);
   }
 
-  /** Returns true if files are lost. A busy store may fail on them before the next check. */
+  /**
+   * Returns true if lost files could explain the failure. A busy store may hit an error on a
+   * missing file before the next scheduled check notices.
+   */
   explains(failure: unknown): boolean {
     if (isQuorateError(failure) && failure.code === "QUORATE_STORAGE_LOST") {
       this.report(String(failure.details["file"]));
@@ -57,7 +67,10 @@ export class LostFiles {
     return this.error !== undefined;
   }
 
-  /** Runs work that needs the stores. Rejects with `QUORATE_STORAGE_LOST` if files are lost. */
+  /**
+   * Runs `work`, which depends on the stores. Rejects with `QUORATE_STORAGE_LOST` if any of their
+   * files have been lost.
+   */
   async guard<Result>(work: () => Promise<Result> | undefined): Promise<Result | undefined> {
     this.check();
     if (this.error !== undefined) throw this.error;

@@ -1,11 +1,14 @@
-// Lets any node announce that it is about to block its event loop. Without that, the pause of a
-// leader starts an election. So does the pause of a follower that the leader needs for its
-// majority, because the leader then steps down (CheckQuorum).
+// Lets a node announce that it's about to block its event loop. An unannounced pause on the leader
+// triggers an election. So does a pause on a follower that the leader needs for its majority,
+// because CheckQuorum makes the leader step down.
 //
-// 1. The node adds its pause to its own timeouts. A leader's heartbeats add it to those of all.
-// 2. A follower also tells its leader. While the leader has no majority without the pausing
-//    followers, it treats their pauses as its own. At other times they must not delay a failover.
-// 3. Each pause expires, so a node that dies in it leaves no long timeouts behind.
+// 1. The node extends its own timeouts by the length of the pause. If it's the leader, its
+//    heartbeats extend the followers' timeouts too.
+// 2. A follower also notifies the leader. If the leader wouldn't have a majority without the paused
+//    followers, it treats their pauses as its own. Otherwise it ignores them, so that they don't
+//    slow down failover.
+// 3. Every pause expires, so a node that dies mid-pause doesn't leave the cluster with long
+//    timeouts.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId, Ready } from "@quorate/core";
@@ -13,16 +16,19 @@ import { decodeJson, encodeJson } from "./json.ts";
 import type { Loop } from "./loop.ts";
 import type { PeerCalls } from "./peer-calls.ts";
 
-/** See `peer-calls.ts`. */
+/** See `peer-calls.ts` for how call types are allocated. */
 const CALL_TYPE = 0x84;
-/** Followers accept no longer pause from their leader either. */
+/** Matches the longest pause that followers will accept from their leader. */
 const MAX_PAUSE_MS = 60_000;
-/** A call has the length of a pause in ms, or this value. */
+/** Sent in place of a duration in milliseconds to signal that the pause is over. */
 const ENDED = 0;
 const pauseSchema = schema.wholeNumber({ from: 0, to: MAX_PAUSE_MS });
 
 type Pause = { readonly ms: number; readonly sinceMs: number; expiresMs: number };
-/** A wait for a round of heartbeats. It has no read if too many reads were waiting. */
+/**
+ * A pending wait for one round of heartbeats. `readId` is undefined if there were too many pending
+ * reads to start another.
+ */
 type Round = {
   readonly readId: number | undefined;
   readonly deadlineMs: number;
@@ -45,12 +51,14 @@ export class Pauses {
   }
 
   /**
-   * Announces that this node may be silent for the next `pauseMs`, in place of its previous
-   * announcement. Resolves when the others know, or after an election timeout. Never rejects.
+   * Announces that this node may be unresponsive for the next `pauseMs`, replacing any earlier
+   * announcement. Resolves once the other nodes have been told, or after an election timeout. Never
+   * rejects.
    */
   async announce(pauseMs: number): Promise<void> {
     await this.#tellOthers(Math.min(Math.ceil(pauseMs), MAX_PAUSE_MS));
-    // The transport may still hold the messages of this turn.
+    // Give the transport a chance to flush this turn's messages before the caller blocks the event
+    // loop.
     await new Promise<void>((resolve) => this.#loop.clock.defer(resolve));
   }
 
@@ -58,13 +66,19 @@ export class Pauses {
     void this.#tellOthers(ENDED);
   }
 
-  /** Sets a pause of this leader that lasts until the next call, or until the end of its term. */
+  /**
+   * Sets a standing pause on the leader, which stays in effect until this is called again or the
+   * term ends.
+   */
   setStanding(ms: number): void {
     this.#standing = { ms, term: this.#loop.raft.term };
     this.#passToCore();
   }
 
-  /** A follower whose leader has failed would take no turn in which its own pause could expire. */
+  /**
+   * Returns when this node's own pause expires. The loop needs to wake up then, because a follower
+   * whose leader has failed wouldn't otherwise run a turn to expire it.
+   */
   nextDeadline(): number {
     return this.#byNode.get(this.#loop.raft.options.id)?.expiresMs ?? Infinity;
   }
@@ -100,7 +114,8 @@ export class Pauses {
     if (leaderId === id && ms !== ENDED) await this.#nextRound();
     if (leaderId === id || leaderId === undefined) return;
     const call = Uint8Array.of(CALL_TYPE, ...encodeJson(ms));
-    // The leader may be in a pause of its own. It then finds the call afterwards.
+    // Ignore failures. The leader may be paused too, in which case it will see the request when it
+    // resumes.
     await this.#peerCalls.call(leaderId, call, { timeoutMs: this.#maxWaitMs }).catch(() => {});
   }
 
@@ -117,7 +132,10 @@ export class Pauses {
     this.#loop.scheduleTurn();
   }
 
-  /** The responses that the pause has delayed must arrive before the usual timeouts return. */
+  /**
+   * Expires a pause after a grace period, so that the responses it delayed can arrive before the
+   * normal timeouts apply again.
+   */
   #expireSoon(id: NodeId, nowMs: number): void {
     const pause = this.#byNode.get(id);
     if (pause === undefined) return;
@@ -125,7 +143,10 @@ export class Pauses {
     pause.expiresMs = nowMs + Math.min(nowMs - pause.sinceMs, maxTimeoutMs);
   }
 
-  /** A read is confirmed when a majority has responded to heartbeats that left after it began. */
+  /**
+   * Waits for a round of heartbeats by starting a ReadIndex read, which is only confirmed once a
+   * majority has acknowledged heartbeats sent after it began.
+   */
   #nextRound(): Promise<void> {
     const read = this.#loop.raft.readIndex();
     const readId = read.accepted ? read.readId : undefined;
@@ -141,7 +162,10 @@ export class Pauses {
     raft.expectPause(Math.max(isStanding ? this.#standing.ms : 0, ...pausesMs), clock.now());
   }
 
-  /** True at a leader whose other peers are too few for a majority, or have fallen silent. */
+  /**
+   * Returns true if this node is the leader and doesn't have enough responsive peers for a majority
+   * without the paused ones.
+   */
   #needsPausingPeers(): boolean {
     const { peers, configuration } = this.#loop.raft.status();
     const silent = peers.filter(({ silentMs }) => silentMs > this.#maxWaitMs / 2);

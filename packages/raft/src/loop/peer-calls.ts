@@ -1,9 +1,8 @@
-// Requests and responses between nodes, with which a follower sends to its leader what only the
-// leader can do. They travel through the transport like the messages of Raft, so they may be lost
-// or duplicated.
+// Request/response calls between nodes, which followers use for anything that only the leader can
+// do. Calls go over the same transport as Raft messages, so they can be lost or duplicated.
 //
-// The first byte of a call is its type, which selects the handler. Each layer declares its own:
-// `@quorate/node` from 0x01, its second engine from 0x40, and this package from 0x80.
+// The first byte of a call is its type, which selects the handler. Each layer has its own range of
+// types: `@quorate/node` starts at 0x01, its second engine at 0x40, and this package at 0x80.
 
 import type { PeerCallRequest, PeerCallResponse, Clock, Random } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
@@ -19,20 +18,23 @@ type PeerCallsParts = {
   readonly raft: Pick<Raft, "lastCommitted" | "reportCommitted">;
   readonly clock: Clock;
   readonly random: Random;
-  /** Receives the calls for which Raft has no handler. */
+  /** Handles any call type that this package doesn't have a handler for. */
   readonly onCall: CallHandler | undefined;
 };
 
-/** Returns the response to a call. It receives the whole call, including the type. */
+/** Handles a call and returns the response. `data` is the entire call, including the type byte. */
 type CallHandler = (data: Uint8Array) => Uint8Array | void | Promise<Uint8Array>;
 type OwnHandler = (data: Uint8Array, from: NodeId) => ReturnType<CallHandler>;
 
-/** The most outgoing calls that wait for a response, and the most calls in `onCall`. */
+/**
+ * The limit on outgoing calls awaiting a response, and separately on concurrent `onCall`
+ * invocations.
+ */
 const MAX_CALLS = 10_000;
-/** The response to a call beyond that limit. No handler may return these bytes. */
+/** The response sent when `MAX_CALLS` is exceeded. Handlers must never return these exact bytes. */
 const BUSY_RESPONSE = new TextEncoder().encode("QUORATE_BUSY");
 
-/** The calls between one node and the other nodes of its cluster. */
+/** Sends calls to other nodes in the cluster and serves the calls that they send. */
 export class PeerCalls {
   readonly #parts: PeerCallsParts;
   readonly #waiting = new RecentMap<Waiting<Uint8Array>>();
@@ -43,18 +45,21 @@ export class PeerCalls {
 
   constructor(parts: PeerCallsParts) {
     this.#parts = parts;
-    // The ids begin at a random number. Otherwise a restarted node could mistake a late response
-    // to its previous run for the response to a new call.
+    // Start request IDs at a random number. Otherwise a restarted node could mistake a late
+    // response meant for its previous process for the response to a new call.
     this.#nextId = Math.floor(parts.random() * 2 ** 52);
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /**
+   * Stops Vue from wrapping this object in a proxy, which would break access to its private fields.
+   */
   get [Symbol.toStringTag](): string {
     return "PeerCalls";
   }
 
   /**
-   * Sends a call to another node. Rejects with an unknown outcome if no response arrives in time.
+   * Sends a call to another node. Rejects with an unknown outcome if the response doesn't arrive in
+   * time.
    */
   call(to: NodeId, data: Uint8Array, options: CallOptions): Promise<Uint8Array> {
     if (this.#waiting.size >= MAX_CALLS) return Promise.reject(busy("calls to other nodes"));
@@ -74,12 +79,18 @@ export class PeerCalls {
     });
   }
 
-  /** The handler limits its own calls in progress: only it can prove that a call has no effect. */
+  /**
+   * Registers the handler for a call type. Handlers must enforce their own concurrency limits,
+   * because only the handler can guarantee that a rejected call had no effect.
+   */
   handle(type: number, handler: OwnHandler): void {
     this.#handlers.set(type, handler);
   }
 
-  /** Serves a request, or resolves the call to which a response belongs. The node calls it. */
+  /**
+   * Called by the node for each incoming call message. Serves a request, or matches a response to
+   * its pending call.
+   */
   receive(message: PeerCallRequest | PeerCallResponse): void {
     if (message.type === "callRequest") {
       void this.#serve(message);
@@ -87,13 +98,14 @@ export class PeerCalls {
     }
     const caller = this.#waiting.get(message.requestId);
     if (caller === undefined) return;
-    // The response may report a write, and its caller may wait until this node has applied it.
+    // Advance our commit index, because the response may be for a write that the caller will then
+    // wait for this node to apply.
     this.#parts.raft.reportCommitted({ index: message.commitIndex, term: message.commitTerm });
     if (isBusyResponse(message.data)) caller.reject(peerBusy(message.from));
     else caller.resolve(message.data);
   }
 
-  /** Rejects the pending calls. The node calls it when it stops. */
+  /** Rejects all pending calls. Called when the node stops. */
   rejectAll(): void {
     const { nodeId } = this.#parts;
     for (const caller of this.#waiting.values()) caller.reject(stopped(nodeId, "unknown"));
@@ -101,7 +113,7 @@ export class PeerCalls {
 
   async #serve({ from, requestId, data: request }: PeerCallRequest): Promise<void> {
     const { nodeId, raft, send } = this.#parts;
-    // A call that is rejected is recorded too, so that its duplicate cannot run later.
+    // Record the call even if it ends up being rejected, so that a duplicate of it can't run later.
     if (!this.#received.add(from, requestId)) return;
     const handler = this.#handlers.get(request[0]) ?? ((call) => this.#passToOnCall(call));
     const data = await responseOf(() => handler(request, from));
@@ -124,14 +136,19 @@ function isBusyResponse(data: Uint8Array): boolean {
   return BUSY_RESPONSE.every((byte, position) => byte === data[position]);
 }
 
-/** The peer may have rejected a duplicate of a call that had run before its restart. */
+/**
+ * The outcome is unknown, because the peer may have rejected a duplicate of a call that it ran
+ * before restarting.
+ */
 function peerBusy(peer: NodeId): Error {
   return outcomeUnknown(`too many calls of other nodes are waiting at ${peer}`, {
     isPeerBusy: true,
   });
 }
 
-/** Passes a call to the handler of its type. The response is empty if the type is unknown. */
+/**
+ * Dispatches a call to the handler for its type. Returns an empty response if the type is unknown.
+ */
 export function dispatchCall(
   data: Uint8Array,
   handlers: { readonly [type: number]: CallHandler | undefined },
@@ -139,7 +156,9 @@ export function dispatchCall(
   return responseOf(() => handlers[data[0] ?? 0]?.(data));
 }
 
-/** The response is empty if the handler throws, so that a malformed call cannot stop this node. */
+/**
+ * Returns an empty response if the handler throws, so that a malformed call can't crash this node.
+ */
 async function responseOf(handle: () => ReturnType<CallHandler>): Promise<Uint8Array> {
   try {
     return (await handle()) ?? new Uint8Array(0);

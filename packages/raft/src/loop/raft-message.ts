@@ -1,4 +1,4 @@
-// Separates the messages for the core from the messages that the node handles itself.
+// Distinguishes messages for the Raft core from those that the node handles itself.
 
 import type { Message } from "@quorate/contracts";
 import type { Message as RaftMessage } from "@quorate/core";

@@ -1,25 +1,35 @@
-// Recognises a call of another node that the transport delivers twice.
+// Detects calls from other nodes that the transport delivered more than once.
 //
-// A duplicate must get no response. If one copy of a call were rejected and the other copy ran, the
-// caller could receive only the rejection, and assume that the call had no effect.
+// Duplicates must be ignored without a response. If one copy of a call ran and the other was
+// rejected, the caller might only see the rejection and wrongly conclude that the call had no
+// effect.
 
 import type { NodeId } from "@quorate/core";
 
-/** A call that this many later calls have overtaken may be a duplicate, so it counts as lost. */
+/**
+ * The size of the deduplication window. A call that arrives after this many newer ones could be a
+ * duplicate, so it's treated as lost.
+ */
 const SLOTS = 1024;
-/** Each process counts its ids up from a random number, so the ids of a range have one sender. */
+/**
+ * Each process numbers its calls from a random starting point, so all of the IDs in a range of this
+ * size come from the same process.
+ */
 const IDS_PER_RANGE = 2 ** 24;
-/** Late calls of a node's earlier processes must not displace those of its present process. */
+/**
+ * Track several ranges per node, so that late calls from its earlier processes don't evict the
+ * state for its current one.
+ */
 const MAX_RANGES = 8;
 
-/** Each slot has the highest id that has arrived with its remainder. */
+/** Slot `n` holds the highest ID seen so far for which `id % SLOTS` is `n`. */
 type Range = { readonly number: number; readonly slots: Float64Array };
 
 export class ReceivedCalls {
-  /** The ranges of each node, most recently used first. */
+  /** The ID ranges for each node, most recently used first. */
   readonly #ranges = new Map<NodeId, readonly Range[]>();
 
-  /** Records a call. Returns false if it may have arrived before. */
+  /** Records a call. Returns false if it could be a duplicate. */
   add(from: NodeId, requestId: number): boolean {
     const { slots } = this.#use(from, Math.floor(requestId / IDS_PER_RANGE));
     const slot = requestId % SLOTS;

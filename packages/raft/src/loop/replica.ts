@@ -1,7 +1,7 @@
-// Applies committed entries to the state machine, and keeps the position of the last applied entry.
+// Applies committed entries to the state machine and tracks the last applied position.
 //
-// The machine does one thing at a time. While it applies entries or installs a snapshot
-// asynchronously, all other work for the machine waits here.
+// The state machine only does one thing at a time. While it's asynchronously applying entries or
+// installing a snapshot, any other work for it is queued here.
 
 import type { DurableStateMachine, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
 import { inEmptyContext, applyCommands } from "@quorate/contracts/internal";
@@ -12,42 +12,53 @@ import type { Blocking } from "../snapshots/blocking.ts";
 import { CommittedEntries } from "./committed-entries.ts";
 import type { Loop } from "./loop.ts";
 
-/** The node, as its replica uses it. */
+/** The parts of the node that the replica depends on. */
 type Host<Result> = {
   readonly loop: Pick<Loop, "clock" | "scheduleTurn">;
-  /** False if the guard passes one command at a time to the user's machine. */
+  /** False if the guard passes commands to the user's state machine one at a time. */
   readonly takesBatches: boolean;
   readonly blocking: Blocking | undefined;
-  /** Runs `work` as an input, unless the node has stopped. An exception stops the node. */
+  /**
+   * Runs `work` as an input to the main loop, unless the node has stopped. If `work` throws, the
+   * node stops.
+   */
   readonly resume: (work: () => void) => void;
-  /** Returns the last index that may be applied now. Later entries wait. */
+  /** Returns the highest index that can be applied right now. Later entries are held back. */
   readonly applyLimit: () => number;
-  /** Called for each applied entry, with the result if it is a command. */
+  /** Called for each applied entry. `result` is only set for commands. */
   onEntry(entry: Entry, result: Result | undefined): void;
   readonly onApplied: (entries: readonly Entry[]) => void;
   readonly onInstalled: (index: number) => void;
-  /** Called between two asynchronous tasks, while the machine can serve queries. */
+  /** Called between asynchronous tasks, when the state machine is free to serve queries. */
   readonly onIdle: () => void;
 };
 
-/** Work that waits for the machine. */
+/** Work that's queued until the state machine is free. */
 type Task = { readonly run: () => void; readonly onStop?: (error: Error) => void };
 
-/** Applies committed entries, installs snapshots, and responds from the state. */
+/** Applies committed entries, installs snapshots and serves queries. */
 export class Replica<Query, QueryResult, Result> {
   readonly machine: DurableStateMachine<Query, QueryResult, Result>;
-  /** The last entry that is in the state. During an install, the core is ahead of it. */
+  /**
+   * The last entry applied to the state machine. While a snapshot is being installed, the core is
+   * ahead of this position.
+   */
   last: EntryId;
-  /** True while `apply` or `install` is in progress. The machine must not be called then. */
+  /**
+   * True while `apply` or `install` is running, during which the state machine must not be called.
+   */
   isBusy = false;
   readonly #host: Host<Result>;
-  /** The next entries. The core hands over no further entries until these are applied. */
+  /** The entries waiting to be applied. The core won't deliver any more until these are done. */
   readonly #committed: CommittedEntries;
-  /** At most one install, and after it at most one `persist`. */
+  /** Holds at most one install, followed by at most one `persist`. */
   #tasks: Task[] = [];
   #applying: Promise<void> | undefined;
   #applyingSinceMs: number | undefined;
-  /** True while a machine without `zeroCopy` persists. It serves queries, but must not change. */
+  /**
+   * True while a state machine without `zeroCopy` is persisting. It can still serve queries, but
+   * must not be modified.
+   */
   #isFrozen = false;
   #isInApply = false;
   #stopError: Error | undefined;
@@ -67,16 +78,18 @@ export class Replica<Query, QueryResult, Result> {
     return this.#stopError !== undefined;
   }
 
-  /** Keeps committed entries for {@link apply}. */
+  /** Queues committed entries for {@link apply}. */
   enqueue(entries: readonly Entry[]): void {
     if (entries.length > 0 && !this.isStopped) this.#committed.replace(entries);
   }
 
   /**
-   * Applies the waiting entries, unless the machine is busy. An asynchronous machine ends later.
+   * Applies the queued entries, unless the state machine is busy. If its `apply` is asynchronous,
+   * this returns before they've been applied.
    */
   apply(): void {
-    // If the machine calls its node, this method runs again. The next entries would then overtake.
+    // Guard against reentrancy. If the state machine calls back into its node, this method runs
+    // again and would apply later entries out of order.
     if (this.#isInApply) return;
     this.#isInApply = true;
     try {
@@ -91,26 +104,29 @@ export class Replica<Query, QueryResult, Result> {
   }
 
   /**
-   * Replaces the state with a snapshot that the core has adopted. Waits for an `apply` in progress.
+   * Replaces the state with a snapshot that the core has accepted, after waiting for any `apply` in
+   * progress.
    */
   install(snapshot: StoredSnapshot, onDone: () => void): void {
-    // The snapshot contains every entry that the core has handed over so far.
+    // Drop any queued entries, since the snapshot covers everything that the core has delivered so
+    // far.
     this.#committed.replace([]);
     const finish = (): void => {
       this.last = { index: snapshot.index, term: snapshot.term };
       this.#host.onInstalled(snapshot.index);
       onDone();
     };
-    // The install goes before a waiting `persist`. The position of the present state is no longer
-    // in the log, so that state cannot become a snapshot.
+    // Run the install ahead of any queued `persist`. The current state's position is no longer in
+    // the log, so it can't be snapshotted.
     this.#tasks.unshift({ run: () => void this.#stayBusy(this.#install(snapshot), finish) });
     this.#runTasks();
   }
 
   /**
-   * Makes the present state durable. An ordinary `persist` awaits a file before it reads the state.
-   * Commands that were applied meanwhile would be in the snapshot, and take effect again after a
-   * restart. So they wait, unless the machine has `zeroCopy`.
+   * Persists the current state. Unless the state machine has `zeroCopy` set, no commands are
+   * applied until this finishes. A typical `persist` opens a file before it reads the state, so
+   * commands applied in between would end up in the snapshot and then be applied a second time
+   * after a restart.
    */
   persist(position: SnapshotPosition): Promise<StoredSnapshot> {
     const { loop, blocking } = this.#host;
@@ -133,7 +149,7 @@ export class Replica<Query, QueryResult, Result> {
     return Promise.resolve(persisting).finally(() => this.#host.resume(unfreeze));
   }
 
-  /** Calls `work` as soon as the machine is not busy, if possible at once. */
+  /** Runs `work` as soon as the state machine is idle, which may be immediately. */
   whenIdle<Value>(work: () => Promise<Value>): Promise<Value> {
     if (this.#stopError !== undefined) return Promise.reject(this.#stopError);
     if (!this.isBusy && this.#tasks.length === 0) return work();
@@ -142,20 +158,22 @@ export class Replica<Query, QueryResult, Result> {
     });
   }
 
-  /** The duration of the asynchronous `apply` in progress, or 0. */
+  /** How long the current asynchronous `apply` has been running, or 0 if there isn't one. */
   get applyingMs(): number {
     if (this.#applyingSinceMs === undefined) return 0;
     return this.#host.loop.clock.now() - this.#applyingSinceMs;
   }
 
-  /** Responds from the present state. Throws the error that the state machine throws. */
+  /**
+   * Runs a query against the current state. Any error thrown by the state machine is propagated.
+   */
   serve(query: Query, consistency: Consistency): Queried<QueryResult> {
     const { index, term } = this.last;
     const result = inEmptyContext(() => this.machine.query(query));
     return { result, index, term, consistency };
   }
 
-  /** Begins no more work, and rejects the work that waits. */
+  /** Stops accepting work and rejects anything that's still queued. */
   stop(error: Error): void {
     this.#stopError = error;
     this.#committed.replace([]);
@@ -163,7 +181,8 @@ export class Replica<Query, QueryResult, Result> {
   }
 
   /**
-   * Waits for an `apply` in progress, which may use the files of the store, and closes the store.
+   * Closes the snapshot store, after waiting for any `apply` in progress because it may be using
+   * the store's files.
    */
   async close(): Promise<void> {
     if (this.isBusy) await this.#applying;
@@ -203,15 +222,15 @@ export class Replica<Query, QueryResult, Result> {
     this.#host.blocking?.end("install");
   }
 
-  /** Keeps other work from the machine until `work` has ended. If it fails, the node stops. */
+  /** Marks the state machine as busy until `work` finishes. If `work` fails, the node stops. */
   #stayBusy<Value>(work: Promise<Value>, finish: (value: Value) => void): Promise<void> {
     const { resume, onIdle } = this.#host;
     this.isBusy = true;
     const onDone = (value: Value): void => {
       this.isBusy = false;
       finish(value);
-      // Reads go before the next task. Under constant load they would otherwise never find the
-      // machine idle.
+      // Serve reads before starting the next task. Otherwise, under constant load, they would never
+      // find the state machine idle.
       onIdle();
       this.#runTasks();
     };

@@ -1,16 +1,21 @@
-// The most work that one turn of the loop does, however much is waiting. A leader sends no
-// heartbeats during a turn, so its followers would take a long turn for a failure.
+// Limits how much work a single event loop turn does, however large the backlog. A leader can't
+// send heartbeats in the middle of a turn, so its followers would mistake a long turn for a
+// failure.
 
 import { defaultLimits } from "@quorate/core/internal";
 
 /**
- * The proposals in one write of a leader. A larger command is written alone. Followers write one
- * message of this size at a time, so a leader with larger writes would take its own disk for slow.
+ * The maximum size of a batch of proposals that the leader writes at once. A larger command is
+ * written on its own. This matches the message size that followers write, because a leader making
+ * bigger writes would conclude that its own disk is the slow one.
  */
 export const MAX_WRITE_BYTES: number = defaultLimits.maxAppendBytes;
 
-/** The time for which the state machine applies commands, or serves queries, without a break. */
+/** How long the state machine can apply commands or serve queries before it has to yield. */
 export const MAX_MACHINE_MS = 20;
 
-/** The proposals that one check of the deadlines rejects. Each error captures a stack trace. */
+/**
+ * The maximum number of proposals to time out in one pass. Rejecting them is expensive because each
+ * error captures a stack trace.
+ */
 export const MAX_TIMEOUTS = 2000;

@@ -1,28 +1,31 @@
-// Decides when the loop of a node takes its next turn: soon after an input, or at the next
-// deadline. The lateness of its timer also shows for how long the process was paused.
+// Schedules the turns of a node's main loop, which run soon after an input arrives or at the next
+// deadline. It also detects process pauses by measuring how late the timer fires.
 
 import type { Loop } from "./loop.ts";
 
 type TurnWork = {
-  /** Runs directly before `turn`. The turns that it requests are covered by that turn. */
+  /**
+   * Runs immediately before `turn`, so calling `scheduleTurn` from here doesn't schedule an extra
+   * one.
+   */
   readonly prepare: () => void;
   readonly turn: () => void;
 };
 
-/** A timer is moved if it would fire earlier than needed by more than this. */
+/** Only reschedule the timer if it would otherwise fire more than this much too early. */
 const MAX_EARLY_MS = 150;
 
-/** Schedules the turns of one node, with at most one timer and one deferred call. */
+/** Schedules a node's turns, using at most one timer and one deferred callback at a time. */
 export class Turns {
   readonly #loop: Loop;
   readonly #work: TurnWork;
   #isDeferred = false;
   #isStopped = false;
   #cancelTimer = (): void => {};
-  /** Infinity while no timer is set. */
+  /** Infinity when no timer is set. */
   #timerDueMs = Number.POSITIVE_INFINITY;
   #timerSetMs = 0;
-  /** The sum of the pauses that have ended. */
+  /** Total length of past process pauses, excluding any pause in progress. */
   #pausedMs = 0;
 
   constructor(loop: Loop, work: TurnWork) {
@@ -30,7 +33,7 @@ export class Turns {
     this.#work = work;
   }
 
-  /** Requests a turn after the inputs that wait in the event loop at this moment. */
+  /** Schedules a turn to run after the inputs that are already queued in the event loop. */
   scheduleTurn(): void {
     if (this.#isDeferred || this.#isStopped) return;
     this.#loop.clock.defer(() => {
@@ -41,9 +44,10 @@ export class Turns {
     this.#isDeferred = true;
   }
 
-  /** Requests a turn at `dueMs` or a little earlier. Infinity cancels the timer. */
+  /** Schedules a turn at `dueMs` or slightly earlier. Pass Infinity to cancel the timer. */
   scheduleAt(dueMs: number): void {
-    // A timer that fires early costs one idle turn. Moving it in every turn would cost more.
+    // A timer that fires early only costs one idle turn, which is cheaper than resetting the timer
+    // on every turn.
     const isCloseEnough = this.#timerDueMs <= dueMs && dueMs <= this.#timerDueMs + MAX_EARLY_MS;
     if (this.#isStopped || isCloseEnough) return;
     this.#cancelTimer();
@@ -53,7 +57,10 @@ export class Turns {
     this.#cancelTimer = this.#loop.clock.schedule(dueMs, () => this.#onTimer());
   }
 
-  /** Returns the time of the clock minus the loop's pauses, including a pause in progress. */
+  /**
+   * Returns the clock time minus the time the process has spent paused, including any pause in
+   * progress.
+   */
   activeMs(): number {
     const nowMs = this.#loop.clock.now();
     return nowMs - this.#pausedMs - this.#pauseMs(nowMs);
@@ -64,13 +71,19 @@ export class Turns {
     this.#cancelTimer();
   }
 
-  /** Returns the lateness of the timer beyond one heartbeat interval. Less is usual under load. */
+  /**
+   * Returns how late the timer is, minus one heartbeat interval, since shorter delays are normal
+   * under load.
+   */
   #pauseMs(nowMs: number): number {
     const { heartbeatMs } = this.#loop.raft.options.timing;
     return Math.max(0, nowMs - Math.max(this.#timerDueMs, this.#timerSetMs) - heartbeatMs);
   }
 
-  /** Adds the present pause to the sum. Must be called before the timer changes. */
+  /**
+   * Adds the current pause to the total. Call this before changing the timer, because the pause is
+   * measured from the timer's due time.
+   */
   #endPause(): void {
     const nowMs = this.#loop.clock.now();
     this.#pausedMs += this.#pauseMs(nowMs);
@@ -85,8 +98,8 @@ export class Turns {
     this.#cancelTimer = () => {};
     const [minTimeoutMs] = raft.options.timing.electionTimeoutMs;
     if (lateMs > minTimeoutMs) publish({ type: "loopStalled", stalledMs: Math.round(lateMs) });
-    // The turn is deferred, so that the transport can first deliver the messages that arrived
-    // while this process was suspended. Otherwise the election timeout would come before them.
+    // Defer the turn so that the transport can first deliver the messages that arrived while this
+    // process was paused. Otherwise the election timeout would fire before they were handled.
     this.scheduleTurn();
   }
 }

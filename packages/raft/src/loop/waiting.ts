@@ -1,23 +1,26 @@
-// A call that waits for its result until a deadline or an abort.
+// Tracks a pending call until it completes, times out or is aborted.
 
 import type { Outcome } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions } from "../api.ts";
 import type { Operation } from "../monitor/measurements.ts";
 
-/** The timeout of a call without the option `timeoutMs`. */
+/** The timeout for calls that don't set the `timeoutMs` option. */
 export const DEFAULT_TIMEOUT_MS = 5_000;
 
-/** The promise of one call. It settles once. Its owner checks `deadlineMs`: it has no timer. */
+/**
+ * A pending call's promise, which settles at most once. It doesn't set a timer, so its owner must
+ * check `deadlineMs`.
+ */
 export class Waiting<T> {
   readonly promise: Promise<T>;
   readonly timeoutMs: number;
-  /** A time of the node's clock. */
+  /** Measured on the node's clock. */
   deadlineMs: number;
   isSettled = false;
-  /** The measurement in which the end of the call is recorded. */
+  /** The metric that records the call's outcome. */
   operation: Operation | undefined;
-  /** The number of calls that `operation` counts for it. A bundle counts as several calls. */
+  /** How many calls to record in `operation`, since a bundle counts as more than one. */
   calls = 1;
   readonly #startMs: number;
   readonly #resolve: (value: T) => void;

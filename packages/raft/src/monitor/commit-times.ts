@@ -1,16 +1,21 @@
-// When entries were written and committed. It shows a leader that cannot commit, and nodes that
-// are behind.
+// Tracks when entries were written and committed, in order to detect lagging nodes and a leader
+// that can't commit.
 
-/** A node is behind if it lacks an entry that was committed this long ago. */
+/** A node counts as lagging if it's missing an entry that was committed at least this long ago. */
 const SETTLE_MS = 1000;
 
-/** All fields are public and plain: see `Readings` in monitor.ts. Times are monotonic. */
+/**
+ * All fields must be plain public data (see `Readings` in monitor.ts). Times are from the monotonic
+ * clock.
+ */
 export class CommitTimes {
   writtenIndex = 0;
-  /** Since when written entries have waited without any commit. */
+  /**
+   * When written entries started waiting for a commit. Reset whenever the commit index advances.
+   */
   waitsSinceMs: number | undefined;
   latest = { index: 0, atMs: 0 };
-  /** Two earlier commit indexes that are at least a second apart. */
+  /** Two earlier commit indexes, sampled at least a second apart. */
   earlier = { index: 0, atMs: 0, previousIndex: 0 };
 
   /** Returns an index that was committed at least a second ago. */
@@ -20,7 +25,7 @@ export class CommitTimes {
     return this.earlier.atMs <= beforeMs ? this.earlier.index : this.earlier.previousIndex;
   }
 
-  /** `lastIndex` is undefined for a write without entries. */
+  /** `lastIndex` is undefined if the write doesn't contain any entries. */
   onWrite(lastIndex: number | undefined, nowMs: number): void {
     this.writtenIndex = lastIndex ?? this.writtenIndex;
     if (this.writtenIndex > this.latest.index) this.waitsSinceMs ??= nowMs;

@@ -1,8 +1,9 @@
-// Reports when a condition begins and when it ends. The health shows only the present, so without
-// these events the log would not show that a node was down last night.
+// Publishes an event when a condition starts and when it's resolved. The health report only shows
+// the current state, so without these events the log wouldn't show that a node was down last night.
 //
-// Some parts of a node report a beginning themselves. All conditions appear in the health, so this
-// file compares the events with the health, and no part can forget a beginning or an end.
+// Some components publish their own start events. Every condition appears in the health report,
+// though, so this file compares the report with the published events and fills in any start or end
+// that's missing.
 
 import type { NodeId } from "@quorate/core";
 import type { Condition, NodeEvent, NodeStatus } from "../api.ts";
@@ -10,20 +11,26 @@ import { conditionsOf, healthOfMembers, type MemberHealth, memberConditions } fr
 import type { MonitoredNode } from "./monitored-node.ts";
 
 const CHECK_EVERY_MS = 1000;
-/** A peer that has announced its stop has this long to return, so a deploy raises no alarm. */
+/**
+ * How long a peer that announced its shutdown has to come back before we report it, so that a
+ * deploy doesn't raise an alarm.
+ */
 const RESTART_MS = 25_000;
 
-/** A condition begins after `beginMs` in the health, and ends after an absence of `endMs`. */
+/**
+ * A condition starts once it has been in the health report for `beginMs`, and ends once it has been
+ * absent for `endMs`.
+ */
 const delays = {
   own: { beginMs: 10_000, endMs: 0 },
-  // A new leader needs a moment to find that a peer is still silent.
+  // Delay the end, because a new leader takes a moment to discover that a peer is still silent.
   silentPeer: { beginMs: 5000, endMs: 2000 },
   laggingPeer: { beginMs: 30_000, endMs: 5000 },
-  // Slowness comes and goes with the load, and would otherwise fill the log.
+  // Slowness comes and goes with the load, so shorter delays would flood the log.
   slow: { beginMs: 20_000, endMs: 300_000 },
 };
 
-/** A condition in the health. Its `key` stays the same while its wording changes. */
+/** A condition from the health report. Its `key` stays the same even if its wording changes. */
 type Finding = {
   readonly key: string;
   readonly kind: keyof typeof delays;
@@ -39,7 +46,10 @@ type Episode = {
 
 type Publish = (event: NodeEvent) => void;
 
-/** Checks the health after the turns of a node. It replaces an earlier call for that monitor. */
+/**
+ * Starts checking a node's health after its turns and publishing condition events. This replaces
+ * any earlier call for the same monitor.
+ */
 export function reportConditions(node: MonitoredNode, publish: Publish): void {
   const events = new ConditionEvents(node, publish);
   node.monitor.afterTurn = (nowMs) => events.check(nowMs);
@@ -60,7 +70,7 @@ class ConditionEvents {
 
   check(nowMs: number): void {
     if (nowMs - this.#checkedAtMs < CHECK_EVERY_MS) return;
-    // After a pause of this process all peers look silent, so the pause must not count.
+    // Cap the elapsed time, because every peer looks silent after this process has been paused.
     const elapsedMs = Math.min(nowMs - this.#checkedAtMs, 2 * CHECK_EVERY_MS);
     this.#checkedAtMs = nowMs;
     const { raft, monitor } = this.#node;
@@ -73,7 +83,7 @@ class ConditionEvents {
       this.#onPresent(finding, { nowMs, elapsedMs });
     }
     this.#endAbsent(status, members, nowMs);
-    // Skip the events of this check.
+    // Skip the events that this check has just published.
     this.#lastSequence = monitor.history.lastSequence;
   }
 
@@ -109,9 +119,11 @@ class ConditionEvents {
     const hasExpired = this.#episodes.get("QUORATE_CERTIFICATE_EXPIRED")?.seenAtMs === nowMs;
     for (const [key, episode] of this.#episodes) {
       const { kind, reported } = episode;
-      // Otherwise the expiry of a certificate would be logged like its renewal.
+      // Don't resolve the expiry warning when the certificate actually expires, or the log would
+      // make it look as if it had been renewed.
       if (key === "QUORATE_CERTIFICATE_EXPIRING" && hasExpired) continue;
-      // A leader that has lost its majority no longer lists its peers, but they are still down.
+      // A leader that has lost its majority stops listing its peers, but that doesn't mean they've
+      // recovered.
       const isOfPeer = kind === "silentPeer" || kind === "laggingPeer";
       if (isOfPeer && status.leaderId === undefined) episode.seenAtMs = nowMs;
       if (nowMs - episode.seenAtMs <= delays[kind].endMs) continue;
@@ -132,7 +144,8 @@ function* findingsOf(
     if (code === "QUORATE_SLOW") yield { key: `${reason} ${peer}`, kind: "slow", condition };
     else yield { key: code, kind: "own", condition };
   }
-  // `QUORATE_NOT_BOOTSTRAPPED` already names the peers for which an empty node waits.
+  // Skip an empty node's peers, because `QUORATE_NOT_BOOTSTRAPPED` already names the ones it's
+  // waiting for.
   if (status.clusterId === undefined) return;
   for (const member of members.filter(({ id }) => id !== status.id)) {
     const kind = member.state === "silent" ? "silentPeer" : "laggingPeer";
@@ -143,9 +156,10 @@ function* findingsOf(
 }
 
 function isReportedElsewhere({ code, reason, peer }: Condition): boolean {
-  // Only the peer itself can tell its disk from its CPU.
+  // Leave it to the peer to report a slow disk, because only the peer can tell that apart from a
+  // slow CPU.
   if (code === "QUORATE_SLOW") return reason === "disk" && peer !== undefined;
-  // members/conditions reports a missing leader together with its cause.
+  // members/conditions already reports a missing leader, along with the cause.
   return code === "QUORATE_NO_LEADER";
 }
 

@@ -1,14 +1,17 @@
-// The names by which the page, logs, metrics and commands call nodes with random ids. They are for
-// people only: no rule of the cluster depends on a name.
+// Provides display names for nodes with random IDs, for use in the dashboard, logs, metrics and
+// CLI. They're only there for people to read; the cluster's behaviour never depends on a name.
 
 import { QuorateError } from "@quorate/contracts";
 import { copyError, replaceIds } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 import { decodeAddress, type Label, labelIn } from "../members/peers/addresses.ts";
 
-/** Events still mention a node for a while after its removal. */
+/** Names are kept after a node is removed, because events can still mention it for a while. */
 const MAX_REMEMBERED = 512;
-/** These errors quote the user's data. A name in its place would be a value that nobody sent. */
+/**
+ * These errors quote user data, so replacing IDs with names in them would show a value that the
+ * user never sent.
+ */
 const QUOTING_CODES = new Set([
   "QUORATE_ARGUMENT_INVALID",
   "QUORATE_COMMAND_FAILED",
@@ -18,19 +21,26 @@ const QUOTING_CODES = new Set([
   "QUORATE_STATE_INVALID",
 ]);
 
-/** The display names and the versions of the current and the recent members. */
+/** Tracks the display names and versions of current and recently removed members. */
 export class DisplayNames {
-  /** The label in the options of this node. The log has it only once the node is a member. */
+  /**
+   * The label from this node's options, which doesn't appear in the log until the node is a member.
+   */
   own: Label = {};
   ownId: NodeId | undefined;
   readonly #labels = new Map<NodeId, Label>();
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /**
+   * Stops Vue from wrapping this object in a proxy, which would break access to its private fields.
+   */
   get [Symbol.toStringTag](): string {
     return "DisplayNames";
   }
 
-  /** Returns a name that no other member has. A node without a name is called by its id. */
+  /**
+   * Returns a node's display name, which is unique among the members. Falls back to the ID if the
+   * node doesn't have a name.
+   */
   of(id: NodeId): string {
     const ownName = id === this.ownId ? this.own.name : undefined;
     return this.#labels.get(id)?.name ?? ownName ?? id;
@@ -40,12 +50,15 @@ export class DisplayNames {
     return id === this.ownId ? this.own.version : this.#labels.get(id)?.version;
   }
 
-  /** Returns a text with names in place of the random ids. */
+  /** Replaces the random node IDs in a string with display names. */
   inText(text: string): string {
     return replaceIds(text, (id) => this.of(id));
   }
 
-  /** Returns an error of Quorate with names in its message and its hint. Its details keep ids. */
+  /**
+   * Replaces node IDs with display names in a Quorate error's message and hint. The error's
+   * `details` keep the IDs.
+   */
   inError<Thrown>(error: Thrown): Thrown | QuorateError {
     if (!(error instanceof QuorateError) || !error.code.startsWith("QUORATE_")) return error;
     if (QUOTING_CODES.has(error.code)) return error;
@@ -54,7 +67,7 @@ export class DisplayNames {
     return copyError(error, { message, hint: this.inText(error.hint) });
   }
 
-  /** Returns the fields with which each line of a log names this node. */
+  /** Returns the fields that identify this node on every log line. */
   logFields(): Readonly<Record<"node" | "nodeId" | "version", string | undefined>> {
     const { ownId: nodeId, own } = this;
     return {
@@ -64,15 +77,17 @@ export class DisplayNames {
     };
   }
 
-  /** Gives each member the first of its possible names that fits no other member. */
+  /** Gives each member the first of its candidate names that no other member could have. */
   follow({ records = [] }: Configuration): void {
     const allNames = records.flatMap(({ id, address }) => possibleNames(id, address));
     const isUnique = (name: string) => allNames.indexOf(name) === allNames.lastIndexOf(name);
     for (const { id, address } of records) {
-      // The first configuration of a node that runs alone has no address, and would hide its name.
+      // A standalone node's first configuration has no address, and recording a label from it would
+      // hide the node's own name.
       if (address === undefined) continue;
       const name = possibleNames(id, address).find(isUnique) ?? id;
-      // A map keeps the order of insertion, so the current members come last.
+      // Maps preserve insertion order, so reinserting moves current members to the end, where they
+      // won't be evicted.
       this.#labels.delete(id);
       this.#labels.set(id, { name, version: labelIn(address).version });
     }
@@ -81,19 +96,23 @@ export class DisplayNames {
 }
 
 /**
- * Returns the names that a member could have, the most readable first. They keep its own name
- * visible, because after the loss of a volume it shares that name with its predecessor for a while.
+ * Returns a member's candidate names, most readable first. They're built from its configured name
+ * so that it stays recognizable when, after losing a volume, it briefly shares that name with its
+ * predecessor.
  */
 function possibleNames(id: NodeId, address = ""): readonly string[] {
   const { name } = labelIn(address);
   if (name === undefined) return [id];
   const { peer, http } = decodeAddress(address) ?? {};
-  // Over a broker, a node has no port for its peers.
+  // A node that uses a broker doesn't have a peer port, so fall back to its HTTP port.
   const port = portSuffixOf(peer) || portSuffixOf(http);
   return [...new Set([name, name + port, `${name}-${id.slice(0, 4)}`, id])];
 }
 
-/** Returns the end of an address or a URL, such as `:7100`, or an empty string. */
+/**
+ * Returns the port suffix of an address or URL, such as `:7100`, or an empty string if it doesn't
+ * have one.
+ */
 function portSuffixOf(address = ""): string {
   return /:\d{1,5}$/.exec(address)?.[0] ?? "";
 }

@@ -1,12 +1,15 @@
-// Summarizes an election on its winner: why it started, who voted, and how long writes paused.
+// Summarizes an election from the winner's point of view: why it started, who voted and how long
+// writes were paused.
 //
-// A node knows only when it has lost its own leader. That is not always when writes paused:
+// A node only knows when it lost contact with its own leader, which isn't always when writes
+// paused. For example:
 //
-// - The node alone was cut off, and the leader went on with the others.
-// - The leader had lost its majority, and still sent heartbeats for a while.
-// - The node was not running.
+// - Only this node was partitioned, and the leader carried on with the others.
+// - The leader had lost its majority but kept sending heartbeats for a while.
+// - This node wasn't running.
 //
-// So the summary has a pause only if the end of the leader has a time, and a majority confirms it.
+// The summary therefore only includes a pause if we know when the previous leader stopped and a
+// majority confirms that it was gone.
 
 import type { Message, NodeId } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
@@ -14,11 +17,11 @@ import type { NodeEvent } from "../api.ts";
 /**
  * Why a node started an election:
  *
- * - `start`: it has had no leader since its start.
- * - `leaderSilent`: its leader has stopped sending.
- * - `leaderDisconnected`: the connection to its leader has closed.
- * - `steppedDown`: it was the leader, and has given up.
- * - `transfer`: its leader has transferred the leadership to it.
+ * - `start`: it hasn't had a leader since it started.
+ * - `leaderSilent`: it stopped hearing from its leader.
+ * - `leaderDisconnected`: the connection to its leader closed.
+ * - `steppedDown`: it was the leader and stepped down.
+ * - `transfer`: its leader transferred leadership to it.
  */
 export const electionReasons = [
   "start",
@@ -29,7 +32,7 @@ export const electionReasons = [
 ] as const;
 
 /**
- * One election, as its winner measured it. Times that end in `AtMs` are milliseconds since 1970 on
+ * An election, as measured by its winner. Fields ending in `AtMs` are Unix times in milliseconds on
  * the winner's clock.
  */
 export type ElectionCompleted = {
@@ -39,52 +42,60 @@ export type ElectionCompleted = {
   readonly reason: (typeof electionReasons)[number];
   readonly previousLeaderId?: NodeId | undefined;
   /**
-   * The term of the previous leader, or 0 in the first election. The winner has seen no leader of
-   * the terms in between. Absent if the winner has had no leader since its restart.
+   * The previous leader's term, or 0 for the first election. The winner didn't see a leader in any
+   * of the terms in between. Absent if the winner hasn't had a leader since it restarted.
    */
   readonly previousTerm?: number | undefined;
-  /** True for the first election of a cluster, which needs the votes of all voters. */
+  /** True for a cluster's first election, which needs a vote from every voter. */
   readonly isFirst?: boolean | undefined;
-  /** The time without a leader before the winner first requested votes. */
+  /** How long the winner went without a leader before it first requested votes. */
   readonly silentMs: number;
-  /** The number of the winner's attempts. A pre-vote and the vote that follows it count once. */
+  /** How many attempts the winner needed. A pre-vote and the vote that follows it count as one. */
   readonly rounds: number;
-  /** The nodes from which the winner has requested a vote. */
+  /** The nodes that the winner asked for a vote. */
   readonly asked: readonly NodeId[];
-  /** The first majority. It includes the winner unless its disk was slower than the others. */
+  /**
+   * The voters that formed the first majority. This includes the winner unless its disk was slower
+   * than the others'.
+   */
   readonly votes: readonly NodeId[];
-  /** The latest rejection of each voter, even if that voter granted its vote later. */
+  /** Each voter's most recent rejection, even if it granted its vote later. */
   readonly rejections: readonly { readonly from: NodeId; readonly reason: string }[];
-  /** When the connection to the previous leader closed. Absent if a heartbeat was overdue first. */
+  /**
+   * When the connection to the previous leader closed. Absent if a heartbeat was already overdue by
+   * then.
+   */
   readonly disconnectedAtMs?: number | undefined;
   readonly startedAtMs: number;
   readonly wonAtMs: number;
-  /** When the first entry of the term was committed. */
+  /** When the new term's first entry was committed. */
   readonly committedAtMs: number;
   /**
-   * How long writes paused: from `disconnectedAtMs` or the transfer until `committedAtMs`. Absent
-   * if neither happened, or if the winner's first attempt found no majority without a leader.
+   * How long writes were paused, from `disconnectedAtMs` or the leadership transfer until
+   * `committedAtMs`. Absent if there was no disconnect or transfer, or if the winner's first
+   * attempt didn't find a majority that was also leaderless.
    */
   readonly pauseMs?: number | undefined;
   /**
-   * When the reporting node had no leader, on its own clock: from the last sign of its previous
-   * leader, or from its start. Absent if the node has started after the election.
+   * The period during which the reporting node had no leader, on its own clock. It begins when the
+   * connection to the previous leader closed or, failing that, when the node last heard from that
+   * leader or started. Absent if the node started after the election.
    */
   readonly leaderless?: { readonly fromMs: number; readonly untilMs: number } | undefined;
   /**
-   * How far the clock of the reporting node is ahead of the winner's clock. Absent if the
-   * difference is too small to be measured.
+   * How far the reporting node's clock is ahead of the winner's. Absent if the difference is too
+   * small to measure.
    */
   readonly clockOffsetMs?: number | undefined;
 };
 
-/** A usual delay of a message, or of the end of a killed process's connections. */
+/** The typical delay before a message arrives or a killed process's connections close. */
 const JITTER_MS = 50;
 
 type Campaign = {
   readonly startedMs: number;
   readonly rejections: Map<NodeId, string>;
-  /** The voters that had no leader either when they responded to the first attempt. */
+  /** The voters that were also leaderless when they responded to the first attempt. */
   readonly witnesses: Set<NodeId>;
   rounds: number;
   isPreVote: boolean;
@@ -92,11 +103,11 @@ type Campaign = {
 };
 
 /**
- * Follows the elections of one node. All times are from its monotonic clock. `withOwnView` uses
- * only public fields: see `Readings` in monitor.ts.
+ * Tracks a node's elections. All times are from its monotonic clock. `withOwnView` must only use
+ * public fields (see `Readings` in monitor.ts).
  */
 export class Elections {
-  /** The rounds that this node started, by reason. */
+  /** The number of election rounds that this node has started, by reason. */
   readonly rounds: Record<ElectionCompleted["reason"], number> = {
     start: 0,
     leaderSilent: 0,
@@ -104,20 +115,20 @@ export class Elections {
     steppedDown: 0,
     transfer: 0,
   };
-  /** The time of the last contact with a leader, or of the start. */
+  /** When this node last heard from a leader, or when it started if it never has. */
   contactMs: number;
-  /** The id of this node. A random id is set only when the node has loaded its store. */
+  /** This node's ID. A random ID isn't set until the node has loaded its store. */
   id: NodeId;
   leaderTerm: number | undefined;
-  /** The period that ended when this node found the leader of its latest term. */
+  /** The leaderless period that ended when this node found the leader for its latest term. */
   leaderless = { fromMs: 0, untilMs: 0 };
   readonly #asked = new Set<NodeId>();
   #reason: ElectionCompleted["reason"] = "start";
   #leaderId: NodeId | undefined;
-  /** The time between heartbeats that the leader has announced. */
+  /** The heartbeat interval that the leader last announced. */
   #nextWithinMs = 0;
   #disconnectedMs: number | undefined;
-  /** When a message of the leader last came late. */
+  /** When a message from the leader last arrived late. */
   #lateMs = -Infinity;
   #isLogEmpty = true;
   #campaign: Campaign | undefined;
@@ -127,7 +138,9 @@ export class Elections {
     this.contactMs = nowMs;
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /**
+   * Stops Vue from wrapping this object in a proxy, which would break access to its private fields.
+   */
   get [Symbol.toStringTag](): string {
     return "Elections";
   }
@@ -139,7 +152,7 @@ export class Elections {
   onReceived(message: Message, nowMs: number): void {
     const { type, from } = message;
     if (this.#campaign !== undefined) return;
-    // On a leader, the contact is the latest response of a follower.
+    // A leader counts its latest response from any follower as its last contact.
     if (type === "heartbeatResponse") this.contactMs = nowMs;
     if (from !== this.#leaderId) return;
     if (type !== "heartbeatRequest" && type !== "appendRequest" && type !== "timeoutNow") return;
@@ -185,7 +198,7 @@ export class Elections {
     }
   }
 
-  /** Returns the summary if this is the first commit after a won election. */
+  /** Returns the election summary if this is the first commit since this node won. */
   onCommit(nowMs: number, wallClock: () => number): ElectionCompleted | undefined {
     if (this.#campaign?.victory === undefined) return undefined;
     const { startedMs, rounds, rejections, witnesses, victory } = this.#campaign;
@@ -219,7 +232,10 @@ export class Elections {
     return election;
   }
 
-  /** Adds this node's own time without a leader to a summary. `offsetMs` gives its wall clock. */
+  /**
+   * Adds this node's own leaderless period to an election summary. `offsetMs` converts its
+   * monotonic times to wall-clock times.
+   */
   withOwnView(election: ElectionCompleted, offsetMs: number): ElectionCompleted {
     const fromMs = Math.round(offsetMs + this.leaderless.fromMs);
     const untilMs = Math.round(offsetMs + this.leaderless.untilMs);
@@ -233,10 +249,13 @@ export class Elections {
   }
 
   /**
-   * An idle leader sends few heartbeats, so its last message can be much older than its failure.
-   * The end of its connection dates the failure, unless a heartbeat was already overdue: a frozen
-   * leader keeps its connection for a while. Neither does it if it comes right after a late
-   * message: a node that was frozen itself reads old heartbeats and the end all at once.
+   * Uses the disconnect as the time of the leader's failure. An idle leader rarely sends
+   * heartbeats, so its last message can be much older than that.
+   *
+   * There are two cases where the disconnect time is misleading. If a heartbeat was already
+   * overdue, the leader may have been frozen for a while with its connection still open. If the
+   * disconnect comes right after a late message, this node may have been frozen itself, and is now
+   * reading the old heartbeats and the disconnect all at once.
    */
   #onLeaderDisconnected(nowMs: number): void {
     const followsStall = nowMs <= this.#lateMs + JITTER_MS;
@@ -266,7 +285,7 @@ export class Elections {
       rounds: 0,
       isPreVote: false,
     };
-    // A vote that follows a pre-vote continues the same round.
+    // A vote that follows a pre-vote is part of the same round.
     if (event.preVote || !this.#campaign.isPreVote) {
       this.#campaign.rounds += 1;
       this.rounds[this.#reason] += 1;
@@ -274,7 +293,7 @@ export class Elections {
     this.#campaign.isPreVote = event.preVote;
   }
 
-  /** Ends the campaign, and sets the reason that the next election will have by default. */
+  /** Ends the campaign and sets the default reason for the next election. */
   #follow(leader: { readonly id: NodeId; readonly term: number }, contactMs: number): void {
     this.#leaderId = leader.id;
     this.leaderTerm = leader.term;

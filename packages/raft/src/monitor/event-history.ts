@@ -1,35 +1,36 @@
-// Stores the recent events of a node, and skips repetitions. A node that waits for a quorum all
-// night records only its first attempts, so the events that led to the outage are not displaced.
+// Keeps a node's recent events and suppresses repeats. If a node waits all night for a quorum, only
+// its first few attempts are recorded, so they don't push out the events that led up to the outage.
 
 import { remedyOf } from "@quorate/contracts/internal";
 import { type EventLevel, kindOf, type MonitoredEvent } from "./event-kinds.ts";
 
-/** An event with its time, its level and its description. */
+/** An event, along with its timestamp, log level and description. */
 export type RecordedEvent = MonitoredEvent & {
-  /** The number of this event in its monitor, from 1. */
+  /** The event's position in the monitor's history, starting at 1. */
   readonly sequence: number;
-  /** Milliseconds since 1970. */
+  /** When the event happened, in milliseconds since the Unix epoch. */
   readonly timeMs: number;
   readonly level: EventLevel;
-  /** A description in one line. Its wording may change between releases. */
+  /** A one-line description. The wording may change between releases. */
   readonly text: string;
-  /** The number of similar events that were skipped since the last recorded one. */
+  /** How many similar events were suppressed since the last one was recorded. */
   readonly repeats?: number;
 };
 
 const KEPT_EVENTS = 500;
 const REPEAT_AFTER_MS = 60_000;
 /**
- * How many different events of one type are told apart. Further events count as equal. Remote hosts
- * choose some fields, and could otherwise flood the history.
+ * The maximum number of distinct events to track for each type. Any beyond that are treated as
+ * repeats of one another, because remote hosts control some of the fields and could otherwise flood
+ * the history.
  */
 const MAX_VARIANTS = 64;
 /**
- * Without PreVote, each failed election has a new term. After this many terms, its events count as
- * repetitions.
+ * Without pre-vote, every failed election increments the term, so its events would always look new.
+ * After this many terms without a leader, we treat them as repeats.
  */
 const MAX_FAILED_TERMS = 5;
-/** Two events of one type are repetitions unless they differ in one of these fields. */
+/** Two events of the same type are considered repeats unless one of these fields differs. */
 const identifying = [
   "peer",
   "broker",
@@ -42,7 +43,10 @@ const identifying = [
   "preVote",
   "incarnation",
 ];
-/** After these events, and after a new leader, no earlier event counts as a repetition. */
+/**
+ * These events mean that the cluster has changed, so they reset repeat detection. Electing a new
+ * leader does too.
+ */
 const changes = new Set([
   "started",
   "peerConnected",
@@ -51,10 +55,10 @@ const changes = new Set([
   "spaceChanged",
 ]);
 
-/** The latest 500 events. */
+/** Holds a node's 500 most recent events. */
 export class EventHistory {
   /**
-   * The number of events that were skipped as repetitions.
+   * The total number of events that were suppressed as repeats.
    *
    * @internal
    */
@@ -71,7 +75,7 @@ export class EventHistory {
     this.#withNames = withNames;
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "EventHistory";
   }
@@ -81,14 +85,14 @@ export class EventHistory {
     return this.#events.at(-1)?.sequence ?? 0;
   }
 
-  /** Returns the stored events after the event with this `sequence`, oldest first. */
+  /** Returns the stored events that came after the given sequence number, oldest first. */
   after(sequence = 0): readonly RecordedEvent[] {
     return this.#events.filter((event) => event.sequence > sequence);
   }
 
   /**
-   * Calls `listener` with each event from now on. The listener must not throw. Returns a function
-   * that ends the subscription.
+   * Calls `listener` for every event recorded from now on, and returns a function that unsubscribes
+   * it. The listener must not throw.
    */
   subscribe(listener: (event: RecordedEvent) => void): () => void {
     this.#listeners.add(listener);
@@ -98,7 +102,7 @@ export class EventHistory {
   }
 
   /**
-   * Records an event unless it is a repetition.
+   * Records an event, unless it repeats an earlier one.
    *
    * @internal
    */
@@ -123,13 +127,17 @@ export class EventHistory {
     for (const listener of this.#listeners) listener(recorded);
   }
 
-  /** Returns how many similar events were skipped before this event; undefined to skip it too. */
+  /**
+   * Returns the number of similar events that were suppressed before this one, or undefined if this
+   * event should be suppressed too.
+   */
   #sample(event: MonitoredEvent, timeMs: number, mayRepeat: boolean): number | undefined {
     const variants =
       this.#seen.get(event.type) ?? new Map<string, { timeMs: number; repeats: number }>();
     this.#seen.set(event.type, variants);
     const term = "term" in event ? Math.min(event.term, this.#leaderTerm + MAX_FAILED_TERMS) : "";
-    // Ignore `from` in the errors of a transport. There it is an address with a random port.
+    // Ignore `from` in transport errors. It's an address with an ephemeral port, so it would make
+    // every event look new.
     const from = "from" in event && !("code" in event) ? event.from : "";
     const exact = `${term} ${from} ${JSON.stringify(event, identifying)}`;
     const key = variants.has(exact) || variants.size < MAX_VARIANTS ? exact : "";
@@ -144,7 +152,10 @@ export class EventHistory {
   }
 }
 
-/** Most warnings leave their hint to the catalogue, which their readers lack. */
+/**
+ * Looks up the hint for a warning or error. Most events rely on the error catalogue for their hint,
+ * but someone reading the log won't have the catalogue to hand.
+ */
 function hintOf(event: MonitoredEvent, level: EventLevel): string | undefined {
   const needsPerson = level === "warn" || level === "error";
   if (!needsPerson || event.type === "conditionEnded") return undefined;

@@ -1,37 +1,41 @@
-// The level, the sampling and the description of every type of event.
+// Defines the log level, sampling policy and description for each type of event.
 //
-// `warn` and `error` mean that a person is needed. A deploy closes connections and changes the
-// leader, so those events are `info`. A fault that lasts becomes a condition: condition-events.ts.
+// `warn` and `error` are reserved for events that need an operator's attention. Closed connections
+// and leader changes happen in every deploy, so they're only logged at `info`. If a fault persists,
+// condition-events.ts reports it as a condition.
 
 import { fullCodeOf } from "@quorate/contracts";
 import type { NodeEvent } from "../api.ts";
 import type { ElectionCompleted } from "./elections.ts";
 
-/** An event of the program around a node, such as a server. `detail` is its description. */
+/**
+ * An event from the application that hosts the node, such as a server. `detail` is used as the
+ * event's description.
+ */
 export type ServerEvent = {
   readonly type: "joining" | "joined" | "removed";
   readonly detail: string;
 };
 
-/** Every event that a monitor records. */
+/** Any event that a monitor can record. */
 export type MonitoredEvent = NodeEvent | ElectionCompleted | ServerEvent;
 
-/** How much attention an event needs. */
+/** An event's severity. */
 export type EventLevel = "debug" | "info" | "warn" | "error";
 
 /**
- * Which events of a type are recorded:
+ * Controls how often events of a given type are recorded:
  *
- * - `always`: every event.
- * - `once`: no repetition until the cluster changes.
- * - `minutely`: like `once`, but a repetition is recorded after a minute.
+ * - `always`: every event is recorded.
+ * - `once`: repeats are suppressed until the cluster changes.
+ * - `minutely`: like `once`, but lets one repeat through per minute.
  */
 type Sampling = "always" | "once" | "minutely";
 
 type Kind<Event> = {
   readonly level: EventLevel;
   readonly sampling: Sampling;
-  /** `previous` is the latest recorded event of the same type. */
+  /** Formats the event. `previous` is the most recently recorded event of the same type. */
   readonly describe: (event: Event, previous?: Event) => string;
 };
 
@@ -60,7 +64,8 @@ const kinds: {
     sampling: "always",
     describe: (event) => `started in term ${event.term}; the log ends at index ${event.lastIndex}`,
   },
-  // Only a person can tell a first start from a lost disk with a misspelt prefix.
+  // Log this as a warning, because only an operator can tell a real first start from a lost disk
+  // combined with a misspelt archive prefix.
   archiveEmpty: {
     level: "warn",
     sampling: "always",
@@ -246,7 +251,8 @@ const kinds: {
     describe: (event) => `the peer certificate expires ${new Date(event.validUntilMs).toJSON()}`,
   },
   condition: { level: "warn", sampling: "always", describe: codedDetail },
-  // With a lower level, a log of warnings would show the beginning, but never the end.
+  // Use the same level as `condition`. Otherwise a log that only includes warnings would show a
+  // condition starting but never show it being resolved.
   conditionEnded: { level: "warn", sampling: "always", describe: describeEnd },
   incident: { level: "warn", sampling: "always", describe: codedDetail },
   failed: {
@@ -258,13 +264,17 @@ const kinds: {
   joined: { level: "info", sampling: "always", describe: detail },
 };
 
-/** Returns the kind of an event. Transports of other authors may emit types that are not listed. */
+/**
+ * Returns the level, sampling policy and formatter for an event. Unknown types get a default,
+ * because third-party transports may emit their own events.
+ */
 export function kindOf(event: MonitoredEvent): Kind<MonitoredEvent> {
   const { type } = event;
-  // The cast is safe, because `describe` is only called with an event of this type.
+  // This cast is safe because `describe` is only ever called with an event of the matching type.
   const kind = kinds[type] as Kind<MonitoredEvent> | undefined;
   if (kind === undefined) return { level: "debug", sampling: "minutely", describe: () => type };
-  // On a starved CPU, any work blocks the thread.
+  // Rate-limit these incidents, because when the CPU is starved, almost any work blocks the thread
+  // for long enough to trigger one.
   if (type === "incident" && event.code === "QUORATE_SLOW") {
     return { ...kind, sampling: "minutely" };
   }
@@ -273,16 +283,23 @@ export function kindOf(event: MonitoredEvent): Kind<MonitoredEvent> {
 
 function isUsualInDeploys(event: MonitoredEvent): boolean {
   if (event.type === "messagesDropped") return event.reason === "queueFull";
-  // Peers dial a reused address for a while, and expect its previous owner.
+  // When an address is reused, peers keep dialling it for a while and expect to find the node that
+  // had it before.
   return event.type === "peerRejected" && fullCodeOf(event) === "QUORATE_NODE_MISMATCH/peer";
 }
 
-/** Returns the error of a connection as a sentence that names the peer once. */
+/**
+ * Describes a connection error. The peer is always named, because each transport words its errors
+ * differently and may not mention it.
+ */
 export function aboutPeer(peer: string, error: string): string {
   return error.startsWith(`${peer} `) ? error : `cannot reach ${peer}: ${error}`;
 }
 
-/** Names the ticket, because a change of it alone would look like a duplicate line. */
+/**
+ * Describes a configuration change. The witness ticket is included because a change that only
+ * affects the ticket would otherwise look like a duplicate log line.
+ */
 function describeConfiguration(
   { index, configuration }: ConfigurationChanged,
   previous?: ConfigurationChanged,
@@ -304,7 +321,7 @@ function describeVote(event: Extract<NodeEvent, { type: "voteReceived" }>): stri
   return event.reason === undefined ? text : `${text}: ${rejections[event.reason]}`;
 }
 
-/** Explains an election in one line. */
+/** Summarizes an election in one line: its cause, who voted, and how long it took. */
 function describeElection(election: ElectionCompleted): string {
   const { leaderId, term, reason, previousLeaderId, silentMs, rounds, asked, votes, pauseMs } =
     election;

@@ -1,4 +1,5 @@
-// Computes the health of a node: its current conditions, and the state of each member.
+// Computes a node's health, which consists of its active conditions and the state of each cluster
+// member. A condition is a warning that stays active until its cause is fixed.
 
 import { checkArgument } from "@quorate/contracts/adapter-kit";
 import { nodeOf } from "@quorate/contracts/internal";
@@ -11,44 +12,48 @@ import { type MonitoredNode, nodeSchema } from "./monitored-node.ts";
 import { slowConditions } from "./slowness.ts";
 
 /**
- * The health of one member, as seen from one node. A follower can report only on itself, its leader
- * and its broken connections. All other members are `unknown` there.
+ * A member's health, from one node's point of view. A follower only knows about itself, its leader
+ * and any peers it can't connect to, so it reports all other members as `unknown`.
  */
 export type MemberHealth = {
   readonly id: NodeId;
   readonly voter: boolean;
   /**
-   * - `behind`: the member lacks entries that were committed a second ago.
-   * - `silent`: the member does not respond, or its connection is broken.
-   * - `replaced`: the member has another disk, and is not readmitted yet.
+   * - `behind`: the member is missing entries that were committed at least a second ago.
+   * - `silent`: the member isn't responding, or the connection to it is down.
+   * - `replaced`: the member has a new data directory and hasn't been readmitted yet.
    */
   readonly state: "ok" | "behind" | "silent" | "replaced" | "unknown";
   readonly lastError?: LinkError | undefined;
-  /** Only from the leader: the highest index that is known to be durable on the member. */
+  /** The highest log index known to be persisted on the member. Only reported by the leader. */
   readonly matchIndex?: number;
-  /** Only from the leader: the time since the member last responded. */
+  /** The time since the member last responded. Only reported by the leader. */
   readonly lastContactMs?: number;
-  /** Only from the leader: the latest round trip of a heartbeat. */
+  /** The most recent heartbeat round-trip time. Only reported by the leader. */
   readonly roundTripMs?: number | undefined;
 };
 
-/** One node's view of the cluster. */
+/** The cluster's health, from one node's point of view. */
 export type Health = {
   readonly members: readonly MemberHealth[];
   readonly conditions: readonly Condition[];
-  /** Only from the leader: how many of the voters that are `ok` may fail before writes stop. */
+  /**
+   * How many more healthy (`ok`) voters can fail before the cluster stops accepting writes. Only
+   * reported by the leader.
+   */
   readonly tolerates?: number | undefined;
 };
 
 /**
- * A leader that commits nothing for this long counts as rejecting writes, because they time out.
+ * If a leader can't commit anything for this long, we report it as rejecting writes, since they'll
+ * be timing out.
  */
 const MAX_COMMIT_WAIT_MS = 3000;
 export const DAY_MS = 86_400_000;
 const EXPIRY_WARNING_DAYS = 14;
 const EXPIRY_CODES = ["QUORATE_CERTIFICATE_EXPIRING", "QUORATE_CERTIFICATE_EXPIRED"];
 
-/** Returns the current health of a node. It sends no messages. */
+/** Returns a node's current health. This only uses local state and doesn't contact other nodes. */
 export function healthOf<More = unknown>(
   nodeOrDatabase: MonitoredNode<More> | { readonly node: MonitoredNode<More> },
 ): Health & More {
@@ -58,10 +63,11 @@ export function healthOf<More = unknown>(
   const { voters, outgoing = voters } = status.configuration;
   const members = healthOfMembers(status, node.monitor);
   const conditions = conditionsOf(node, status, members);
-  // Without a machine, nothing is inferred for `More`.
+  // If the node doesn't have a state machine, `More` is left as `unknown`, so the cast is safe.
   const health = { members, conditions, ...(node.machine?.diagnostics.health() as More) };
   if (status.role !== "leader") return { ...health, tolerates: undefined };
-  // During a change of voters, both the old and the new voters need a majority.
+  // A joint configuration needs a majority of both the old and the new voters, so use whichever set
+  // can tolerate fewer failures.
   const spare = Math.min(failureTolerance(voters, members), failureTolerance(outgoing, members));
   const ofWitness = status.witness?.isReady === true ? 1 : 0;
   return { ...health, tolerates: Math.max(0, spare + ofWitness) };
@@ -73,7 +79,7 @@ export function healthOfMembers(status: NodeStatus, monitor: NodeMonitor): reado
   return Array.from(ids, (id) => memberHealth(id, status, monitor));
 }
 
-/** Returns the conditions of a node, including those of the given members. */
+/** Returns a node's active conditions, including any that concern the given members. */
 export function conditionsOf(
   { monitor, machine }: MonitoredNode,
   status: NodeStatus,
@@ -86,7 +92,8 @@ export function conditionsOf(
     ...members.flatMap((member) => memberConditions(member, status)),
     ...slowConditions(status, monitor),
   ];
-  // The transport reports an expiring certificate too, with a limit of its own.
+  // The transport also warns about expiring certificates, using its own threshold, so avoid
+  // reporting the same problem twice.
   const isRepeated = ({ code }: Condition): boolean =>
     EXPIRY_CODES.includes(code) &&
     derived.some((condition) => EXPIRY_CODES.includes(condition.code));
@@ -94,19 +101,22 @@ export function conditionsOf(
   return [...derived, ...kept];
 }
 
-/** Returns a condition during which writes fail. */
+/** Creates a condition that causes writes to fail for as long as it's active. */
 function rejecting(code: string, detail: string): Condition {
   return { code, detail, rejectsWrites: true };
 }
 
-/** Returns a text such as "12.5 of 50.0 MiB (25 %)". */
+/** Formats the progress of a snapshot transfer, for example "12.5 of 50.0 MiB (25%)". */
 export function describeProgress({ receivedBytes, sizeBytes }: IncomingSnapshot): string {
   const inMiB = (bytes: number): string => (bytes / 2 ** 20).toFixed(1);
   const percent = Math.floor((100 * receivedBytes) / Math.max(1, sizeBytes));
   return `${inMiB(receivedBytes)} of ${inMiB(sizeBytes)} MiB (${percent} %)`;
 }
 
-/** Returns the number of healthy voters beyond a majority. It is negative without a majority. */
+/**
+ * Returns how many healthy voters there are beyond those needed for a majority. The result is
+ * negative if the majority has already been lost.
+ */
 function failureTolerance(voters: readonly NodeId[], members: readonly MemberHealth[]): number {
   const healthy = members.filter(({ id, state }) => state === "ok" && voters.includes(id));
   const majority = Math.floor(voters.length / 2) + 1;
@@ -123,7 +133,7 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
   }
   const isBroken = lastError?.current === true;
   const peer = status.peers.find((each) => each.id === id);
-  // Only a leader has the progress of its peers.
+  // Only the leader tracks replication progress, so other nodes have to go by the connection state.
   if (peer === undefined) {
     if (isBroken) return { ...member, state: "silent" };
     return { ...member, state: id === status.leaderId ? "ok" : "unknown" };
@@ -136,8 +146,8 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
     return { ...known, state: "replaced" };
   }
   if (isBroken || lastContactMs > status.contactTimeoutMs) return { ...known, state: "silent" };
-  // A new leader counts its election as a contact with every peer. So a peer is not `ok` before it
-  // has acknowledged an entry.
+  // A new leader resets every peer's last contact time when it's elected, so even a dead peer looks
+  // responsive at first. Don't report a peer as `ok` until it has acknowledged an entry.
   const isBehind = matchIndex === 0 || matchIndex < monitor.settledIndex;
   return { ...known, state: isBehind ? "behind" : "ok" };
 }
@@ -197,7 +207,7 @@ function* nodeConditions(monitor: NodeMonitor, status: NodeStatus): Generator<Co
   }
 }
 
-/** Yields the conditions of the broker and of the certificates. */
+/** Yields conditions for an unreachable broker and for expired or expiring certificates. */
 function* connectionConditions(monitor: NodeMonitor, id: NodeId): Generator<Condition> {
   const { name, lastError } = monitor.links.broker ?? {};
   if (lastError?.current === true) {

@@ -1,8 +1,11 @@
-// A histogram as plain data, so that a worker thread can send it.
+// A histogram that's stored as plain data, so that it can be passed between worker threads.
 
 const DURATIONS_MS = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000];
 
-/** Counts values in buckets with inclusive upper bounds. The last bucket has no upper bound. */
+/**
+ * Counts values in buckets. Each bucket's upper bound is inclusive, and the last bucket is
+ * unbounded.
+ */
 export type Histogram = {
   readonly bounds: readonly number[];
   readonly counts: number[];

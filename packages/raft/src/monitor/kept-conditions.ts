@@ -1,13 +1,13 @@
-// The conditions that the health cannot derive from the state of a node, such as those that an
-// option causes. An operator who has missed their event would otherwise never see them.
+// Remembers conditions that can't be derived from a node's current state, such as those caused by
+// an option. Without this, an operator who missed the original event would never see them.
 
 import type { Condition, NodeEvent } from "../api.ts";
 
 export class KeptConditions {
-  /** The latest condition of each subject. */
+  /** The most recent condition for each subject. */
   readonly #conditions = new Map<unknown, Condition>();
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "KeptConditions";
   }
@@ -24,7 +24,7 @@ export class KeptConditions {
     this.#conditions.delete(subject);
   }
 
-  /** Keeps the condition of an event that names its end. */
+  /** Remembers a condition if its event has an `until` field that says when to clear it. */
   onEvent(event: NodeEvent): void {
     if (event.type === "certificateLoaded") this.end(event.type);
     if (event.type !== "condition" || event.until === undefined) return;

@@ -1,44 +1,56 @@
-// The state of a node's connections: to each peer, and to a broker.
+// Tracks the state of a node's connections to its peers and, if it uses one, to its broker.
 
 import type { NodeId } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
 
-/** The last error of a connection. */
+/** The most recent error on a connection. */
 export type LinkError = {
   readonly code: string;
   readonly reason?: string | undefined;
   readonly detail: string;
-  /** Milliseconds since 1970. */
+  /** When the error occurred, in milliseconds since the Unix epoch. */
   readonly timeMs: number;
-  /** True until the connection works again. */
+  /** True until the connection has recovered. */
   readonly current: boolean;
 };
 
-/** The connection to the broker of a transport such as NATS. */
+/** The status of the broker connection, for transports such as NATS. */
 export type BrokerStatus = {
   readonly name: string;
   readonly connected: boolean;
   readonly lastError?: LinkError | undefined;
 };
 
-/** Bounds the table of peers, because remote hosts choose the ids under which they are rejected. */
+/**
+ * Limits the size of the peer table. Rejected hosts can claim any ID they like, so the table could
+ * otherwise grow without bound.
+ */
 const MAX_PEERS = 256;
-/** Transports report repeated drops only at intervals, so one report counts for this long. */
+/**
+ * How long a report of dropped messages stays in effect. Transports rate-limit these reports, so a
+ * short gap doesn't mean that the drops have stopped.
+ */
 const DROP_COUNTS_MS = 60_000;
 
-/** All fields are public and plain: see `Readings` in monitor.ts. */
+/**
+ * All fields must be public, plain data so that they can be copied between threads. See `Readings`
+ * in monitor.ts.
+ */
 export class Links {
   readonly peers: Map<NodeId, { lastError?: LinkError }> = new Map();
   broker: BrokerStatus | undefined;
-  /** The monotonic time at which the transport last dropped a message to each peer for its size. */
+  /** For each peer, the monotonic time at which the transport last dropped an oversized message. */
   readonly tooLargeAtMs: Map<NodeId, number> = new Map();
 
-  /** True if the transport has recently dropped a message to this peer because of its size. */
+  /** Returns true if the transport recently dropped an oversized message to this peer. */
   hasDroppedLargeMessage(peer: NodeId, nowMs: number): boolean {
     return nowMs - (this.tooLargeAtMs.get(peer) ?? -Infinity) < DROP_COUNTS_MS;
   }
 
-  /** A broker reports no connections to peers, so only a message shows that a peer is back. */
+  /**
+   * Broker-based transports don't report connections to individual peers, so receiving a message is
+   * the only sign that a peer is back.
+   */
   onReceived(from: NodeId): void {
     if (this.broker !== undefined) resolveError(this.peers.get(from));
   }
@@ -69,7 +81,8 @@ export class Links {
         this.broker = { name: event.broker, connected: false, lastError: errorOf(event, wallMs) };
         break;
       case "leaderChanged":
-        // Followers exchange no messages, so over a broker nothing else would resolve their errors.
+        // Followers don't send messages to each other, so with a broker their errors would never be
+        // cleared unless we did it here.
         if (this.broker !== undefined && event.leaderId !== undefined) {
           for (const peer of this.peers.values()) resolveError(peer);
         }
@@ -82,7 +95,8 @@ export class Links {
   onPeerRejected(id: NodeId, error: LinkError): void {
     const isBroken = this.peers.get(id)?.lastError?.current === true;
     if (isBroken || this.peers.size >= MAX_PEERS) return;
-    // Any host can claim this id, so the rejection does not mark the connection as broken.
+    // Record the rejection without marking the connection as down, because any host could have
+    // claimed this peer's ID.
     this.peers.set(id, { lastError: { ...error, current: false } });
   }
 }
@@ -94,7 +108,7 @@ function errorOf(
   return { code, reason, detail, timeMs, current: true };
 }
 
-/** Marks the last error of a connection as over. */
+/** Marks a connection's last error as resolved. */
 function resolveError(link: { lastError?: LinkError | undefined } | undefined): void {
   if (link?.lastError?.current === true) link.lastError = { ...link.lastError, current: false };
 }

@@ -1,13 +1,14 @@
-// The log as text. The service and a node without the option `logger` print the same lines.
+// Formats log lines as text. The counter service and nodes without a `logger` option both use this,
+// so their output looks the same.
 
 import type { Logger } from "@quorate/contracts";
 import { toDo } from "../loop/events.ts";
 
 export type LogLine = {
-  /** In the form of ISO 8601. */
+  /** An ISO 8601 timestamp. */
   readonly time: string;
   readonly level: keyof Logger;
-  /** Absent until a node without a name has loaded its store. */
+  /** The node's name. An unnamed node leaves this out until it has loaded its ID from storage. */
   readonly node?: string | undefined;
   readonly text: string;
   readonly hint?: string | undefined;
@@ -17,7 +18,10 @@ export type LogLine = {
 
 const ANSI_COLOURS = { debug: 90, info: 32, warn: 33, error: 31 };
 
-/** Returns one line without its line break. Only a stack adds lines, and those are indented. */
+/**
+ * Formats a log entry as a single line with no trailing newline. If there's a stack trace, it
+ * follows on indented lines.
+ */
 export function formatLogLine(line: LogLine, usesColor = false): string {
   const { time, level, node = "-", text, hint, repeats, stack } = line;
   const label = level.toUpperCase().padEnd(5);
@@ -25,12 +29,13 @@ export function formatLogLine(line: LogLine, usesColor = false): string {
   const fact = repeats === undefined ? text : `${text} (and ${repeats} like it)`;
   const message = hint === undefined ? fact : `${fact.replace(/\.$/, "")}. ${toDo(hint)}`;
   const parts = [message, ...(stack?.split("\n") ?? [])];
-  // Remote hosts choose some of this text. It must not forge a line or control the terminal.
+  // Strip control characters. Some of this text comes from remote hosts, which could otherwise
+  // forge log lines or send escape sequences to the terminal.
   const printable = parts.map((part) => part.replaceAll(/\p{Cc}+/gu, " "));
   return `${time} ${shownLabel} ${node}  ${printable.join("\n  ")}`;
 }
 
-/** Returns the default of the option `logger`, which prints warnings and errors. */
+/** Returns the default logger, which prints warnings and errors to the console. */
 export function consoleLogger(origin: () => Pick<LogLine, "time" | "node">): Logger {
   const printAt = (level: "warn" | "error") => (fields: object, text: string) => {
     const line = formatLogLine({ ...fields, ...origin(), level, text });

@@ -1,5 +1,5 @@
-// Writes the log of every node. The lines come from the history of the monitor, which gives each
-// event a level, a sentence and a remedy, and skips duplicates.
+// Connects a node to its logger. Log lines come from the monitor's event history, which gives each
+// event a level, a description and a hint, and suppresses repeats.
 
 import { type Clock, type Logger, systemClock } from "@quorate/contracts";
 import type { NodeEvent } from "../api.ts";
@@ -13,12 +13,15 @@ type LoggingOptions = {
   readonly wallClock?: () => number;
 };
 
-/** A monitor may serve a second start, whose events must not appear twice. */
+/**
+ * Monitors that we've already subscribed to. A monitor can be reused when a node restarts, and
+ * subscribing again would log every event twice.
+ */
 const logged = new WeakSet<NodeMonitor>();
 
 /**
- * Returns options with which a node writes its events to `logger`, or else to the console. With
- * `onEvent` alone, the events go only there.
+ * Returns options that make a node log its events to `logger`, or to the console by default. If
+ * `onEvent` is set and `logger` isn't, events are only passed to `onEvent`.
  */
 export function withLogging<Options extends LoggingOptions>(options: Options): Options {
   const { logger, onEvent = () => {}, clock = systemClock, wallClock = Date.now } = options;
@@ -35,13 +38,16 @@ export function withLogging<Options extends LoggingOptions>(options: Options): O
   return { ...options, monitor, onEvent };
 }
 
-/** A logger that throws, for example after its stream has ended, must not stop the node. */
+/**
+ * Wraps a logger so that it can't stop the node by throwing, for example after its output stream
+ * has been closed.
+ */
 function guarded(logger: Logger): Logger {
   const at = (level: keyof Logger) => (fields: object, message: string) => {
     try {
       logger[level](fields, message);
     } catch {
-      // The application has allowed no other output.
+      // There's nowhere to report this error, because the logger is the only output we were given.
     }
   };
   return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };

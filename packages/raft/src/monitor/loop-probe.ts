@@ -1,28 +1,36 @@
-// Tells a slow disk from a starved CPU. A write ends only when the event loop runs, so both make
-// writes slow. But while a process waits for its disk, its timers still fire on time.
+// Distinguishes a slow disk from a starved CPU. Both make writes look slow, because a write can't
+// complete until the event loop runs. The difference is that timers still fire on time while a
+// process is only waiting for its disk.
 
 import type { Clock } from "@quorate/contracts";
 
 const INTERVAL_MS = 10;
-/** A write that never ends must not keep the process alive. */
+/**
+ * Stop probing after this long, so that our timers don't keep the process alive if a write hangs.
+ */
 const MAX_PROBE_MS = 1000;
-/** Only this many writes after a slow write are probed, so a healthy node sets no timers. */
+/**
+ * The number of writes to probe after a slow one. Other writes aren't probed, so a healthy node
+ * never sets any timers.
+ */
 const PROBED_WRITES = 9;
 
-/** Measures how late timers fire during disk writes. */
+/** Measures event loop lag while disk writes are in progress. */
 export class LoopProbe {
   readonly #clock: Clock;
   #remainingWrites = 0;
   #probe: { totalMs: number; lateMs: number } | undefined;
   #timer: { readonly setAtMs: number; readonly cancel: () => void } | undefined;
-  /** The sums over the slow writes. Each write halves the weight of the earlier writes. */
+  /**
+   * Running totals for slow writes. They're halved on each new slow write to favour recent ones.
+   */
   readonly #slow = { totalMs: 0, lateMs: 0 };
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** True if the latest slow writes have spent most of their time waiting for the event loop. */
+  /** True if recent slow writes spent most of their time waiting for the event loop. */
   get isLoopLate(): boolean {
     return 2 * this.#slow.lateMs > this.#slow.totalMs;
   }

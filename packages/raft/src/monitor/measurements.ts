@@ -1,17 +1,24 @@
-// Counts the operations and events of a node. Recording one only adds to two numbers, and allocates
-// nothing. metrics.ts adds names and labels when the metrics are collected.
+// Counts a node's operations and events. To keep the overhead low, recording a measurement just
+// updates two numbers and doesn't allocate. Names and labels are added by metrics.ts when the
+// metrics are collected.
 
 import { type Clock, codeOf } from "@quorate/contracts";
 import type { Consistency, NodeEvent } from "../api.ts";
 import { addTo, type Histogram, newHistogram } from "./histogram.ts";
 
-/** Applications choose their own error codes. Codes beyond this number count as `other`. */
+/**
+ * Applications can define their own error codes, so we limit how many are tracked. Any further
+ * codes are counted as `other`.
+ */
 const MAX_CODES = 32;
-/** This many stalls within the window count as a lasting condition. */
+/** The number of stalls within `STALL_WINDOW_MS` that indicates a persistent problem. */
 const REPETITIONS = 3;
 const STALL_WINDOW_MS = 10_000;
 
-/** The measurements of one kind of operation: durations of successes, and errors by code. */
+/**
+ * Measures one type of operation, recording the latency of successful calls and counting errors by
+ * code.
+ */
 export class Operation {
   readonly durationsMs: Histogram = newHistogram();
   readonly errors: Map<string, number> = new Map();
@@ -37,8 +44,8 @@ export class Operation {
 }
 
 /**
- * Runs a call, and records its duration or its error in `operation`, if there is one. It returns
- * the call's own promise, so the caller gets the result without an extra microtask.
+ * Runs `call` and records its latency or error in `operation`, if one is given. The original
+ * promise is returned so that measuring doesn't delay the result by an extra microtask.
  */
 export function measure<T>(
   operation: Operation | undefined,
@@ -60,7 +67,7 @@ export function measure<T>(
   return result;
 }
 
-/** The operations and events that a node has counted since its start. */
+/** Counters and histograms for a node's operations and events since it started. */
 export class Measurements {
   readonly operations: Readonly<
     Record<"write" | Consistency | "membership" | "transfer", Operation>
@@ -70,7 +77,7 @@ export class Measurements {
   leaderChanges = 0;
   stalledMs = 0;
   readonly #clock: Clock;
-  /** The latest stalls of the event loop, oldest first. */
+  /** The most recent event loop stalls, oldest first. */
   #stalls: readonly { readonly ms: number; readonly atMs: number }[] = [];
 
   constructor(clock: Clock) {
@@ -86,12 +93,15 @@ export class Measurements {
     };
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "Measurements";
   }
 
-  /** Returns the shortest of the latest stalls of the event loop; 0 unless they are frequent. */
+  /**
+   * If the event loop is stalling repeatedly, returns the duration of the shortest recent stall.
+   * Otherwise returns 0.
+   */
   repeatedStallMs(): number {
     const recent = this.#stalls.filter(({ atMs }) => this.#clock.now() - atMs < STALL_WINDOW_MS);
     return recent.length < REPETITIONS ? 0 : Math.min(...recent.map(({ ms }) => ms));

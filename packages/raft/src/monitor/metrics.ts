@@ -1,5 +1,5 @@
-// The metrics of a node for Prometheus: their names, their help texts, and the functions that read
-// them. Nothing is computed until a registry collects them.
+// Defines a node's Prometheus metrics. Each one has a name, help text and a function that reads its
+// value, so nothing is computed until the metrics are scraped.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { nodeOf } from "@quorate/contracts/internal";
@@ -8,18 +8,18 @@ import { DAY_MS, healthOf } from "./health.ts";
 import type { Histogram } from "./histogram.ts";
 import { type Labels, type MetricTable, type MonitoredNode, nodeSchema } from "./monitored-node.ts";
 
-/** The value of one series. Undefined omits the series. */
+/** The value of a single time series, or undefined to omit the series. */
 type Value = number | boolean | Histogram | undefined;
 type Series = readonly [Labels, Value];
 
-/** The metrics of the node itself. Unlike a `MetricTable`, they include histograms. */
+/** The node's built-in metrics. Unlike those in a `MetricTable`, these can be histograms. */
 type OwnMetrics = Readonly<
   Record<string, readonly [help: string, read: () => Value | readonly Series[], type?: "histogram"]>
 >;
 
 /**
- * The current values of one metric. In a histogram, `metricName` is the name of the series, such as
- * `…_bucket`.
+ * A metric's current values. For histograms, `metricName` holds the full name of each series, such
+ * as `…_bucket`.
  */
 export type MetricValues = {
   readonly name: string;
@@ -32,7 +32,7 @@ export type MetricValues = {
   }[];
 };
 
-/** Returns all current metrics as plain data. `more` adds metrics of your own. */
+/** Returns the current value of every metric as plain data. Use `more` to add your own metrics. */
 export function metricsOf(
   nodeOrDatabase: MonitoredNode | { readonly node: MonitoredNode },
   more: MetricTable = {},
@@ -43,12 +43,12 @@ export function metricsOf(
 }
 
 /**
- * Adds the metrics of a node to a registry of `@prometheus-io/client` or `prom-client`. `more` adds
- * metrics of your own.
+ * Registers a node's metrics with a `@prometheus-io/client` or `prom-client` registry. Use `more`
+ * to add your own metrics.
  *
- * The metrics are read at each scrape, and have the labels `raft_cluster`, `node_id` and
- * `node_name`. A registry can take only one node, because it throws if a name is already
- * registered.
+ * Metrics are read on every scrape and are labelled with `raft_cluster`, `node_id` and `node_name`.
+ * Each node needs its own registry, because a registry throws if the same metric name is registered
+ * twice.
  */
 export function registerMetrics(
   nodeOrDatabase: MonitoredNode | { readonly node: MonitoredNode },
@@ -58,7 +58,8 @@ export function registerMetrics(
   const node = nodeOf(nodeOrDatabase);
   checkArgument(nodeSchema, "node", node);
   checkArgument(schema.port("a registry", "registerMetric"), "registry", registry);
-  // The registries declare their own classes, but use only `name`, `type`, `get` and `reset`.
+  // The registries' types require their own metric classes, but at run time they only use `name`,
+  // `type`, `get` and `reset`.
   for (const collector of collectors(node, more)) registry.registerMetric(collector as never);
 }
 
@@ -85,7 +86,8 @@ function collectors(node: MonitoredNode, more: MetricTable) {
       const values = series.flatMap(([labels, value]) =>
         samples(name, { ...own, ...labels }, value),
       );
-      // Use `this.name`, because a registry for OpenMetrics renames its counters.
+      // Use `this.name` rather than `name`, because OpenMetrics registries rename counters in
+      // place.
       return { name: this.name, help, type: this.type, values };
     },
   }));
@@ -95,10 +97,10 @@ function samples(name: string, labels: Labels, value: Value): MetricValues["valu
   if (typeof value !== "object") {
     return value === undefined ? [] : [{ labels, value: Number(value) }];
   }
-  // Durations are measured in milliseconds, and reported in seconds.
+  // We measure durations in milliseconds but export them in seconds.
   const unit = name.endsWith("_seconds") ? 1000 : 1;
   const upperBounds = [...value.bounds.map((bound) => String(bound / unit)), "+Inf"];
-  // The buckets of Prometheus are cumulative.
+  // Prometheus histogram buckets are cumulative, so keep a running total.
   let count = 0;
   const buckets = [];
   for (const [bucket, le] of upperBounds.entries()) {
@@ -112,7 +114,7 @@ function samples(name: string, labels: Labels, value: Value): MetricValues["valu
   ];
 }
 
-/** Returns one series for each item, with the item's key as the value of `label`. */
+/** Returns one series per item, using the item's key as the value of `label`. */
 function by<T>(
   label: string,
   items: Iterable<readonly [string, T]>,
@@ -179,7 +181,8 @@ function healthMetrics(node: MonitoredNode): OwnMetrics {
     return by("queue", Object.entries(lengths), (length) => length);
   };
   const conditions = (): readonly Series[] => {
-    // Several peers can have the same condition, but Prometheus rejects a duplicate series.
+    // Several peers can have the same condition, so deduplicate them. Prometheus rejects duplicate
+    // series.
     const series = new Map<string, Series>();
     for (const { code, reason = "" } of healthOf(node).conditions) {
       series.set(`${code} ${reason}`, [{ code, reason }, 1]);
@@ -205,7 +208,10 @@ function healthMetrics(node: MonitoredNode): OwnMetrics {
   };
 }
 
-/** Without an archive these have no series, because a lag of 0 would look like a current backup. */
+/**
+ * These series are omitted if no archive is configured, because a lag of 0 would suggest that
+ * there's an up-to-date backup.
+ */
 function archiveMetrics({ raft }: MonitoredNode): OwnMetrics {
   const ofArchive = (read: (archive: ArchiveStatus) => Value) => () => {
     const { archive } = raft.currentStatus();
@@ -239,7 +245,7 @@ function archiveMetrics({ raft }: MonitoredNode): OwnMetrics {
   };
 }
 
-/** A follower has no series, because its 0 would contradict the leader. */
+/** Followers omit these series, because reporting 0 would contradict the leader's values. */
 function witnessMetrics({ raft }: MonitoredNode): OwnMetrics {
   const ofLeader = () => {
     const { role, witness } = raft.currentStatus();

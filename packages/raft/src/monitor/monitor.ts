@@ -1,20 +1,21 @@
-// Observes one node for its operators. Start reading here.
+// Collects a node's events and measurements for its operators. This is the best place to start
+// reading the monitoring code.
 //
-// The node reports each event, message and disk write to its monitor. The monitor only records
-// them, and never influences Raft. Health and metrics are computed from these records when they are
-// requested.
+// The node reports every event, message and disk write to its monitor. The monitor only records
+// them and never affects Raft's behaviour. Health and metrics are computed from those records on
+// demand.
 //
-//   event-history.ts, event-kinds.ts     the recent events, with their levels and descriptions
-//   measurements.ts, traffic.ts          counters and histograms of operations, and of IO
-//   links.ts, commit-times.ts            the errors of connections, and the progress of commits
-//   metrics.ts                           all measurements in the form for Prometheus
-//   health.ts                            the current conditions, and the state of each node
-//   kept-conditions.ts                   the conditions that only their events reveal
-//   condition-events.ts                  the beginning and the end of each condition
-//   logging.ts, log-line.ts              the log, and its lines as text
-//   slowness.ts, loop-probe.ts           slow disks, links and event loops
-//   display-names.ts                     the host names and versions of the nodes
-//   elections.ts                         the summary of an election
+//   event-history.ts, event-kinds.ts     recent events, with their levels and descriptions
+//   measurements.ts, traffic.ts          counters and histograms for operations and I/O
+//   links.ts, commit-times.ts            connection errors and commit progress
+//   metrics.ts                           Prometheus metrics
+//   health.ts                            active conditions and the state of each member
+//   kept-conditions.ts                   conditions that can only be learned from events
+//   condition-events.ts                  events for when a condition starts or is resolved
+//   logging.ts, log-line.ts              logging and log line formatting
+//   slowness.ts, loop-probe.ts           detection of slow disks, links and event loops
+//   display-names.ts                     each node's hostname and version
+//   elections.ts                         election summaries
 
 import { type Clock, type LoadedCertificate, type Logger, systemClock } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -35,17 +36,18 @@ import { Measurements } from "./measurements.ts";
 import { Traffic } from "./traffic.ts";
 
 export type MonitorOptions = {
-  /** Default: the id of the node that gets this monitor. */
+  /** Defaults to the ID of the node that this monitor is passed to. */
   readonly id?: NodeId | undefined;
-  /** Measures durations. Default: the system's monotonic clock. */
+  /** The clock used to measure durations. Defaults to the system's monotonic clock. */
   readonly clock?: Clock;
-  /** Returns milliseconds since 1970. Default: `Date.now`. */
+  /** Returns the time in milliseconds since the Unix epoch. Defaults to `Date.now`. */
   readonly wallClock?: () => number;
 };
 
 /**
- * The records that depend on single messages, writes and commits. Those are too frequent to cross
- * between threads, so a worker keeps these records, and sends a copy of their fields with a report.
+ * Monitor state that's updated on every message, write or commit. These updates are too frequent to
+ * send between threads, so a worker thread tracks the state itself and includes a copy in each
+ * report.
  */
 export type Readings = Readonly<Record<"traffic" | "links" | "commits" | "elections", object>>;
 
@@ -53,8 +55,8 @@ type Timing = Pick<TimingOptions, "electionTimeoutMs" | "heartbeatMs">;
 type Calls = Readonly<Record<"proposals" | "reads", { readonly size: number }>>;
 
 /**
- * The recent events, connection errors and measurements of one node. `startNode` creates a monitor,
- * and offers it as `node.monitor`.
+ * Records a node's recent events, connection errors and measurements. `startNode` creates one for
+ * you and exposes it as `node.monitor`.
  */
 export class NodeMonitor {
   /** @internal */
@@ -71,19 +73,20 @@ export class NodeMonitor {
   /** @internal */
   readonly keptConditions: KeptConditions = new KeptConditions();
   /**
-   * The certificates by their use. The transport's use is `peer`, and programs may add others.
+   * Loaded certificates, keyed by what they're used for. The transport's certificate is stored
+   * under `peer`, and applications can add others.
    *
    * @internal
    */
   readonly certificates: Map<string, LoadedCertificate> = new Map();
   /**
-   * The name of the node's transport, if the transport or the program has reported it.
+   * The name of the node's transport, if either the transport or the application has reported it.
    *
    * @internal
    */
   transportName: string | undefined;
   /**
-   * The option `logger` of the node or its default, also for its server and its jobs.
+   * The node's `logger` option, or the default logger. The node's server and jobs log here too.
    *
    * @internal
    */
@@ -92,7 +95,7 @@ export class NodeMonitor {
     node: this.names.logFields().node,
   }));
   /**
-   * Called after each turn of the node, or after each report of its worker.
+   * Called after each turn of the node's loop, or after each report if the node runs in a worker.
    *
    * @internal
    */
@@ -102,7 +105,7 @@ export class NodeMonitor {
   /** @internal */
   lastElection: ElectionCompleted | undefined;
   /**
-   * The timing of the node. These defaults apply until the node has started.
+   * The node's timing options. The defaults are used until the node has started.
    *
    * @internal
    */
@@ -132,12 +135,14 @@ export class NodeMonitor {
     this.#leaderlessSinceMs = clock.now();
     this.measurements = new Measurements(clock);
     this.elections = new Elections(id, clock.now());
-    // In a simulation, further timers would change the course of every seed.
+    // Don't probe under a simulated clock, because the extra timers would change how every
+    // simulation seed plays out.
     if (clock === systemClock) this.probeLoop();
   }
 
   /**
-   * Lets the monitor set timers while writes are slow, to find out whether the disk is the cause.
+   * Enables the event loop probe, which sets timers during slow writes to find out whether the disk
+   * or the CPU is to blame.
    *
    * @internal
    */
@@ -145,13 +150,14 @@ export class NodeMonitor {
     this.#loopProbe = new LoopProbe(this.#clock);
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "NodeMonitor";
   }
 
   /**
-   * Called by the node when it has loaded its store, which contains its random id.
+   * Called once the node has loaded its store, since a randomly generated ID isn't known until
+   * then.
    *
    * @internal
    */
@@ -161,7 +167,7 @@ export class NodeMonitor {
   }
 
   /**
-   * The time since this node last had a leader; 0 while it has one.
+   * How long this node has been without a leader, or 0 if it has one.
    *
    * @internal
    */
@@ -171,7 +177,7 @@ export class NodeMonitor {
   }
 
   /**
-   * The time since the last message of a leader, or since the start.
+   * The time since this node last heard from a leader, or since startup if it never has.
    *
    * @internal
    */
@@ -180,7 +186,8 @@ export class NodeMonitor {
   }
 
   /**
-   * An index that was committed at least a second ago. A node that lacks it is behind.
+   * An index that was committed at least a second ago. A node that hasn't reached this index is
+   * considered to be behind.
    *
    * @internal
    */
@@ -189,7 +196,7 @@ export class NodeMonitor {
   }
 
   /**
-   * How long entries have waited without any commit.
+   * How long entries have been pending without the commit index advancing.
    *
    * @internal
    */
@@ -199,7 +206,7 @@ export class NodeMonitor {
   }
 
   /**
-   * True if the transport has recently dropped a message to this peer because of its size.
+   * Returns true if the transport recently dropped an oversized message to this peer.
    *
    * @internal
    */
@@ -208,7 +215,7 @@ export class NodeMonitor {
   }
 
   /**
-   * Returns the numbers of waiting proposals and reads.
+   * Returns the number of pending proposals and pending reads.
    *
    * @internal
    */
@@ -217,7 +224,7 @@ export class NodeMonitor {
   }
 
   /**
-   * Records an event that does not come from the node itself.
+   * Records an event that wasn't emitted by the node itself.
    *
    * @internal
    */
@@ -232,7 +239,8 @@ export class NodeMonitor {
   }
 
   /**
-   * Called by the node when it starts. Returns the operations in which it records its calls.
+   * Called by the node on startup. Returns the `Operation` objects that the node should use to
+   * record its calls.
    *
    * @internal
    */
@@ -262,13 +270,15 @@ export class NodeMonitor {
   }
 
   /**
-   * Records an event of `delayMs` ago, which the readings already include.
+   * Records an event that happened `delayMs` ago. This doesn't update the readings, because they
+   * already reflect the event.
    *
    * @internal
    */
   addEvent(event: NodeEvent, delayMs: number): void {
     if (event.type === "commitAdvanced") {
-      // Record only the first commit under each leader. All commits would flood the history.
+      // Only record the first commit under each leader, since recording them all would flood the
+      // history.
       if (!this.#isFirstCommit) return;
       this.#isFirstCommit = false;
     }
@@ -288,7 +298,7 @@ export class NodeMonitor {
   }
 
   /**
-   * Called by the node with each output of the core.
+   * Called by the node for each batch of output from the Raft core.
    *
    * @internal
    */
@@ -304,7 +314,7 @@ export class NodeMonitor {
   }
 
   /**
-   * Called by the node with each input of its loop.
+   * Called by the node for each input to its loop.
    *
    * @internal
    */
@@ -325,7 +335,8 @@ export class NodeMonitor {
   }
 
   /**
-   * Takes over the readings of a worker's monitor. Their copies have only the public fields.
+   * Copies in the readings from a worker thread's monitor. Only public fields survive being sent
+   * between threads.
    *
    * @internal
    */

@@ -1,33 +1,35 @@
-// The parts of a node from which its health and its metrics are computed.
+// Defines the parts of a node that are needed to compute its health and metrics.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition, NodeStatus } from "../api.ts";
 import type { NodeMonitor } from "./monitor.ts";
 
-/** A node of `start`, or a `RaftNode` with the monitor that it was started with. */
+/**
+ * Either a node returned by `start`, or a `RaftNode` together with the monitor it was started with.
+ */
 export type MonitoredNode<More = unknown> = {
   readonly raft: { currentStatus(): NodeStatus };
   readonly monitor: NodeMonitor;
   readonly machine?: { readonly diagnostics: MachineDiagnostics<More> };
 };
 
-/** The additions of a state machine to the health and the metrics of its node. */
+/** Lets a state machine contribute to its node's health report and metrics. */
 export type MachineDiagnostics<More = unknown> = {
   conditions(id: NodeId): Iterable<Condition>;
-  /** Returns further fields for the result of `healthOf`. */
+  /** Returns extra fields to include in the result of `healthOf`. */
   health(): More;
   metrics(): MetricTable;
 };
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** The value of one series of a counter or a gauge. Undefined omits the series. */
+/** The value of a single counter or gauge series, or undefined to omit the series. */
 type Reading = number | boolean | undefined;
 
 /**
- * Metrics by name, each with its help text and a function that reads it. A metric whose name ends
- * in `_total` is a counter, and any other is a gauge.
+ * Maps each metric name to its help text and a function that reads its value. Metrics with names
+ * ending in `_total` are counters, and all others are gauges.
  */
 export type MetricTable = Readonly<
   Record<

@@ -1,10 +1,14 @@
-// Finds the part of a cluster that stays slow: a disk, a link or the event loop. Adaptive timeouts
-// keep such a cluster working, so an operator would otherwise see only slow calls.
+// Identifies which disk, network link or event loop is persistently slow. Adaptive timeouts keep
+// the cluster running in that situation, so without these conditions an operator would see high
+// latency with no explanation.
 
 import type { Condition, NodeStatus } from "../api.ts";
 import type { NodeMonitor } from "./monitor.ts";
 
-/** Yields the conditions of speed that this node measures, or that its followers report. */
+/**
+ * Yields `QUORATE_SLOW` conditions, based on this node's own measurements and on those reported by
+ * its followers.
+ */
 export function* slowConditions(status: NodeStatus, monitor: NodeMonitor): Generator<Condition> {
   const { id, leaderId, electionBackoffMs, slowWriteMs = 0 } = status;
   const { isLoopLate } = monitor.traffic;
@@ -22,7 +26,8 @@ export function* slowConditions(status: NodeStatus, monitor: NodeMonitor): Gener
     const detail = `the event loop of ${id} is slow: ${symptom}`;
     yield { code: "QUORATE_SLOW", reason: "eventLoop", detail };
   } else {
-    // A slow event loop would make every link look slow.
+    // Only check the links if the event loop is healthy, because a slow event loop makes every link
+    // look slow.
     yield* slowLinks(status, monitor);
   }
   yield* slowFollowers(status, monitor);
@@ -42,7 +47,10 @@ function* slowLinks({ peers }: NodeStatus, monitor: NodeMonitor): Generator<Cond
   }
 }
 
-/** A follower reports only the duration of its writes, and not the cause. */
+/**
+ * Followers only report how long their writes take, so the leader can't tell what's causing the
+ * delay.
+ */
 function* slowFollowers({ peers }: NodeStatus, monitor: NodeMonitor): Generator<Condition> {
   for (const { id: peer, slowWriteMs = 0 } of peers) {
     if (slowWriteMs < 2 * monitor.timing.heartbeatMs) continue;

@@ -1,38 +1,43 @@
-// Measures the disk writes of a node, and the round trips to its peers.
+// Measures a node's disk writes and the round-trip times to its peers.
 
 import type { Message, NodeId, Ready } from "@quorate/core";
 import { addTo, type Histogram, newHistogram } from "./histogram.ts";
 
 const ENTRY_COUNTS = [1, 4, 16, 64, 256, 1024, 4096];
 const SIZES_BYTES = [256, 1024, 4096, 16_384, 65_536, 262_144, 1_048_576, 4_194_304];
-/** A heartbeat without a response for this long counts as lost. */
+/** A heartbeat is considered lost if there's no response within this time. */
 const MAX_ROUND_TRIP_MS = 5000;
-/** This many slow round trips in a row count as a lasting condition. */
+/** The number of consecutive slow round trips that indicates a persistent problem. */
 const REPETITIONS = 3;
 
-/** The round trips to one peer. Only one heartbeat is timed at a time. */
+/** Round-trip measurements for one peer. We only time one heartbeat at once. */
 type RoundTrips = {
   readonly durationsMs: Histogram;
   lastMs?: number;
-  /** The latest round trips, oldest first. */
+  /** The most recent round-trip times, oldest first. */
   latestMs: readonly number[];
-  /** The round of the heartbeat that is being timed. */
+  /** The round number of the heartbeat that's currently being timed. */
   round: number | undefined;
   sentMs: number;
 };
 
-/** All fields are public and plain: see `Readings` in monitor.ts. */
+/**
+ * All fields must be public, plain data so that they can be copied between threads. See `Readings`
+ * in monitor.ts.
+ */
 export class Traffic {
   readonly roundTrips: Map<NodeId, RoundTrips> = new Map();
   readonly syncsMs: Histogram = newHistogram();
   readonly batchEntries: Histogram = newHistogram(ENTRY_COUNTS);
   readonly batchBytes: Histogram = newHistogram(SIZES_BYTES);
-  /** The disk writes in progress, oldest first. */
+  /** Disk writes that are still in progress, oldest first. */
   readonly writes: { readonly sequence: number; readonly startMs: number }[] = [];
-  /** See `LoopProbe`. */
+  /** True if slow writes are being caused by event loop lag. See `LoopProbe`. */
   isLoopLate = false;
 
-  /** Returns the shortest of the latest round trips to a peer; 0 if too few were measured. */
+  /**
+   * Returns the shortest recent round-trip time to a peer, or 0 if there aren't enough samples yet.
+   */
   lastingRoundTripMs(peer: NodeId): number {
     const { latestMs = [] } = this.roundTrips.get(peer) ?? {};
     return latestMs.length < REPETITIONS ? 0 : Math.min(...latestMs);
@@ -46,16 +51,16 @@ export class Traffic {
     addTo(this.batchBytes, sizeBytes);
   }
 
-  /** Returns the duration of the write. */
+  /** Records that a write has completed and returns how long it took. */
   onPersisted(sequence: number, nowMs: number): number {
-    // The end of a write implies the end of all earlier writes.
+    // Once a write has completed, all earlier writes must have completed too.
     const endedCount = this.writes.findIndex((write) => write.sequence === sequence) + 1;
     const { startMs = nowMs } = this.writes.splice(0, endedCount).at(-1) ?? {};
     addTo(this.syncsMs, nowMs - startMs);
     return nowMs - startMs;
   }
 
-  /** The next term numbers its heartbeats from the start, so stop timing the current ones. */
+  /** Stops timing any outstanding heartbeats, because round numbers start over in the next term. */
   onSteppedDown(): void {
     for (const trips of this.roundTrips.values()) trips.round = undefined;
   }

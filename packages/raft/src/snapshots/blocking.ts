@@ -1,10 +1,11 @@
-// Keeps a state machine that blocks the event loop for a snapshot from causing an election.
+// Prevents spurious elections when a state machine blocks the event loop to work on a snapshot.
 //
-// 1. The node measures how long each task blocks, and estimates the next time from the growth of
-//    the log. A task that will be short runs at once.
-// 2. Before any other task it announces a pause, and waits until that is known: loop/pauses.ts.
-// 3. The pause is far longer than the estimate, but ends with the task. So it delays an election
-//    only if the leader falls silent just then.
+// 1. The node measures how long each task blocks for, and predicts the next duration from how much
+//    the log has grown since. If the task is expected to be quick, it runs immediately.
+// 2. Otherwise the node announces a pause and waits for its peers to hear about it before running
+//    the task. See loop/pauses.ts.
+// 3. The announced pause is much longer than the prediction, but it's cancelled as soon as the task
+//    finishes. It therefore only delays an election if the leader happens to fail during the task.
 
 import type { Entry } from "@quorate/core";
 import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
@@ -13,16 +14,28 @@ import type { Loop } from "../loop/loop.ts";
 import type { Pauses } from "../loop/pauses.ts";
 import { DEFAULT_TIMEOUT_MS } from "../loop/waiting.ts";
 
-/** About the time in which a program encodes a state of many small values. */
+/**
+ * A rough estimate of how long an application takes to serialize a state made up of many small
+ * values.
+ */
 const MS_PER_BYTE = 25 / 2 ** 20;
-/** A task may take this many times as long as before: its state grows, and its machine is busy. */
+/**
+ * Allow for a task taking this many times longer than it did last time, since the state may have
+ * grown and the host may be busy.
+ */
 const SAFETY_FACTOR = 10;
-/** Covers a state that was small at the last measurement. After this, calls time out anyway. */
+/**
+ * A minimum pause is needed in case the state was still small when it was last measured. Calls
+ * would time out after this long anyway.
+ */
 const MIN_PAUSE_MS = DEFAULT_TIMEOUT_MS;
 
-/** Storing a snapshot, reading one for a comparison, or restoring one from the leader. */
+/**
+ * Work that can block the event loop: saving a snapshot, reading one to compare states, or
+ * installing one from the leader.
+ */
 type Task = "persist" | "digest" | "install";
-/** How much of the log was applied. The bytes count from the start of the node. */
+/** How much of the log has been applied. Bytes are counted from when the node started. */
 type Progress = { index: number; totalBytes: number };
 type Measurement = Readonly<Progress> & { readonly ms: number };
 
@@ -31,12 +44,14 @@ export class Blocking {
   readonly #pauses: Pauses;
   readonly #applied: Progress = { index: 1, totalBytes: 0 };
   readonly #measurements = new Map<Task, Measurement>();
-  /** The pause of each announced task that has not ended. */
+  /** The pause that was announced for each task that's still in progress. */
   readonly #announcedMs = new Map<Task, number>();
   #condition: Condition | undefined;
   #hasReported = false;
 
-  /** `initialMs` is the duration of a snapshot of the initial state, if the start has taken one. */
+  /**
+   * `initialMs` is how long it took to snapshot the initial state, if that was done during startup.
+   */
   constructor(loop: Loop, pauses: Pauses, initialMs: number | undefined) {
     this.#loop = loop;
     this.#pauses = pauses;
@@ -57,11 +72,12 @@ export class Blocking {
   }
 
   /**
-   * Returns undefined if the task may run at once. Otherwise it must wait for the promise, which
-   * never rejects. `snapshotBytes` is the size of the latest snapshot. Call {@link end} afterwards.
+   * Announces a pause for `task` if necessary. Returns undefined if the task can run immediately,
+   * or else a promise to wait for, which never rejects. `snapshotBytes` is the size of the latest
+   * snapshot. Call {@link end} when the task has finished.
    */
   announce(task: Task, snapshotBytes: number): Promise<void> | undefined {
-    // The measurements say nothing about the state that the leader has sent.
+    // The leader's snapshot is about to replace our state, so the old measurements no longer apply.
     if (task === "install") this.#measurements.clear();
     const last = this.#measurements.get(task);
     const growthMs = MS_PER_BYTE * (this.#applied.totalBytes - (last?.totalBytes ?? 0));
@@ -71,7 +87,10 @@ export class Blocking {
     return this.#pauses.announce(Math.max(...this.#announcedMs.values()));
   }
 
-  /** Records for how long a task has blocked, and reports a state that has become too slow. */
+  /**
+   * Records how long a task blocked for, and raises a condition if it was longer than the election
+   * timeout.
+   */
   record(task: Task, ms: number): void {
     this.#measurements.set(task, { ...this.#applied, ms });
     const { raft, publish } = this.#loop;
@@ -91,7 +110,8 @@ export class Blocking {
   }
 
   #willBeShort(last: Measurement, growthMs: number): boolean {
-    // Small commands can build a large state, so their number counts as well as their size.
+    // Small commands can still build up a large state, so scale the estimate by the number of
+    // entries as well as by their size.
     const scaledMs = (last.ms * this.#applied.index) / last.index;
     return SAFETY_FACTOR * (scaledMs + growthMs) < this.#timeoutMs;
   }

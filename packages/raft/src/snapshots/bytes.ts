@@ -1,7 +1,7 @@
-// Reads the bytes of a snapshot from a state machine or from a store.
+// Reads snapshot data from a state machine or a snapshot store.
 //
-// A state machine yields chunks of any size. They are cut or joined to a fixed size, so that each
-// chunk takes a short time.
+// A state machine can yield chunks of any size, so we split or merge them into fixed-size chunks
+// that are each quick to process.
 
 import {
   isQuorateError,
@@ -12,25 +12,31 @@ import {
 } from "@quorate/contracts";
 import { snapshotBytes, snapshotChunks } from "@quorate/contracts/internal";
 
-/** Bytes of the state that are produced in one turn of the event loop. */
+/** How many bytes of a snapshot to produce in each event loop iteration. */
 export const CHUNK_BYTES: number = 64 * 1024;
-/** Bytes that are read from the store at once. */
+/** How many bytes to read from the store at a time. */
 const READ_BYTES = 256 * 1024;
 
-/** The state of one moment in chunks, which are made on demand. Only the last chunk is shorter. */
+/**
+ * Lazily splits a point-in-time snapshot into chunks. Every chunk is the same size, except that the
+ * last may be shorter.
+ */
 export class SnapshotChunks {
-  /** The machine's own chunks. Undefined after the last of them. */
+  /** The state machine's own chunk iterator, or undefined once it's exhausted. */
   #source: Iterator<Uint8Array> | undefined;
-  /** Bytes that the machine has produced, and that no chunk contains yet. */
+  /** Bytes that the state machine has produced but that haven't been put into a chunk yet. */
   #rest: Uint8Array = new Uint8Array(0);
   #isReleased = false;
 
-  /** Calls `snapshot` at once. */
+  /** Calls `snapshot` immediately, although its chunks are only read on demand. */
   constructor(snapshot: () => SnapshotContent) {
     this.#source = wrapSnapshotErrors(() => snapshotChunks(snapshot()));
   }
 
-  /** Returns undefined after the last chunk. Throws `QUORATE_SNAPSHOT_STALE` after `release`. */
+  /**
+   * Returns the next chunk, or undefined if there are no more. Throws `QUORATE_SNAPSHOT_STALE` if
+   * `release` has been called.
+   */
   next(): Uint8Array | undefined {
     if (this.#isReleased) {
       const message = "a later snapshot has replaced the state while it was being written";
@@ -44,7 +50,10 @@ export class SnapshotChunks {
     for (let chunk = this.next(); chunk !== undefined; chunk = this.next()) yield chunk;
   }
 
-  /** Lets the machine free the state, even if no chunk was requested yet. Idempotent. */
+  /**
+   * Lets the state machine free the snapshot's resources, even if no chunks have been read yet.
+   * It's safe to call this more than once.
+   */
   release(): void {
     const source = this.#source;
     this.#isReleased = true;
@@ -53,7 +62,10 @@ export class SnapshotChunks {
     wrapSnapshotErrors(() => source?.return?.());
   }
 
-  /** Every chunk is filled, so that a store can write it as one block without a further copy. */
+  /**
+   * Fills each chunk completely, so that the store can write it as a single block without copying
+   * it again.
+   */
   #fillChunk(): Uint8Array {
     const parts: Uint8Array[] = [];
     let missingBytes = CHUNK_BYTES;
@@ -76,7 +88,7 @@ export class SnapshotChunks {
   }
 }
 
-/** Gives an error of the state machine a code that distinguishes it from a disk failure. */
+/** Wraps errors thrown by the state machine so that they aren't mistaken for disk failures. */
 function wrapSnapshotErrors<Value>(work: () => Value): Value {
   try {
     return work();
@@ -90,7 +102,8 @@ function wrapSnapshotErrors<Value>(work: () => Value): Value {
 }
 
 /**
- * Returns the error for a failed `restore` of the state machine. A `QuorateError` stays as it is.
+ * Wraps an error thrown by the state machine's `restore` method. A `QuorateError` is returned
+ * unchanged.
  */
 export function restoreFailed(cause: unknown): unknown {
   if (isQuorateError(cause)) return cause;
@@ -99,7 +112,7 @@ export function restoreFailed(cause: unknown): unknown {
   return new QuorateError({ code: "QUORATE_SNAPSHOT_FAILED", message, hint, cause });
 }
 
-/** Yields the bytes of an open snapshot, and closes it when the iteration ends. */
+/** Yields the contents of an open snapshot, and closes the reader when iteration ends. */
 export async function* chunksOf(reader: SnapshotReader): AsyncIterable<Uint8Array> {
   try {
     for (let offset = 0; offset < reader.snapshot.sizeBytes; ) {

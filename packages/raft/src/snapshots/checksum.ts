@@ -1,5 +1,5 @@
-// Computes the checksum of a snapshot while its chunks are read, so that a store need not have the
-// checksum before a transfer.
+// Computes a snapshot's checksum as its chunks are read, so that a transfer can start even if the
+// store doesn't already know the checksum.
 
 import {
   type ChecksummedSnapshot,
@@ -10,17 +10,17 @@ import {
 import { crc32 } from "@quorate/contracts/adapter-kit";
 import type { ByteRange } from "./window.ts";
 
-/** Bytes that are read at once only for the checksum. */
+/** How many bytes to read at a time when the data is only needed for the checksum. */
 const SKIP_BYTES = 256 * 1024;
 
-/** Only the last chunk has a checksum: the CRC-32 of the whole snapshot. */
+/** `checksum` is the CRC-32 of the entire snapshot, and is only set on the last chunk. */
 export type ChunkContent = { readonly data: Uint8Array; readonly checksum?: number };
 
-/** Reads the chunks of one snapshot, one at a time and in any order. */
+/** Reads chunks from a snapshot. They can be read in any order, but only one at a time. */
 export class ChecksumReader {
   readonly #reader: SnapshotReader;
   readonly #clock: Clock;
-  /** The checksum of the first `#checkedBytes` bytes. */
+  /** The running checksum of the first `#checkedBytes` bytes. */
   #checksum = 0;
   #checkedBytes = 0;
 
@@ -30,13 +30,13 @@ export class ChecksumReader {
   }
 
   /**
-   * Reads a chunk. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if bytes are missing, or if the checksum
-   * differs from the stored checksum. The peer could not detect such corruption, because the
-   * checksum that it receives is computed from the corrupted bytes.
+   * Reads a chunk. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the snapshot is truncated or doesn't
+   * match its stored checksum. The sender has to catch this kind of corruption, because the
+   * checksum sent to the peer is computed from the same corrupt bytes and would appear to be valid.
    */
   async read(range: ByteRange): Promise<ChunkContent> {
-    // A transfer that starts again computes a new checksum. A read of the first attempt may have
-    // returned wrong bytes.
+    // Recompute the checksum when a transfer starts over, in case a read returned bad data during
+    // the previous attempt.
     if (range.offsetBytes === 0) {
       this.#checksum = 0;
       this.#checkedBytes = 0;
@@ -52,20 +52,27 @@ export class ChecksumReader {
     return { data, checksum };
   }
 
-  /** Returns the snapshot with its checksum. Reads all bytes if the store has no checksum. */
+  /**
+   * Returns the snapshot's metadata, including its checksum. If the store didn't record a checksum,
+   * this has to read the entire snapshot.
+   */
   async describe(): Promise<ChecksummedSnapshot> {
     const { snapshot } = this.#reader;
     if (snapshot.checksum === undefined) await this.#skipTo(snapshot.sizeBytes);
     return { ...snapshot, checksum: snapshot.checksum ?? this.#checksum };
   }
 
-  /** A resumed transfer does not send the bytes that the peer has, but the checksum covers them. */
+  /**
+   * Advances the checksum to `targetBytes`. A resumed transfer skips the bytes that the peer
+   * already has, but they still need to be included in the checksum.
+   */
   async #skipTo(targetBytes: number): Promise<void> {
     while (this.#checkedBytes < targetBytes) {
       const offsetBytes = this.#checkedBytes;
       const endBytes = Math.min(offsetBytes + SKIP_BYTES, targetBytes);
       await this.#readAndCheck({ offsetBytes, endBytes });
-      // Reads from memory never yield to the event loop, and would delay heartbeats.
+      // Yield to the event loop explicitly. Reads from an in-memory store never do, so this loop
+      // would otherwise delay heartbeats.
       await new Promise<void>((resolve) => this.#clock.defer(resolve));
     }
   }

@@ -1,10 +1,13 @@
-// The leader compares the states of a `StateMachine` on all members. Raft makes only the logs
-// equal: a machine that reads a clock would give each node another state, without any error.
+// Detects a non-deterministic `StateMachine` by having the leader compare every member's state.
+// Raft only guarantees that the logs match, so a state machine that reads the clock, for example,
+// would silently end up in a different state on each node.
 //
-// 1. The leader sends its last index to each member. No member has applied more at that moment.
-// 2. Each member applies up to that index, and responds with a digest of `snapshot`: digests.ts.
-// 3. Different digests are a condition. It never stops a node, because a correct machine may also
-//    write equal states as different bytes.
+// 1. The leader sends its last log index to each member. No member can have applied beyond that
+//    index yet.
+// 2. Each member applies entries up to that index and responds with a digest of its `snapshot`
+//    output. See digests.ts.
+// 3. If the digests differ, the leader raises a condition. This never stops a node, because a
+//    correct state machine might serialize the same state in different ways.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
@@ -14,11 +17,14 @@ import type { Loop } from "../loop/loop.ts";
 import type { PeerCalls } from "../loop/peer-calls.ts";
 import { type Digest, type DigestParts, Digests, digestSchema } from "./digests.ts";
 
-/** See `peer-calls.ts`. */
+/** The first byte of a digest request. See `peer-calls.ts`. */
 const CALL_TYPE = 0x83;
 const AFTER_ELECTION_MS = 1000;
 const INTERVAL_MS = 5000;
-/** A member that is down delays the comparison of the others by this long. */
+/**
+ * How long to wait for a member's digest. If a member is down, comparing the others is delayed by
+ * this long.
+ */
 const TIMEOUT_MS = 3000;
 
 type Response = { readonly id: NodeId; readonly digest: Digest | undefined };
@@ -43,13 +49,17 @@ export class Comparison {
     return this.#difference === undefined ? [] : [this.#difference.condition];
   }
 
-  /** Needs no timer, because a leader with peers takes a turn for each heartbeat. */
+  /**
+   * Starts a comparison if one is due. This doesn't need its own timer, because a leader with peers
+   * runs its loop on every heartbeat.
+   */
   tick(nowMs: number): void {
     if (!this.#loop.raft.isLeader) {
       this.#difference = undefined;
       this.#dueMs = nowMs + AFTER_ELECTION_MS;
     } else if (nowMs >= this.#dueMs && nowMs >= this.digests.pausedUntilMs) {
-      // A leader that is cut off would announce a pause for nothing, and step down later.
+      // Skip the comparison if this leader seems to be partitioned. It would announce a pointless
+      // pause, which would delay it from stepping down.
       const { stateAgeMs = Infinity, contactTimeoutMs } = this.#loop.raft.status();
       if (stateAgeMs > contactTimeoutMs) return;
       this.#dueMs = nowMs + INTERVAL_MS;
@@ -74,7 +84,7 @@ export class Comparison {
     const call = Uint8Array.of(CALL_TYPE, ...encodeJson(index));
     try {
       const response = await this.#peerCalls.call(id, call, { timeoutMs: TIMEOUT_MS });
-      // The schema has confirmed the type.
+      // This cast is safe because the value has been validated against the schema.
       return { id, digest: decodeJson(response, digestSchema) as Digest | undefined };
     } catch {
       return { id, digest: undefined };
@@ -89,7 +99,8 @@ export class Comparison {
 
   #evaluate(index: number, responses: readonly Response[]): void {
     const previous = this.#difference;
-    // A node that may have differed, and that has not responded, may still differ.
+    // If a node was involved in the previous mismatch and didn't respond this time, assume that its
+    // state could still be different.
     const unchecked = responses
       .filter(({ id, digest }) => digest === undefined && previous?.ids.includes(id))
       .map(({ id }) => id);
@@ -104,7 +115,7 @@ export class Comparison {
   }
 }
 
-/** Returns the nodes that have each digest, under a description of that digest. */
+/** Groups nodes by digest. The keys are human-readable descriptions of each digest. */
 function groupByDigest(responses: readonly Response[]): ReadonlyMap<string, readonly NodeId[]> {
   const groups = new Map<string, NodeId[]>();
   for (const { id, digest } of responses) {

@@ -1,5 +1,6 @@
-// Computes the size and the checksum of this node's state at the index that comparison.ts requests.
-// `snapshot` blocks all nodes at the same time, so this file also limits how often it runs.
+// Computes the size and checksum of this node's state at the index requested by comparison.ts.
+// Calling `snapshot` blocks every node at the same time, so this file also limits how often that
+// happens.
 
 import { messageOf, type StateMachine } from "@quorate/contracts";
 import { crc32, schema } from "@quorate/contracts/adapter-kit";
@@ -12,10 +13,15 @@ import type { SnapshotWork } from "./snapshots.ts";
 const MiB = 2 ** 20;
 const MAX_BYTES = 4 * MiB;
 const PAUSE_MS_PER_MIB = 60_000;
-/** A `snapshot` that is small but slow, such as a compressed one, gets 1 % of the time. */
+/**
+ * Limits comparisons to 1% of the node's time, for snapshots that are small but slow to produce,
+ * such as compressed ones.
+ */
 const PAUSE_PER_BLOCKED_TIME = 100;
 
-/** `checksum` is the CRC-32 of the bytes of `snapshot`. */
+/**
+ * A summary of a node's state. `checksum` is the CRC-32 of the state machine's `snapshot` output.
+ */
 export type Digest = { readonly sizeBytes: number; readonly checksum: number };
 
 export const digestSchema: schema.Schema = schema.object<Digest>({
@@ -37,7 +43,7 @@ export class Digests {
   readonly #parts: DigestParts;
   #request: Request | undefined;
   #pausedUntilMs = -Infinity;
-  /** Set when the state was too large: the index of the latest stored snapshot at that time. */
+  /** If the state was too large to compare, the index of the latest stored snapshot at the time. */
   #tooLargeAtSnapshot: number | undefined;
   #isAnnouncing = false;
   #hasReported = false;
@@ -47,19 +53,23 @@ export class Digests {
     this.#parts = parts;
   }
 
-  /** The last index that may be applied now. A batch of entries is cut at the requested index. */
+  /**
+   * The highest index that can be applied right now. While a digest is pending, batches are cut
+   * short so that the state machine stops exactly at the requested index.
+   */
   get applyLimit(): number {
     return this.#request?.index ?? Infinity;
   }
 
-  /** A leader begins no comparison before this time. */
+  /** The earliest time at which the leader may start another comparison. */
   get pausedUntilMs(): number {
     return this.#pausedUntilMs;
   }
 
   /**
-   * Resolves when this node has applied `index`. Resolves with undefined if the node is past that
-   * index, if it cannot read its state, or if the next request arrives first.
+   * Resolves with a digest of the state once this node has applied `index`. Resolves with undefined
+   * if the node is already past that index, can't read its state, or receives another request
+   * first.
    */
   requestAt(index: number): Promise<Digest | undefined> {
     this.#request?.resolve(undefined);
@@ -69,7 +79,7 @@ export class Digests {
     return promise;
   }
 
-  /** Must be called after each applied batch and after each installed snapshot. */
+  /** Must be called whenever a batch of entries is applied or a snapshot is installed. */
   onStateChanged(): void {
     const request = this.#request;
     const { index } = this.#parts.replica.last;
@@ -85,18 +95,22 @@ export class Digests {
 
   get #isKnownToBeLarge(): boolean {
     const { latestIndex = 0, latestBytes = 0 } = this.#parts.snapshots ?? {};
-    // Only the next stored snapshot can show without cost that the state has shrunk.
+    // Once the state is too large, don't check again until the next snapshot is stored, since
+    // that's the only free way to find out whether it has shrunk.
     return latestBytes > MAX_BYTES || this.#tooLargeAtSnapshot === latestIndex;
   }
 
-  /** `applyLimit` keeps the state at the requested index meanwhile. */
+  /**
+   * Responds once the pause has been announced. In the meantime, `applyLimit` holds the state
+   * machine at the requested index.
+   */
   async #respondAfter(announcing: Promise<void>, request: Request): Promise<void> {
     this.#isAnnouncing = true;
     await announcing;
     this.#isAnnouncing = false;
     if (this.#request === request) this.#respond(request);
     this.#parts.blocking.end("digest");
-    // Another request may have replaced this one.
+    // A new request may have arrived while we were waiting, so check again.
     this.onStateChanged();
     this.#loop.scheduleTurn();
   }
@@ -109,7 +123,7 @@ export class Digests {
 
   #isMachineIdle(): boolean {
     const { machine, replica, snapshots } = this.#parts;
-    // A machine with `zeroCopy` may rely on the node reading one snapshot at a time.
+    // A `zeroCopy` state machine is allowed to assume that only one snapshot is read at a time.
     const isBeingRead = machine.zeroCopy === true && snapshots?.isTaking === true;
     return !replica.isBusy && !replica.isStopped && !isBeingRead;
   }
@@ -147,7 +161,10 @@ export class Digests {
   }
 }
 
-/** Returns undefined as soon as the chunks exceed `MAX_BYTES`. */
+/**
+ * Computes the state's digest, giving up and returning undefined as soon as the snapshot exceeds
+ * `MAX_BYTES`.
+ */
 function digestOf(machine: DigestParts["machine"]): Digest | undefined {
   let sizeBytes = 0;
   let checksum = 0;

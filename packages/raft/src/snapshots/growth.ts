@@ -1,39 +1,49 @@
-// Measures the growth of the log, which decides when a snapshot is due and how far the log is
-// compacted. Thesis 5.1.2.
+// Tracks log growth in order to decide when to take a snapshot and how far to compact the log
+// (thesis 5.1.2).
 
 import type { Entry } from "@quorate/core";
 
 const MiB = 2 ** 20;
 
-/** A snapshot is due when the log since the previous snapshot has this many times its size. */
+/**
+ * Take a snapshot once the log written since the previous snapshot is this many times that
+ * snapshot's size.
+ */
 const GROWTH_FACTOR = 2;
 /**
- * A small state gets a larger factor, because fewer snapshots slow the writes less. A log of up to
- * `maxBytes` is still applied quickly after a restart.
+ * Use a larger growth factor for small states, since less frequent snapshots mean better write
+ * throughput. A log of up to `maxBytes` is still quick to replay after a restart.
  */
 const SMALL_GROWTH = { factor: 4, maxBytes: 64 * MiB };
-/** Prevents constant snapshots of a small state. */
+/** The minimum log growth between snapshots, so that a tiny state isn't snapshotted constantly. */
 const MIN_GROWTH_BYTES = 16 * MiB;
-/** Limits the log that is applied again after a restart. */
+/**
+ * The maximum log growth between snapshots, which limits how much has to be replayed after a
+ * restart.
+ */
 const MAX_GROWTH_BYTES = 1024 * MiB;
-/** Added for each entry, so that the limits in bytes also limit the number of small entries. */
+/**
+ * Added to the size of each entry, so that the byte limits also cap the number of small entries.
+ */
 const ENTRY_OVERHEAD_BYTES = 64;
 /**
- * A few large values reach the limits above within a second, so snapshots would take a fifth of the
- * time. Such a log may grow to `maxBytes`, which is below the default of `pinnedBytes`. That needs
- * ample free space, because a log that has filled its disk leaves no room for the snapshot.
+ * A handful of large values can hit the limits above within a second, which would leave the node
+ * spending a fifth of its time on snapshots. We therefore let a log with few entries grow to
+ * `maxBytes`, which is below the default for `pinnedBytes`. This is only allowed when there's
+ * plenty of free space, because if the log filled the disk there would be no room for the snapshot.
  */
 const SHORT_LOG = { maxEntries: 1000, maxBytes: 192 * MiB, minFreeBytes: 4096 * MiB };
 
 type Growth = {
   readonly entries: number;
   readonly bytes: number;
-  /** The free space of the log's disk. A log in memory has none. */
+  /** The free space on the log's disk, or undefined for an in-memory log. */
   readonly freeBytes?: number | undefined;
 };
 
 /**
- * Returns true if the log since a snapshot of `sizeBytes` is large enough for the next snapshot.
+ * Returns true if the log has grown enough to justify a new snapshot, given that the previous
+ * snapshot's size was `sizeBytes`.
  */
 export function hasOutgrown(log: Growth, sizeBytes: number): boolean {
   const isShort = log.entries < SHORT_LOG.maxEntries && log.bytes < SHORT_LOG.maxBytes;
@@ -44,23 +54,29 @@ export function hasOutgrown(log: Growth, sizeBytes: number): boolean {
   return log.bytes + log.entries * ENTRY_OVERHEAD_BYTES >= wantedBytes;
 }
 
-/** An index, and the bytes of all entries that were applied up to it since the start. */
+/**
+ * A log index, together with the total size of the entries applied between startup and that index.
+ */
 export type Mark = { readonly index: number; readonly totalBytes: number };
 
-/** The entries that were applied before the start, and are still in the log. */
+/**
+ * Entries that are still in the log but were applied before startup, so their sizes are unknown.
+ */
 type Uncounted = { readonly afterIndex: number; readonly count: number };
 
-/** The distance between two marks. A mark for each entry would need too much memory. */
+/**
+ * The number of log bytes between marks. Keeping a mark for every entry would use too much memory.
+ */
 const MARK_BYTES = 64 * 1024;
 
 /**
- * Counts the bytes of the entries applied since the start, to find the index from which the log has
- * a given size.
+ * Tracks the cumulative size of the entries applied since startup, so that a size limit in bytes
+ * can be converted to a log index.
  */
 export class LogVolume {
   #totalBytes = 0;
   #count = 0;
-  /** Oldest first. */
+  /** Marks are kept in ascending index order. */
   #marks: Mark[] = [];
   readonly #uncounted: Uncounted;
 
@@ -72,7 +88,7 @@ export class LogVolume {
     return this.#totalBytes;
   }
 
-  /** Counts entries that were applied. */
+  /** Adds newly applied entries to the running total. */
   add(entries: readonly Entry[]): void {
     for (const { index, data } of entries) {
       const { totalBytes = Number.NEGATIVE_INFINITY } = this.#marks.at(-1) ?? {};
@@ -84,7 +100,10 @@ export class LogVolume {
     this.#count += entries.length;
   }
 
-  /** Estimates the bytes after `index`. An uncounted entry has the mean size of the others. */
+  /**
+   * Estimates the total size of the entries after `index`. Entries from before startup are assumed
+   * to be the same size, on average, as those we've counted.
+   */
   bytesAfter(index: number): number {
     const { afterIndex, count } = this.#uncounted;
     const uncounted = Math.max(0, afterIndex + count - index);
@@ -94,9 +113,9 @@ export class LogVolume {
   }
 
   /**
-   * Returns the lowest index after which the entries up to `upTo` have at most `bytes`. The result
-   * may be too high by the distance between two marks. Among the uncounted entries it is an
-   * estimate.
+   * Returns the lowest index such that the entries after it, up to `upTo`, fit within `bytes`. The
+   * result can be too high by up to the distance between two marks, and is only an estimate if it
+   * falls among the entries from before startup.
    */
   reach(upTo: number, bytes: number): number {
     const end = this.#marks.find(({ index }) => index >= upTo)?.totalBytes ?? this.#totalBytes;
@@ -105,15 +124,16 @@ export class LogVolume {
     return Math.min(upTo, this.#marks[position]?.index ?? upTo);
   }
 
-  /** Drops the marks that a compaction up to `index` has made useless. */
+  /** Discards marks that are no longer needed now that the log has been compacted up to `index`. */
   forget(index: number): void {
     const position = this.#marks.findLastIndex((mark) => mark.index <= index);
     this.#marks = this.#marks.slice(Math.max(0, position));
   }
 
   /**
-   * Assumes that the uncounted entries fill the limit, of which the counted entries take `share`.
-   * Otherwise the log of a node that restarts often would never reach its limit in bytes.
+   * Estimates the cut-off among entries from before startup. We assume that those entries fill the
+   * byte limit on their own, and that newer entries have since used up a fraction `share` of it.
+   * Otherwise a node that restarts frequently would never hit the limit.
    */
   #reachUncounted(share: number): number {
     const { afterIndex, count } = this.#uncounted;

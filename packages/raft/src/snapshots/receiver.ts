@@ -1,5 +1,5 @@
-// The follower's side of a snapshot transfer: writes the chunks in order, and reports the snapshot
-// to the loop when its checksum is correct and it is durable. Thesis figure 5.3.
+// The follower's side of a snapshot transfer (thesis figure 5.3). Chunks are written in order, and
+// the snapshot is handed to the node's loop once its checksum has been verified and it's durable.
 
 import { codeOf, type SnapshotStore, type SnapshotWriter } from "@quorate/contracts";
 import { decodeConfiguration, type SnapshotRequest } from "@quorate/core";
@@ -8,37 +8,42 @@ import type { Loop } from "../loop/loop.ts";
 import { WINDOW_CHUNKS } from "./window.ts";
 
 /**
- * The most requests that wait for the disk: a window of chunks, and as many probes and duplicates.
+ * The maximum number of requests that can be queued for the disk. This allows for a full window of
+ * chunks, plus the same number of probes and duplicates.
  */
 const MAX_WAITING = 2 * WINDOW_CHUNKS;
 /**
- * An unfinished snapshot is deleted after this time without a chunk. The leader may have changed,
- * or may have sent entries instead.
+ * Delete a partial snapshot if no chunks arrive for this long. The leader may have changed, or may
+ * have switched to sending log entries instead.
  */
 export const ABANDON_MS = 60_000;
 
-/** A snapshot that is not completely received yet. */
+/** A partially received snapshot. */
 type Draft = {
-  /** The request that began this snapshot. */
+  /** The first request that we received for this snapshot. */
   readonly origin: SnapshotRequest;
   readonly clusterId: string;
   readonly writer: SnapshotWriter;
-  /** The chunks that wait for a missing earlier chunk. There are at most `WINDOW_CHUNKS`. */
+  /**
+   * Chunks that arrived out of order and are waiting for an earlier one. At most `WINDOW_CHUNKS`
+   * are buffered.
+   */
   held: SnapshotRequest[];
 };
 
-/** Receives one snapshot at a time. */
+/** Receives snapshots from the leader, one at a time. */
 export class SnapshotReceiver {
   /**
-   * The progress of the most recent transfer, for the status. It stays set when the transfer is
-   * complete, and when the log has meanwhile committed the entries that the snapshot covers.
+   * The progress of the most recent transfer, for status reports. This isn't cleared when the
+   * transfer completes, or when the entries that the snapshot covers are committed through the log
+   * instead.
    */
   latest: IncomingSnapshot | undefined;
   readonly #loop: Loop;
   readonly #store: SnapshotStore;
   readonly #onError: (error: unknown) => void;
   #current: Draft | undefined;
-  /** The index of the last snapshot that was received completely. */
+  /** The index of the last snapshot that was received in full. */
   #completedIndex = 0;
   #waiting: SnapshotRequest[] = [];
   #isBusy = false;
@@ -50,19 +55,25 @@ export class SnapshotReceiver {
     this.#onError = onError;
   }
 
-  /** True while a chunk is written, or the complete snapshot is installed. */
+  /** True while a chunk is being written or the finished snapshot is being installed. */
   get isBusy(): boolean {
     return this.#isBusy;
   }
 
-  /** Handles a chunk or probe. The response follows the write, so a slow disk slows the sender. */
+  /**
+   * Handles a chunk or a probe. We only respond once the chunk has been written, so a slow disk
+   * applies backpressure to the sender.
+   */
   onRequest(chunk: SnapshotRequest): void {
     if (this.#waiting.length >= MAX_WAITING) return;
     this.#waiting.push(chunk);
     if (!this.#isBusy) void this.#drain();
   }
 
-  /** Deletes a snapshot whose transfer has stopped. Returns the time of the next `tick`. */
+  /**
+   * Deletes the partial snapshot if its transfer has been abandoned. Returns the time at which
+   * `tick` should next be called.
+   */
   tick(nowMs: number): number {
     if (this.#isBusy || this.#current === undefined) return Number.POSITIVE_INFINITY;
     if (nowMs < this.#abandonAtMs) return this.#abandonAtMs;
@@ -103,22 +114,27 @@ export class SnapshotReceiver {
     this.#current = undefined;
     const snapshot = await writer.commit({ sizeBytes, checksum });
     this.#completedIndex = lastIncludedIndex;
-    // The next snapshot must wait. It would replace this snapshot in the store before the install.
+    // Wait for this snapshot to be handled before accepting another. Otherwise the next one could
+    // replace it in the store before it has been installed.
     await new Promise<void>((onHandled) =>
       input({ type: "snapshotReceived", snapshot, onHandled }),
     );
   }
 
-  /** Returns the draft to which a request belongs. A new snapshot replaces an unfinished draft. */
+  /**
+   * Returns the partial snapshot that a request belongs to, or undefined if the request should be
+   * ignored. A request for a new snapshot replaces any unfinished one.
+   */
   async #draftFor(origin: SnapshotRequest): Promise<Draft | undefined> {
     const { lastIncludedIndex: index, lastIncludedTerm: term } = origin;
     if (index <= this.#completedIndex) return undefined;
-    // Only chunks of this node's own cluster are admitted. But an empty node may have joined
-    // another cluster since it began its draft.
+    // We only receive chunks from our own cluster, but an empty node could have joined a different
+    // cluster since the transfer began, so check that the cluster ID still matches.
     const clusterId = this.#loop.clusterId();
     const current = this.#current?.clusterId === clusterId ? this.#current : undefined;
     if (current !== undefined && isSameSnapshot(current.origin, origin)) return current;
-    // A late chunk of the leader's previous snapshot must not discard the present draft.
+    // Ignore delayed chunks from the leader's previous snapshot, so that they don't abort the
+    // transfer that's now in progress.
     const isLate = current?.origin.term === origin.term && index < current.origin.lastIncludedIndex;
     if (isLate) return undefined;
     const configuration = decodeConfiguration({ data: origin.configuration });
@@ -131,8 +147,8 @@ export class SnapshotReceiver {
   }
 
   /**
-   * Discards the draft after a failed write, so that the leader begins again. Rejects if the cause
-   * is this node's disk, and not the received bytes.
+   * Discards the partial snapshot after a failed write, which makes the leader start over. Rethrows
+   * the error if it was caused by this node's disk rather than by the data we received.
    */
   async #discard(error: unknown): Promise<void> {
     const current = this.#current;
@@ -146,7 +162,7 @@ export class SnapshotReceiver {
   }
 }
 
-/** The sender counts too, because two nodes may encode the same state in different bytes. */
+/** The sender has to match too, because two nodes may serialize the same state differently. */
 function isSameSnapshot(first: SnapshotRequest, second: SnapshotRequest): boolean {
   return (
     first.from === second.from &&
@@ -157,8 +173,8 @@ function isSameSnapshot(first: SnapshotRequest, second: SnapshotRequest): boolea
 }
 
 /**
- * Writes a chunk and the held chunks that follow it, or holds it if an earlier chunk is missing.
- * Returns the checksum if the last chunk was written.
+ * Writes a chunk along with any buffered chunks that follow it, or buffers the chunk if an earlier
+ * one is still missing. Returns the snapshot's checksum once the last chunk has been written.
  */
 async function writeInOrder(draft: Draft, request: SnapshotRequest): Promise<number | undefined> {
   const { writer } = draft;
@@ -169,7 +185,8 @@ async function writeInOrder(draft: Draft, request: SnapshotRequest): Promise<num
   }
   let chunk: SnapshotRequest | undefined = request;
   while (chunk !== undefined) {
-    // A duplicate has no new bytes. A sender that restarted with another chunk size repeats some.
+    // Skip any bytes that we already have. The chunk could be a duplicate, or could overlap earlier
+    // ones if the sender restarted with a different chunk size.
     const newBytes = chunk.data.subarray(writer.sizeBytes - chunk.offsetBytes);
     if (newBytes.byteLength > 0) await writer.write(newBytes);
     if (chunk.checksum !== undefined && writer.sizeBytes === chunk.sizeBytes) return chunk.checksum;

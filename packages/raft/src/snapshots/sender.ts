@@ -1,6 +1,6 @@
-// The leader's side of a snapshot transfer: sends the latest snapshot to each peer that needs
-// entries before the start of the log. Thesis figure 5.3. window.ts decides which chunk is sent
-// next.
+// The leader's side of a snapshot transfer (thesis figure 5.3). The latest snapshot is sent to any
+// peer that needs entries that have already been compacted. See window.ts for how the next chunk is
+// chosen.
 
 import {
   codeOf,
@@ -19,21 +19,21 @@ import { ChecksumReader, type ChunkContent } from "./checksum.ts";
 import { ABANDON_MS } from "./receiver.ts";
 import { SnapshotWindow } from "./window.ts";
 
-/** The room that a message needs around a chunk. */
+/** Space to reserve in each message for everything other than the chunk data. */
 const MESSAGE_OVERHEAD_BYTES = 8 * 1024;
 const MAX_CHUNK_BYTES = 256 * 1024;
 /**
- * The pause before the next transfer, after the store has reported corruption that it can repair.
+ * How long to wait before starting another transfer after the store reports repairable corruption.
  */
 const RETRY_AFTER_CORRUPTION_MS = 5000;
-/** How often the sender checks whether a silent peer has returned. */
+/** How often to check whether an unresponsive peer has come back. */
 const RECHECK_MS = 250;
 
 type Transfer = {
   readonly peer: NodeId;
   /**
-   * The term in which the transfer began. A read may end after this node has moved to the term of
-   * another leader, and its chunk must not carry that term.
+   * The term in which the transfer started. By the time a read completes, this node may have moved
+   * on to another leader's term, and the chunk must not be sent with that newer term.
    */
   readonly term: number;
   readonly reader: SnapshotReader;
@@ -42,25 +42,30 @@ type Transfer = {
   isReading: boolean;
 };
 
-/** The transfers of one leader, one per peer. */
+/** Manages a leader's outgoing snapshot transfers, with at most one per peer. */
 export class SnapshotSender {
   readonly #loop: Loop;
   readonly #store: SnapshotStore;
-  /** The size of a chunk, unless the codec or the configuration leaves less room. */
+  /**
+   * The preferred chunk size. Chunks may be smaller if codec overhead or the cluster configuration
+   * leaves less room in a message.
+   */
   readonly #chunkBytes: number;
   readonly #transfers = new Map<NodeId, Transfer>();
   readonly #opening = new Set<NodeId>();
-  /** The peers whose transfer has ended, and that may still lack the entries after it. */
+  /**
+   * Peers whose transfer has ended but which may still need the entries that follow the snapshot.
+   */
   readonly #catchingUp = new Set<NodeId>();
   #sequence = 0;
-  /** No transfer begins before this time. */
+  /** If set, new transfers aren't started until this time. */
   #pausedUntilMs: number | undefined;
   #recheckAtMs = Infinity;
 
   constructor(loop: Loop, store: SnapshotStore) {
     this.#loop = loop;
     this.#store = store;
-    // With a very small limit for messages, a chunk gets half of a message.
+    // If the message size limit is very small, fall back to using half of each message for data.
     const { maxMessageBytes } = loop.transport;
     const room = Math.max(
       maxMessageBytes - MESSAGE_OVERHEAD_BYTES,
@@ -70,16 +75,16 @@ export class SnapshotSender {
   }
 
   /**
-   * The index of the oldest snapshot that is being sent, or Infinity without transfers. The entries
-   * after that index are still needed.
+   * The index of the oldest snapshot that's being sent, or Infinity if there are no transfers. The
+   * log needs to keep the entries after this index.
    */
   get oldestIndex(): number {
     return Math.min(...[...this.#transfers.values()].map(({ reader }) => reader.snapshot.index));
   }
 
   /**
-   * Returns the lowest index that a peer has reached after its transfer, or Infinity if all such
-   * peers have reached `targetIndex`.
+   * Returns the lowest match index among the peers that are catching up after a transfer, or
+   * Infinity if they've all reached `targetIndex`. Peers that have caught up are no longer tracked.
    */
   pruneCatchingUp(targetIndex: number): number {
     const { peers, firstIndex } = this.#loop.raft.status();
@@ -92,14 +97,18 @@ export class SnapshotSender {
     return Math.min(...behind.map(({ matchIndex }) => matchIndex));
   }
 
-  /** Returns when {@link tick} must be called next, or Infinity without transfers. */
+  /**
+   * Returns the time at which {@link tick} should next be called, or Infinity if there are no
+   * transfers.
+   */
   nextDeadline(): number {
     const deadlines = [...this.#transfers.values()].map(({ window }) => window.deadlineMs);
     return Math.min(this.#pausedUntilMs ?? Infinity, this.#recheckAtMs, ...deadlines);
   }
 
   /**
-   * Begins to send the latest snapshot to a peer, unless a transfer to that peer is in progress.
+   * Starts sending the latest snapshot to a peer, unless a transfer to that peer is already in
+   * progress.
    */
   begin(peer: NodeId): void {
     if (this.#transfers.has(peer) || this.#opening.has(peer)) return;
@@ -108,7 +117,7 @@ export class SnapshotSender {
     this.#open(peer).catch(this.#loop.onStorageFailed);
   }
 
-  /** Handles a response, and sends the chunks for which it makes room. */
+  /** Handles a peer's response, and sends more chunks if there's now room in the window. */
   onResponse(response: SnapshotResponse): void {
     const transfer = this.#transfers.get(response.from);
     if (transfer?.reader.snapshot.index !== response.lastIncludedIndex) return;
@@ -117,16 +126,21 @@ export class SnapshotSender {
     this.#continue(transfer, nowMs);
   }
 
-  /** Sends probes and lost chunks, and ends transfers to peers that no longer need a snapshot. */
+  /**
+   * Sends probes, retransmits lost chunks, and ends transfers to peers that no longer need a
+   * snapshot.
+   */
   tick(nowMs: number): void {
     const { term, peers } = this.#loop.raft.status();
     const behind = peers.filter(({ mode }) => mode === "snapshot");
-    // A transfer to a dead peer would keep an old snapshot and its entries on the disk for ever.
+    // Give up on unresponsive peers. Otherwise a transfer to a dead peer would keep an old snapshot
+    // and the entries after it on disk forever.
     const waiting = behind.filter(({ lastContactMs }) => lastContactMs < ABANDON_MS);
     this.#recheckAtMs = waiting.length < behind.length ? nowMs + RECHECK_MS : Infinity;
     for (const [peer, transfer] of this.#transfers) {
-      // If the peer has this snapshot and still waits, the entries after the snapshot are gone. The
-      // transfer then ends, and the loop below begins a transfer of a newer snapshot.
+      // If the peer has received this snapshot but still needs one, the entries after it must have
+      // been compacted. In that case we end the transfer, and the loop below starts sending a newer
+      // snapshot.
       const isNeeded = waiting.some(
         ({ id, matchIndex }) => id === peer && matchIndex < transfer.reader.snapshot.index,
       );
@@ -137,11 +151,12 @@ export class SnapshotSender {
     for (const { id } of waiting) this.begin(id);
   }
 
-  /** Ends all transfers. */
+  /** Cancels all transfers that are in progress. */
   close(): void {
     this.#pausedUntilMs = undefined;
     this.#recheckAtMs = Infinity;
-    // A follower calls this in every turn, and `clear` allocates.
+    // Check the size first, because followers call this on every turn and `clear` allocates even
+    // when the set is empty.
     if (this.#opening.size > 0) this.#opening.clear();
     for (const [peer, transfer] of this.#transfers) this.#end(peer, transfer);
   }
@@ -155,7 +170,7 @@ export class SnapshotSender {
       await reader?.close();
       return;
     }
-    // Every request carries the configuration beside its chunk.
+    // Every request includes the cluster configuration, which leaves less room for the chunk.
     const configurationBytes = encodeConfiguration(reader.snapshot.configuration).length;
     const roomBytes = Math.max(1, capacity.dataBytes - configurationBytes);
     const window = new SnapshotWindow({
@@ -191,7 +206,8 @@ export class SnapshotSender {
       for (let range = window.next(); range !== undefined; range = window.next()) {
         const chunk = await content.read(range);
         if (this.#transfers.get(peer) !== transfer) return;
-        // A response that arrived during the read may have moved the window.
+        // A response may have moved the window while we were reading, so check that this chunk is
+        // still the one to send.
         const wanted = window.next();
         if (wanted?.offsetBytes !== range.offsetBytes) continue;
         if (wanted.endBytes !== range.endBytes) continue;
@@ -199,7 +215,8 @@ export class SnapshotSender {
         this.#send(transfer, { sequence, offsetBytes: range.offsetBytes, ...chunk });
       }
     } catch (error) {
-      // A reader that was closed because the transfer has ended may reject an earlier read.
+      // Ignore the error if the transfer has already ended, because closing the reader can cause a
+      // pending read to fail.
       if (this.#transfers.get(peer) === transfer) this.#onReadFailed(transfer, error);
     } finally {
       transfer.isReading = false;
@@ -210,12 +227,13 @@ export class SnapshotSender {
     const { clock, publish, scheduleTurn, onStorageFailed } = this.#loop;
     const code = codeOf(error);
     if (code === "QUORATE_SNAPSHOT_STALE") {
-      // A store that overwrites its snapshot in place may have had no space to keep the old bytes
-      // for this transfer. The store is intact, so the peer gets the latest snapshot instead.
+      // A store that overwrites its snapshot in place may not have had enough space to keep the old
+      // data for this transfer. The store itself is fine, so start again with the latest snapshot.
       this.#end(transfer.peer, transfer);
       this.begin(transfer.peer);
     } else if (code === "QUORATE_SNAPSHOT_CORRUPT" && isQuorateError(error) && error.retryable) {
-      // The incident makes the state machine repair its snapshot.
+      // Publishing the incident prompts the state machine to repair its snapshot, so pause before
+      // trying again.
       this.#end(transfer.peer, transfer);
       this.#pausedUntilMs = clock.now() + RETRY_AFTER_CORRUPTION_MS;
       publish({ type: "incident", code, detail: error.message, hint: error.hint });

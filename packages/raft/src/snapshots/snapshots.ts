@@ -1,8 +1,8 @@
-// Takes the snapshots of a node, installs the snapshots of its leader, and compacts the log. Thesis
-// chapter 5.
+// Takes snapshots, installs snapshots received from the leader, and compacts the log (thesis
+// chapter 5).
 //
-// growth.ts and first-snapshot.ts decide when a snapshot is due. sender.ts and receiver.ts transfer
-// snapshots between nodes.
+// growth.ts and first-snapshot.ts decide when to take a snapshot, while sender.ts and receiver.ts
+// transfer snapshots between nodes.
 
 import {
   codeOf,
@@ -25,9 +25,11 @@ const MiB = 2 ** 20;
 const DEFAULT_RETAIN_BYTES = 32 * MiB;
 const DEFAULT_PINNED_BYTES = 256 * MiB;
 
-/** By default, one entry stays in the log for this many bytes of a large snapshot. */
+/**
+ * For large snapshots, the log retains one entry for every this many bytes of snapshot by default.
+ */
 const STATE_BYTES_PER_RETAINED_ENTRY = 1024;
-/** The pause before the next attempt, after the disk had no space for a snapshot. */
+/** How long to wait before retrying a snapshot that failed because the disk was full. */
 const RETRY_WHEN_FULL_MS = 10_000;
 
 type Parts = Loop & {
@@ -35,31 +37,37 @@ type Parts = Loop & {
   readonly options: SnapshotTuning;
   readonly replica: Replica<never, unknown, unknown>;
   readonly blocking: Blocking | undefined;
-  /** Undefined for a `DurableStateMachine`. */
+  /** Undefined for a `DurableStateMachine`, which doesn't need an initial snapshot. */
   readonly first: FirstSnapshot | undefined;
 };
 
-/** The snapshot work of one node. */
+/** Coordinates a node's snapshots, snapshot transfers and log compaction. */
 export class SnapshotWork {
   readonly #parts: Parts;
   readonly #volume: LogVolume;
   readonly #sender: SnapshotSender;
   readonly #receiver: SnapshotReceiver;
-  /** The latest snapshot, taken here or received, and the bytes of the entries up to its index. */
+  /**
+   * The latest snapshot, whether taken locally or received from the leader, along with the total
+   * size of the entries applied up to its index.
+   */
   #latest: Mark & { readonly sizeBytes: number };
-  /** The number of snapshots that are in progress or wait. Only one is taken at a time. */
+  /** The number of snapshots that are in progress or queued. They're taken one at a time. */
   #pending = 0;
   #previous: Promise<unknown> = Promise.resolve();
-  /** After a full disk, no snapshot is taken or received before this time. Otherwise Infinity. */
+  /**
+   * If the disk filled up, no snapshots are taken or received until this time. Otherwise this is
+   * Infinity.
+   */
   #retryAtMs = Number.POSITIVE_INFINITY;
   #isInstalling = false;
-  /** Returns the first entry that the archive needs. */
+  /** Returns the index of the first entry that the archive still needs. */
   #pinnedIndex = (): number => Infinity;
-  /** Defined while the log is longer only because of the archive. */
+  /** Set while the archive is the only thing preventing further log compaction. */
   #held: { readonly snapshotIndex: number; readonly pinnedIndex: number } | undefined;
 
   /**
-   * `sizeBytes` is the size of the snapshot from which the node started, or 0 if there was none.
+   * `sizeBytes` is the size of the snapshot that the node started from, or 0 if it didn't have one.
    */
   constructor(parts: Parts, sizeBytes: number) {
     this.#parts = parts;
@@ -70,7 +78,7 @@ export class SnapshotWork {
     this.#receiver = new SnapshotReceiver(parts, parts.store, (error) => this.#onFailed(error));
   }
 
-  /** The snapshot that is being received or installed. */
+  /** The snapshot that's currently being received or installed, if any. */
   get incoming(): IncomingSnapshot | undefined {
     const { latest } = this.#receiver;
     if (latest === undefined || this.#isInstalling) return latest;
@@ -78,17 +86,20 @@ export class SnapshotWork {
     return isStillNeeded ? latest : undefined;
   }
 
-  /** False for a transfer that only waits for its sender, whose cluster may be gone. */
+  /**
+   * True while received data is being processed. A transfer that's just waiting for its sender
+   * doesn't count, because the sender's cluster may no longer exist.
+   */
   get isReceiving(): boolean {
     return this.#receiver.isBusy;
   }
 
-  /** The index of the latest snapshot, or 0. */
+  /** The index of the latest snapshot, or 0 if there isn't one. */
   get latestIndex(): number {
     return this.#latest.index;
   }
 
-  /** The size of the latest snapshot, or 0. */
+  /** The size of the latest snapshot, or 0 if there isn't one. */
   get latestBytes(): number {
     return this.#latest.sizeBytes;
   }
@@ -101,7 +112,7 @@ export class SnapshotWork {
     return this.#parts.first;
   }
 
-  /** The most bytes of entries that the log keeps for the archive. */
+  /** The maximum number of log bytes to retain for the archive. */
   get maxPinnedBytes(): number {
     const { storage, options } = this.#parts;
     const {
@@ -112,7 +123,10 @@ export class SnapshotWork {
     return Math.min(storage.supports.durable ? pinnedBytes : retainBytes, freeBytes / 4);
   }
 
-  /** Begins the transfers that the core requests, and passes on the messages of transfers. */
+  /**
+   * Starts any transfers that the core has requested, and routes snapshot messages to the sender or
+   * receiver.
+   */
   perform({ snapshotNeeded, snapshotResponses, snapshotChunks }: Ready): void {
     for (const peer of snapshotNeeded) this.#sender.begin(peer);
     for (const response of snapshotResponses) this.#sender.onResponse(response);
@@ -121,8 +135,8 @@ export class SnapshotWork {
   }
 
   /**
-   * Retries a postponed snapshot, and continues or ends transfers. Returns the time of the next
-   * `tick`, or Infinity.
+   * Retries a postponed snapshot and advances or ends any transfers. Returns the time at which
+   * `tick` should next be called, or Infinity if nothing is pending.
    */
   tick(nowMs: number): number {
     if (nowMs >= this.#retryAtMs) {
@@ -134,13 +148,16 @@ export class SnapshotWork {
     return Math.min(this.#sender.nextDeadline(), this.#receiver.tick(nowMs), this.#retryAtMs);
   }
 
-  /** Takes a snapshot if the log has grown enough. */
+  /** Records newly applied entries, and takes a snapshot if the log has grown enough. */
   afterApply(entries: readonly Entry[]): void {
     this.#volume.add(entries);
     this.#takeIfDue();
   }
 
-  /** Takes a snapshot now, or after the snapshot in progress. The log is compacted afterwards. */
+  /**
+   * Takes a snapshot and then compacts the log. If another snapshot is in progress, waits for that
+   * one to finish first.
+   */
   async take(): Promise<StoredSnapshot | undefined> {
     this.#pending += 1;
     const persist = () => this.#announceAndPersist();
@@ -154,13 +171,13 @@ export class SnapshotWork {
       this.#parts.input({ type: "snapshotStored", index: stored.index });
       return stored;
     } catch (error) {
-      // A newer snapshot has arrived from the leader meanwhile.
+      // A newer snapshot arrived from the leader in the meantime, so this one is no longer needed.
       if (codeOf(error) === "QUORATE_SNAPSHOT_STALE") return undefined;
       throw error;
     }
   }
 
-  /** Opens the latest snapshot. If it ends before `minIndex`, a snapshot is taken first. */
+  /** Opens the latest snapshot, first taking a new one if it doesn't cover `minIndex`. */
   async open(minIndex: number): Promise<SnapshotReader> {
     if (this.#latest.index < minIndex) await this.take();
     const reader = await this.#parts.store.openLatest();
@@ -171,14 +188,15 @@ export class SnapshotWork {
     });
   }
 
-  /** Keeps the log from `index()` on, within the limit `pinnedBytes`. */
+  /** Protects entries from `index()` onwards from compaction, up to the `pinnedBytes` limit. */
   pinFrom(index: () => number): void {
     this.#pinnedIndex = index;
   }
 
   /**
-   * Repeats a snapshot or a compaction that the pin has limited. A node with a full disk applies no
-   * more writes, so nothing else would free that space.
+   * Retries a snapshot or compaction that was held back by pinned entries. This can't wait for the
+   * next write, because a node with a full disk stops applying writes and so would never free the
+   * space.
    */
   releasePin(): void {
     const { storage, input } = this.#parts;
@@ -190,12 +208,13 @@ export class SnapshotWork {
   }
 
   /**
-   * Compacts the log up to a durable snapshot, except for the entries that peers may still need.
+   * Compacts the log up to a snapshot that's now durable, keeping any entries that peers may still
+   * need.
    */
   onStored(snapshotIndex: number): void {
     const { raft, replica, storage, options, publish } = this.#parts;
-    // A log up to the size of the state is cheaper to send than the state. A log in memory is too
-    // expensive to keep for that reason.
+    // Retain up to a snapshot's worth of log, since it's cheaper to catch a peer up from those
+    // entries than to send the whole state. The saving isn't worth it if the log is held in memory.
     const stateBytes = storage.supports.durable ? this.#latest.sizeBytes : 0;
     const {
       retainEntries = Math.max(10_000, Math.floor(stateBytes / STATE_BYTES_PER_RETAINED_ENTRY)),
@@ -206,11 +225,13 @@ export class SnapshotWork {
       snapshotIndex - retainEntries,
       this.#volume.reach(snapshotIndex, retainBytes),
     );
-    // A peer that is receiving an older snapshot will need the entries after that snapshot. If they
-    // exceed `pinnedBytes`, they are dropped anyway, and the peer needs the latest snapshot too.
+    // A peer that's receiving an older snapshot will need the entries that follow it. If those
+    // exceed `pinnedBytes` we compact them anyway, and the peer will have to fetch the latest
+    // snapshot as well.
     const sendingIndex = this.#sender.oldestIndex;
-    // The transfer of a state that is larger than the tail may take longer than the tail lasts. If
-    // its entries were dropped as soon as it ends, one transfer would follow another for ever.
+    // If the state is larger than the retained tail of the log, the tail may have moved on by the
+    // time a transfer finishes. Keep the peer's entries until it catches up, or it could need one
+    // snapshot after another forever.
     const isLarge = this.#latest.sizeBytes > retainBytes;
     const catchUpIndex = isLarge ? this.#sender.pruneCatchingUp(indexBeforeTail) : Infinity;
     const indexBeforePinned = Math.max(
@@ -230,13 +251,15 @@ export class SnapshotWork {
   }
 
   /**
-   * Installs a snapshot from the leader, unless the log has overtaken it while it was being stored.
+   * Installs a snapshot received from the leader, unless the log caught up with it while it was
+   * being stored.
    */
   onReceived(snapshot: StoredSnapshot, onHandled: () => void): void {
     const { raft, replica } = this.#parts;
     const { index, term, configuration } = snapshot;
     this.#noteLatest(snapshot, this.#volume.totalBytes);
-    // The core continues after the snapshot at once, so that a slow install delays no commit.
+    // Advance the core past the snapshot right away, so that commits aren't held up if the state
+    // machine is slow to install it.
     if (!raft.snapshotInstalled({ index, term, configuration })) {
       onHandled();
       return;
@@ -248,7 +271,7 @@ export class SnapshotWork {
     });
   }
 
-  /** Ends all transfers to peers. */
+  /** Cancels all outgoing snapshot transfers. */
   close(): void {
     this.#sender.close();
   }
@@ -257,14 +280,18 @@ export class SnapshotWork {
     return this.#retryAtMs !== Number.POSITIVE_INFINITY;
   }
 
-  /** True while the latest snapshot has the state with which a new or restored cluster began. */
+  /** True if the latest snapshot still holds the initial state of a new or restored cluster. */
   get #isLatestInitial(): boolean {
     const { index } = this.#latest;
     if (this.first !== undefined && index === 1) return true;
     return index > 0 && index <= (this.#parts.descent()?.index ?? 0);
   }
 
-  /** Returns Infinity if the pinned entries are too large. A part of them would close no gap. */
+  /**
+   * Returns the highest index that can be compacted without losing entries that the archive needs.
+   * If those entries exceed the limit, returns Infinity, because keeping only some of them would
+   * still leave a gap in the archive.
+   */
   #indexBeforePin(): number {
     const { raft, storage } = this.#parts;
     const pinnedIndex = this.#pinnedIndex();
@@ -283,8 +310,9 @@ export class SnapshotWork {
       entries >= everyEntries || hasOutgrown({ entries, bytes, freeBytes }, this.#latest.sizeBytes);
     const isFirst = this.first !== undefined && this.#latest.index === 0;
     if (!isDue && !isFirst) return;
-    // The archive begins with the initial snapshot. If a new one replaced it before its upload, the
-    // moments between the two could never be restored.
+    // The archive starts from the initial snapshot, so don't replace that snapshot until it has
+    // been uploaded. Otherwise it would be impossible to restore to any point between the two
+    // snapshots.
     if (this.#isLatestInitial && this.#indexBeforePin() <= this.#latest.index) return;
     this.take().catch((error: unknown) => this.#onFailed(error));
   }
@@ -296,7 +324,10 @@ export class SnapshotWork {
     return announcing === undefined ? persist() : announcing.then(persist);
   }
 
-  /** Makes the state of this moment durable. The node continues to work meanwhile. Thesis 5.1. */
+  /**
+   * Persists the current state as a snapshot. The node keeps running while the snapshot is being
+   * written (thesis 5.1).
+   */
   async #persist(): Promise<StoredSnapshot> {
     const { raft, replica, clusterId } = this.#parts;
     const { index, term } = replica.last;
@@ -312,7 +343,10 @@ export class SnapshotWork {
     if (index > this.#latest.index) this.#latest = { index, sizeBytes, totalBytes };
   }
 
-  /** A full disk only postpones snapshots. Every other error of the store stops the node. */
+  /**
+   * Postpones snapshots if the disk is full. Any other error from the store is fatal and stops the
+   * node.
+   */
   #onFailed(error: unknown): void {
     const { clock, onStorageFailed, publish } = this.#parts;
     if (codeOf(error) !== "QUORATE_STORAGE_FULL" || !(error instanceof Error)) {

@@ -1,4 +1,4 @@
-// A stored snapshot as the source of a backup.
+// Exposes a stored snapshot as a data source for backups.
 
 import type {
   ChecksummedSnapshot,
@@ -9,13 +9,16 @@ import type {
 import { chunksOf } from "./bytes.ts";
 import { ChecksumReader } from "./checksum.ts";
 
-/** A snapshot and its bytes, from a store or a file. */
+/** A snapshot's metadata and contents, read from either a store or a file. */
 export type SnapshotSource<Snapshot extends StoredSnapshot = StoredSnapshot> = {
   readonly snapshot: Snapshot;
   readonly chunks: () => AsyncIterable<Uint8Array>;
 };
 
-/** The reader is closed if the checksum fails, or else when the iteration of the chunks ends. */
+/**
+ * Wraps an open snapshot as a `SnapshotSource`. The reader is closed once iteration over the chunks
+ * ends, or immediately if the checksum can't be computed.
+ */
 export async function sourceOf(
   reader: SnapshotReader,
   clock: Clock,

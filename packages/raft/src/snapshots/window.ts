@@ -1,52 +1,56 @@
-// Decides which chunk of a snapshot is sent next, and how many chunks may be in flight. It performs
-// no IO and holds no data: a lost chunk is read again.
+// Flow control for snapshot transfers. This decides which chunk to send next and how many chunks
+// can be in flight. It doesn't do any I/O or buffer any data, so lost chunks are read from the
+// store again.
 //
-// A missing response alone never causes a chunk to be sent again, because the link or the peer's
-// disk may only be slow. It causes a probe, which is a request without data. A chunk counts as lost
-// only when a later request was acknowledged.
+// A timeout alone never triggers a retransmission, because the link or the peer's disk might just
+// be slow. Instead we send a probe, which is a request without any data. A chunk is only considered
+// lost once a later request has been acknowledged.
 
 import type { SnapshotResponse } from "@quorate/core";
 
-/** The most chunks that were sent and are not yet written by the peer. */
+/** The maximum number of chunks that can have been sent but not yet written by the peer. */
 export const WINDOW_CHUNKS = 16;
-/** The time between probes to a silent peer. */
+/** How often to probe a peer that isn't responding. */
 const PROBE_MS = 500;
-/** The longest wait for the response to a chunk that a later request has overtaken. */
+/** The longest we'll wait for a chunk to be acknowledged when a later request already has been. */
 const MAX_RETRANSMIT_TIMEOUT_MS = 4_000;
 
-/** A byte range of a snapshot. `endBytes` is exclusive. */
+/** A range of bytes within a snapshot. `endBytes` is exclusive. */
 export type ByteRange = { readonly offsetBytes: number; readonly endBytes: number };
 
 type Request = { readonly sequence: number; readonly sentAtMs: number };
 
-/** A chunk is `held` when the peer keeps it in memory, because an earlier chunk is missing. */
+/**
+ * A chunk is `held` if the peer has received it but is buffering it in memory until an earlier
+ * chunk arrives.
+ */
 type Chunk = ByteRange & Request & { state: "inFlight" | "held" | "lost" };
 
 type WindowOptions = {
   readonly sizeBytes: number;
   readonly chunkBytes: number;
   readonly heartbeatMs: number;
-  /** Returns a higher number at each call, also across transfers. */
+  /** Returns the next sequence number. These must keep increasing, even across transfers. */
   readonly nextSequence: () => number;
 };
 
-/** The progress of one transfer, as the sender sees it. */
+/** Tracks the progress of a single transfer from the sender's point of view. */
 export class SnapshotWindow {
   readonly #options: WindowOptions;
   readonly #limit: CongestionWindow;
-  /** The chunks that were sent and are not written yet, in the order of their offsets. */
+  /** Chunks that have been sent but not yet written by the peer, ordered by offset. */
   #chunks: Chunk[] = [];
-  /** The bytes that the peer has written. */
+  /** The number of bytes that the peer has written so far. */
   #receivedBytes = 0;
   #probe: Request | undefined;
   #probeAtMs = 0;
   #lastSent = 0;
   #lastAcknowledged = 0;
-  /** The value of `#lastSent` when the peer last reported more bytes. */
+  /** The value of `#lastSent` when the peer last reported progress. */
   #advancedAt = 0;
-  /** The value of `#lastSent` when the peer last discarded its bytes. */
+  /** The value of `#lastSent` when the peer last discarded its partial snapshot. */
   #restartedAt: number;
-  /** The value of `#lastSent` when a loss last lowered the limit. */
+  /** The value of `#lastSent` when the congestion window last shrank because of a lost chunk. */
   #lostAt = 0;
 
   constructor(options: WindowOptions) {
@@ -55,7 +59,7 @@ export class SnapshotWindow {
     this.#restartedAt = options.nextSequence();
   }
 
-  /** The time at which a probe is due, or at which an overtaken chunk counts as lost. */
+  /** The next time at which a probe is due or an unacknowledged chunk will be declared lost. */
   get deadlineMs(): number {
     const lossesAtMs = this.#overtaken().map(
       ({ sentAtMs }) => sentAtMs + this.#limit.retransmitTimeoutMs,
@@ -63,7 +67,10 @@ export class SnapshotWindow {
     return Math.min(this.#probeAtMs, ...lossesAtMs);
   }
 
-  /** Returns the chunk to send now, or undefined if none may be sent. Lost chunks go first. */
+  /**
+   * Returns the next chunk to send, or undefined if nothing can be sent right now. Retransmissions
+   * take priority over new chunks.
+   */
   next(): ByteRange | undefined {
     const { sizeBytes, chunkBytes } = this.#options;
     const inFlight = this.#chunks.filter(({ state }) => state === "inFlight");
@@ -76,7 +83,10 @@ export class SnapshotWindow {
     return { offsetBytes, endBytes: Math.min(offsetBytes + chunkBytes, sizeBytes) };
   }
 
-  /** Records that the result of `next` is sent. Returns the sequence number of the request. */
+  /**
+   * Records that the chunk returned by `next` is being sent, and returns the sequence number to use
+   * for the request.
+   */
   addChunk({ offsetBytes, endBytes }: ByteRange, nowMs: number): number {
     const chunk: Chunk = { offsetBytes, endBytes, ...this.#newRequest(nowMs), state: "inFlight" };
     const position = this.#chunks.findIndex((other) => other.offsetBytes === offsetBytes);
@@ -86,7 +96,9 @@ export class SnapshotWindow {
     return chunk.sequence;
   }
 
-  /** Returns the sequence number of a probe to send now, or undefined if no probe is due. */
+  /**
+   * If a probe is due, returns the sequence number to send it with. Otherwise returns undefined.
+   */
   takeProbe(nowMs: number): number | undefined {
     if (nowMs < this.#probeAtMs) return undefined;
     this.#probe = this.#newRequest(nowMs);
@@ -94,7 +106,7 @@ export class SnapshotWindow {
     return this.#probe.sequence;
   }
 
-  /** Handles a response. Responses may be lost, duplicated and reordered. */
+  /** Handles a response from the peer. Responses can be lost, duplicated or reordered. */
   onResponse({ sequence, receivedBytes }: SnapshotResponse, nowMs: number): void {
     const isCurrent = this.#restartedAt < sequence && sequence <= this.#lastSent;
     const isInside = receivedBytes === 0 || receivedBytes < this.#options.sizeBytes;
@@ -104,28 +116,36 @@ export class SnapshotWindow {
     if (receivedBytes > this.#receivedBytes) {
       this.#advanceTo(receivedBytes);
     } else if (receivedBytes < this.#receivedBytes && sequence > this.#advancedAt) {
-      // The request was sent after the peer had reported more bytes, so the response is not late.
+      // This request was sent after the peer reported a higher byte count, so the response can't
+      // just be a delayed one. The peer must have discarded its data.
       this.#restartAt(receivedBytes);
     }
   }
 
-  /** Marks overtaken chunks as lost when reordering no longer explains the missing response. */
+  /**
+   * Marks a chunk as lost if a later request has been acknowledged and too much time has passed for
+   * reordering to explain it.
+   */
   detectLosses(nowMs: number): void {
     const { retransmitTimeoutMs } = this.#limit;
     for (const chunk of this.#overtaken()) {
       if (nowMs < chunk.sentAtMs + retransmitTimeoutMs) continue;
       chunk.state = "lost";
-      // One full queue drops several chunks. Together they lower the limit once.
+      // A single queue overflow can drop several chunks, so only shrink the congestion window once
+      // for each burst of losses.
       if (chunk.sequence <= this.#lostAt) continue;
       this.#lostAt = this.#lastSent;
       this.#limit.onLoss();
     }
   }
 
-  /** Returns the chunks that the peer lacks, although it has responded to a later request. */
+  /**
+   * Returns the chunks that the peer is missing even though it has acknowledged a later request.
+   */
   #overtaken(): readonly Chunk[] {
     return this.#chunks.filter(({ state, sequence }, position) => {
-      // A peer that still held the first chunk would have written it. So that chunk is gone.
+      // If the peer were still buffering the first chunk in the window, it would have written it by
+      // now, so that chunk must have been lost.
       const isMissing = state === "inFlight" || (state === "held" && position === 0);
       return isMissing && sequence < this.#lastAcknowledged;
     });
@@ -145,7 +165,10 @@ export class SnapshotWindow {
     this.#chunks = this.#chunks.filter(({ endBytes }) => endBytes > receivedBytes);
   }
 
-  /** The peer discarded its bytes: it restarted, its disk was full, or the checksum differed. */
+  /**
+   * Rewinds the transfer after the peer has discarded its data, which happens if it restarts, runs
+   * out of disk space or finds a checksum mismatch.
+   */
   #restartAt(receivedBytes: number): void {
     this.#receivedBytes = receivedBytes;
     this.#restartedAt = this.#lastSent;
@@ -160,21 +183,26 @@ export class SnapshotWindow {
 }
 
 /**
- * The number of chunks that may be in flight. It grows while chunks are acknowledged almost as fast
- * as a probe. A longer round trip means that chunks wait for the link or the disk. More chunks
- * would not arrive sooner, and heartbeats on the same link would wait behind them.
+ * Limits the number of chunks in flight. The window grows as long as chunks are acknowledged almost
+ * as quickly as probes. A longer round trip means that chunks are queueing for the network or the
+ * disk, in which case sending more wouldn't improve throughput and would delay heartbeats on the
+ * same link.
  */
 class CongestionWindow {
   readonly #heartbeatMs: number;
   #chunks = 1;
-  /** Above this limit, growth is one chunk for each round trip, because a queue may overflow. */
+  /**
+   * Above this size, the window only grows by one chunk per round trip, to avoid overflowing a
+   * queue.
+   */
   #slowStartThreshold = WINDOW_CHUNKS;
-  /** The shortest round trip. */
+  /** The shortest round-trip time seen so far. */
   #latencyMs = Number.POSITIVE_INFINITY;
-  /** The moving average of the round trips of chunks. */
+  /** A moving average of the round-trip time for chunks. */
   #roundTripMs: number | undefined;
   /**
-   * Doubles with each loss until a chunk is acknowledged: the chunks may have been slow, not lost.
+   * A multiplier for the retransmission timeout. It doubles on each loss until a chunk is
+   * acknowledged, in case the chunks were only slow rather than lost.
    */
   #backoff = 1;
 
@@ -186,7 +214,7 @@ class CongestionWindow {
     return Math.floor(this.#chunks);
   }
 
-  /** The time after sending within which the response to a chunk is expected. */
+  /** How long to wait for a chunk to be acknowledged after sending it. */
   get retransmitTimeoutMs(): number {
     const usualMs = this.#roundTripMs === undefined ? PROBE_MS : 2 * this.#roundTripMs;
     return Math.min(

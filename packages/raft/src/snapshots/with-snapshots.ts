@@ -1,5 +1,5 @@
-// Makes a state machine durable by writing its whole state to a snapshot store. The state is
-// written and read in chunks, and the node continues to work between them. Thesis 5.1.
+// Makes a state machine durable by saving its entire state to a snapshot store (thesis 5.1). The
+// state is written and read in chunks, so that the node can keep working in between.
 
 import {
   type Clock,
@@ -16,11 +16,11 @@ import {
 import { chunksOf, restoreFailed, CHUNK_BYTES, SnapshotChunks } from "./bytes.ts";
 
 /**
- * Returns a durable machine that keeps its snapshots in `parts.store`. `machine` must follow the
- * rules of `zeroCopy`.
+ * Wraps `machine` in a durable state machine that keeps its snapshots in `parts.store`. `machine`
+ * must follow the `zeroCopy` rules.
  *
- * `persist` and `install` reject with `QUORATE_SNAPSHOT_FAILED` if `snapshot` or `restore` throws
- * an error that is not a `QuorateError`.
+ * If `snapshot` or `restore` throws anything other than a `QuorateError`, `persist` or `install`
+ * rejects with `QUORATE_SNAPSHOT_FAILED`.
  */
 export function withSnapshots<Query, QueryResult, Result>(
   machine: StateMachine<Query, QueryResult, Result>,
@@ -36,7 +36,7 @@ class SnapshottingMachine<Query, QueryResult, Result>
   readonly snapshots: SnapshotStore | undefined;
   readonly #machine: StateMachine<Query, QueryResult, Result>;
   readonly #clock: Clock;
-  /** The chunks of the `persist` in progress. */
+  /** The snapshot that `persist` is currently writing, if any. */
   #persisting: SnapshotChunks | undefined;
 
   constructor(machine: StateMachine<Query, QueryResult, Result>, { store, clock }: SnapshotParts) {
@@ -66,7 +66,8 @@ class SnapshottingMachine<Query, QueryResult, Result>
   }
 
   async install(snapshot: StoredSnapshot): Promise<void> {
-    // End a `persist` in progress. Otherwise the old state stays in memory beside the new state.
+    // Cancel any `persist` that's in progress, so that we don't hold both the old and the new state
+    // in memory.
     this.#persisting?.release();
     const reader = await this.#requireStore().openLatest();
     try {
@@ -82,7 +83,7 @@ class SnapshottingMachine<Query, QueryResult, Result>
     try {
       for (const chunk of chunks) {
         await writer.write(chunk);
-        // A shorter chunk is the last chunk.
+        // Only the last chunk can be short, so there's no need to yield after a short one.
         if (chunk.byteLength === CHUNK_BYTES) await this.#nextTurn();
       }
       return await writer.commit();
@@ -101,7 +102,8 @@ class SnapshottingMachine<Query, QueryResult, Result>
     } catch (cause) {
       if (readErrors.length === 0) throw restoreFailed(cause);
     }
-    // A read error counts even if the machine has caught it, because the state is then incomplete.
+    // Rethrow read errors even if the state machine swallowed them, because its state will be
+    // incomplete.
     if (readErrors.length > 0) throw readErrors[0];
   }
 

@@ -1,5 +1,6 @@
-// The options `raft` and `limits`, which a node passes on to its core. Their types, names and
-// checks derive from the core. This file adds their help, which a bundle of the core need not load.
+// Defines the `raft` and `limits` options, which a node passes through to the Raft core. Their
+// names, types and validation rules come from the core. The help text lives here so that it doesn't
+// have to be bundled with the core.
 
 import { QuorateError, type StoreIdentity } from "@quorate/contracts";
 import {
@@ -21,20 +22,23 @@ import { completeTuning, defaultLimits, optionRules } from "@quorate/core/intern
 import type { MembersOptions } from "../members/peers/peer-options.ts";
 import { initialConfiguration, placementOf } from "../members/peers/placement.ts";
 
-/** The core's options in one flat object. Each option but `adaptive` has the core's default. */
+/**
+ * The Raft core's options, flattened into a single object. The defaults are the same as the core's,
+ * except for `adaptive`.
+ */
 export type RaftTuning = Partial<
   TimingOptions & ProtectionOptions & ReadOptions & MembershipOptions
 >;
 
 /**
- * The limits of a node's queues and messages, with the core's defaults. The node lowers
- * `maxCommandBytes` to the size that fits into a message of the transport after encoding.
+ * Limits on a node's queues and messages. The defaults come from the Raft core, but the node will
+ * lower `maxCommandBytes` if an encoded command wouldn't fit in a single transport message.
  */
 export type NodeLimits = Partial<Omit<LimitOptions, HiddenLimit>>;
 
 type Groups = { readonly raft?: RaftTuning; readonly limits?: NodeLimits };
 
-/** The options of a node from which the options of its core follow. */
+/** The node options that are used to derive the core's options. */
 type Source = Groups &
   MembersOptions & {
     readonly random?: RaftOptions["random"];
@@ -42,19 +46,22 @@ type Source = Groups &
   };
 
 /**
- * The limits of the core that neither a node nor the configuration file offers. `coreOptions` sets
- * the first two to fit the transport. The others set the size of the pieces in which the driver
- * works.
+ * Core limits that can't be set through node options or the config file. `coreOptions` derives the
+ * first two from the transport's message size limit. The others control how much data the driver
+ * works on at a time.
  */
 type HiddenLimit = "maxAppendBytes" | "maxConfigurationBytes" | "maxApplyBytes" | "maxCachedBytes";
 
 type Rule = Omit<typeof optionRules.timing.adaptive, "default"> & { readonly default: unknown };
 type Kind = Pick<OptionRow, "json" | "argument"> & {
-  /** A node's own rule, for a value that the core accepts. */
+  /** An extra check that the node applies to values that the core would accept. */
   readonly bounds?: Omit<Rule, "default">;
 };
 
-/** The core accepts any time, but a time beyond these bounds is in the wrong unit. */
+/**
+ * The core accepts any duration, but a value outside this range was almost certainly given in the
+ * wrong unit.
+ */
 const duration = { type: "number", minimum: 1, maximum: 3_600_000 };
 const bounds: Omit<Rule, "default"> = {
   isValid: (value) =>
@@ -71,7 +78,7 @@ const share: Kind = {
   json: { type: "number", minimum: 0, exclusiveMaximum: 1 },
   argument: "share",
 };
-/** The flag takes an argument, so that it can also turn the option off. */
+/** These flags take an explicit value so that they can also be used to turn an option off. */
 const onOrOff: Kind = { json: { type: "boolean" }, argument: "true|false" };
 const count: Kind = row.wholeNumber({ from: 1 });
 
@@ -130,7 +137,7 @@ export const limitOptions: OptionTable<keyof NodeLimits> = {
   ),
 };
 
-/** Returns the options for the core of a node. */
+/** Builds the Raft core's options from the node's options. */
 export function coreOptions(
   options: Source,
   { nodeId, incarnation }: StoreIdentity,
@@ -154,8 +161,8 @@ export function coreOptions(
 }
 
 /**
- * Throws `QUORATE_OPTIONS_INVALID` if the options in `raft` contradict each other.
- * The core would check them only after the node has opened its store.
+ * Throws `QUORATE_OPTIONS_INVALID` if the `raft` options conflict with each other. The core checks
+ * this too, but not until after the node has opened its store.
  */
 export function checkCoreOptions(options: Groups): void {
   try {
@@ -167,7 +174,10 @@ export function checkCoreOptions(options: Groups): void {
   }
 }
 
-/** Each group of the core gets the whole flat object, and picks its own options from it. */
+/**
+ * Passes the entire flat object as each of the core's option groups, since each group only reads
+ * the options it knows about.
+ */
 function coreGroups(tuning: RaftTuning = {}) {
   const hasDefaultTimeouts =
     tuning.electionTimeoutMs === undefined && tuning.heartbeatMs === undefined;
@@ -179,7 +189,10 @@ function coreGroups(tuning: RaftTuning = {}) {
   };
 }
 
-/** The help shows no default, because a node may lower a limit to fit its memory or transport. */
+/**
+ * Leaves the default out of the help text, because a node may lower a limit to suit its available
+ * memory or its transport.
+ */
 function limitOf(name: keyof NodeLimits, description: string): OptionRow {
   return rowOf({ ...limits[name], default: undefined }, count, description);
 }

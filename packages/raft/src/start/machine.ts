@@ -1,5 +1,5 @@
-// Turns the option `stateMachine` into the machine that a node drives. Unless the user's machine
-// has `zeroCopy`, a guard stands between the two.
+// Converts the `stateMachine` option into the durable state machine that the node drives. The
+// user's state machine is wrapped in a guard unless it sets `zeroCopy`.
 
 import {
   type DurableStateMachine,
@@ -13,7 +13,10 @@ import { restoreOwnSnapshot } from "../snapshots/first-snapshot.ts";
 import { withSnapshots } from "../snapshots/with-snapshots.ts";
 import type { AnyNodeOptions, RaftNodeOptions } from "./options.ts";
 
-/** Throws `QUORATE_OPTIONS_INVALID` if another node has already changed the machine. */
+/**
+ * Returns the state machine for the node to drive. Throws `QUORATE_OPTIONS_INVALID` if another node
+ * has already modified it.
+ */
 export function durableMachineOf<Q, A, R>(
   options: RaftNodeOptions<Q, A, R>,
   takeResult: TakeResult,
@@ -35,9 +38,11 @@ export function durableMachineOf<Q, A, R>(
 }
 
 /**
- * Prepares the machine of a node that has found no snapshot. That leaves the machine free for
- * another node, so a start that fails later, such as at a busy port, can be retried with it.
- * Returns the duration of `snapshot` in ms, or undefined if the machine needs no such start.
+ * Initializes the state machine when a node starts without a snapshot. Returns how long `snapshot`
+ * took in milliseconds, or undefined if the state machine doesn't need this step.
+ *
+ * This doesn't mark the state machine as in use, so if startup fails later (for example, because
+ * the port is taken), the same instance can be used to try again.
  */
 export async function restoreInitialState(options: AnyNodeOptions): Promise<number | undefined> {
   const { stateMachine: machine, snapshots, clock = systemClock } = options;
@@ -46,12 +51,13 @@ export async function restoreInitialState(options: AnyNodeOptions): Promise<numb
   return await restoreOwnSnapshot(guardMachine(machine), clock);
 }
 
-/** Marks the node that has changed each machine. */
+/** Records which node has modified each state machine instance. */
 const owners = new WeakMap<object, symbol>();
 
 /**
- * In a machine that two nodes share, each command would take effect twice. No comparison could
- * show that. The same happens if a node without snapshots restarts with its old machine.
+ * Ensures that a state machine instance is only used by one node. If two nodes shared an instance,
+ * every command would be applied twice, and comparing their states wouldn't reveal the problem. The
+ * same would happen if a node without snapshots were restarted with its old instance.
  */
 function claimStateMachine<Q, A, R>(
   machine: StateMachine<Q, A, R>,

@@ -1,4 +1,4 @@
-// The options that `witness` needs, and those that it excludes.
+// Checks that the `witness` option is compatible with the node's other options.
 
 import { type Archive, QuorateError } from "@quorate/contracts";
 
@@ -8,7 +8,7 @@ type Options = {
   readonly archive?: Pick<Archive, "name" | "whyNoWitness"> | undefined;
 };
 
-/** Throws `QUORATE_OPTIONS_INVALID` if the witness could not work. */
+/** Throws `QUORATE_OPTIONS_INVALID` if `witness` is set but can't work with the other options. */
 export function checkWitness({ witness, voters, archive }: Options): void {
   if (witness !== true) return;
   if (archive === undefined) {

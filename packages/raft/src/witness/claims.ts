@@ -1,8 +1,9 @@
-// Tries to win a ticket when the other voter has failed.
+// Tries to win the witness ticket when the other voter has failed.
 //
-// A process stores a *mark* in the folder of the ticket, and then lists that folder. It has won if
-// it finds `open`, and no mark of another process. Of two processes, the one that lists last sees
-// the mark of the other. So this needs no conditional write, which some servers silently ignore.
+// To claim a ticket, a process writes a *mark* object to the ticket's folder and then lists the
+// folder. It wins if the listing contains `open` and doesn't contain another process's mark. If two
+// processes race, whichever lists last will see the other's mark, so they can't both win. This
+// avoids relying on conditional writes, which some servers silently ignore.
 
 import { messageOf, type Random } from "@quorate/contracts";
 import { votersOf } from "@quorate/core/internal";
@@ -20,32 +21,41 @@ import {
   wasCreatedIn,
 } from "./objects.ts";
 
-/** Why this node has not won. */
+/** The reason why this node hasn't won the ticket. */
 export type Obstacle =
   | { readonly type: "starting" | "marked" | "missing" | "archiveAhead" | "restored" }
   | { readonly type: "unreachable"; readonly cause: string };
 
 type Failure = { readonly ticket: string; readonly obstacle: Obstacle; readonly pauseMs: number };
 
-/** A new process may run on an older copy of its disk. Only its partner can detect that. */
+/**
+ * How long a new process waits for its partner before claiming a ticket. The process could be
+ * running on an outdated copy of its data, and only the partner can detect that.
+ */
 export const START_WAIT_MS = 10_000;
-/** A smaller step of the wall clock is taken for a correction of the time. */
+/**
+ * Wall clock jumps smaller than this are treated as routine clock adjustments rather than as a sign
+ * that the host was suspended.
+ */
 const SUSPENSION_MS = 1000;
 const FIRST_PAUSE_MS = 25;
 const MAX_PAUSE_MS = 1000;
 
 export class Claims {
-  /** True once this process has passed the probe with its partner. */
+  /** True once this process and its partner have passed the consistency probe. See probe.ts. */
   hasMetPartner = false;
-  /** The number of attempts that have ended. */
+  /** The number of claim attempts that have finished, whether or not they succeeded. */
   attempts = 0;
   readonly #access: ArchiveAccess;
   readonly #signal: AbortSignal;
   readonly #objects: Objects;
-  /** Names the process and not its store, so that a copy of a disk inherits no win. */
+  /**
+   * Marks identify the process rather than its store, so that a copy of the data directory can't
+   * inherit a win.
+   */
   readonly #ownPrefix: string;
   #startedAtMs: number | undefined;
-  /** Wall time minus monotonic time in the latest turn. */
+  /** The difference between wall time and monotonic time, as of the last turn. */
   #clockOffsetMs = Number.POSITIVE_INFINITY;
   #isClaiming = false;
   #failure: Failure | undefined;
@@ -57,7 +67,7 @@ export class Claims {
     this.#ownPrefix = `${MARK_PREFIX}${randomId(random)}.`;
   }
 
-  /** Called in each turn. */
+  /** Starts claiming the ticket if the core wants it. Called on every turn of the node's loop. */
   claimIfDue(nowMs: number): void {
     this.#startedAtMs ??= nowMs;
     this.#detectSuspension(nowMs);
@@ -76,13 +86,15 @@ export class Claims {
   }
 
   /**
-   * A machine that was set back with its memory is an older copy too, and would lose writes if it
-   * won. Its monotonic clock has missed the time since the snapshot, so that counts as a start.
+   * Treats a jump in the wall clock as a restart. A VM that was reverted to a memory snapshot has
+   * outdated data, so it would lose writes if it won the ticket. We can detect this because its
+   * monotonic clock won't include the time since the snapshot was taken.
    */
   #detectSuspension(nowMs: number): void {
     const { clock } = this.#access.loop;
     const wallMs = clock.wallTime();
-    // A new reading, so that a slow turn does not count as missed time.
+    // Read the monotonic clock again instead of using `nowMs`, so that a slow turn isn't mistaken
+    // for a suspension.
     const missedMs = wallMs - clock.now() - this.#clockOffsetMs;
     this.#clockOffsetMs = wallMs - nowMs;
     if (missedMs < SUSPENSION_MS) return;
@@ -105,37 +117,45 @@ export class Claims {
   async #attempt(ticket: string): Promise<Obstacle | "won" | "needless"> {
     const { loop, archive } = this.#access;
     if (!this.hasMetPartner && !wasCreatedIn(archive, ticket)) return { type: "missing" };
-    // List first. The mark of a node that can send but not receive would stop both nodes.
+    // List the folder before writing a mark. Otherwise a node that can send requests but can't
+    // receive responses would leave a mark that blocks both nodes.
     const ofTicket = await this.#listAndWithdraw(ticket, [OPEN]);
     if (ofTicket !== undefined) return ofTicket;
     const mayBeOutdated = !this.hasMetPartner || this.#failure?.ticket === ticket;
     const ofHistory = mayBeOutdated ? await this.#findLaterHistory() : undefined;
     if (ofHistory !== undefined) return ofHistory;
     if (loop.raft.pollTicketToClaim() !== ticket) return "needless";
-    // Each attempt has a new name, because the deletion of an earlier mark may still take effect.
+    // Use a new name for each attempt, because a delayed request to delete an earlier mark could
+    // still take effect.
     const mark = `${this.#ownPrefix}${this.attempts}`;
     await this.#objects.put(`${ticket}/${mark}`);
-    // A listing without this mark is outdated, or the bucket is being emptied.
+    // The listing must include our own mark. If it doesn't, either the listing is stale or the
+    // bucket is being emptied.
     return (await this.#listAndWithdraw(ticket, [OPEN, mark])) ?? "won";
   }
 
   #backOff(ticket: string, latest: Obstacle): Promise<void> {
     const previous = this.#failure?.ticket === ticket ? this.#failure : undefined;
     const pauseMs = Math.min(previous ? 2 * previous.pauseMs : FIRST_PAUSE_MS, MAX_PAUSE_MS);
-    // An error names the key of its mark, and each new wording would be a line in the log.
+    // Keep the first error of each type. Error messages include the mark's key, which changes on
+    // every attempt, so each retry would otherwise produce a new log line.
     const obstacle = previous?.obstacle.type === latest.type ? previous.obstacle : latest;
     this.#failure = { ticket, obstacle, pauseMs };
     return pause(this.#access.loop.clock, pauseMs, this.#signal);
   }
 
-  /** Withdraws only if there is an obstacle. Never call it after a win, whose mark must stay. */
+  /**
+   * Lists the ticket's folder and returns whatever is preventing a win, in which case our marks may
+   * be withdrawn. Never call this after winning, because the winner's mark must stay in place.
+   */
   async #listAndWithdraw(ticket: string, needed: readonly string[]): Promise<Obstacle | undefined> {
     const names = await this.#objects.list(`${ticket}/`);
     const own = names.filter((name) => name.startsWith(this.#ownPrefix));
     const isMarked = names.some((name) => name !== OPEN && !own.includes(name));
     const isComplete = needed.every((name) => names.includes(name));
     if (isComplete && !isMarked) return undefined;
-    // In a tie, each has seen the mark of the other. Exactly one withdraws, so the other wins next.
+    // If both nodes see each other's marks, break the tie by having exactly one of them withdraw,
+    // so that the other wins on its next attempt.
     const withdraws = !isComplete || this.#isSecondVoter;
     for (const name of withdraws ? own : []) await this.#objects.delete(`${ticket}/${name}`);
     return { type: isMarked ? "marked" : "missing" };
@@ -146,7 +166,11 @@ export class Claims {
     return votersOf(latestConfiguration.configuration).some((id) => id < options.id);
   }
 
-  /** An older copy of a disk would lose writes, and a restore has replaced the whole cluster. */
+  /**
+   * Checks whether the archive has moved on without this node. If it has newer entries, our data is
+   * outdated and winning would lose writes. If it shows a restore, this whole cluster has been
+   * replaced.
+   */
   async #findLaterHistory(): Promise<Obstacle | undefined> {
     const { loop } = this.#access;
     const archive = bounded(this.#access, this.#signal);

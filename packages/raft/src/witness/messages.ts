@@ -1,4 +1,5 @@
-// What a pair tells its operator. A remedy that can lose writes names that loss.
+// Operator-facing messages for two-node clusters. Any hint that could lead to lost writes must say
+// so.
 
 import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
@@ -32,7 +33,7 @@ function unusableBecause(reason: string, cause: string): Condition {
 
 export type WaitCause = Obstacle | { readonly type: "noVote" | "noTicket" };
 
-/** Explains why a node does not continue without `partner`. */
+/** Explains why a node can't continue without `partner`, and what the operator can do about it. */
 export function adviceFor(cause: WaitCause, partner: NodeId): Advice {
   const start = `start ${partner} with its data, or repair the connection to it`;
   const afterLoss =

@@ -1,14 +1,16 @@
-// The objects of the witness in an archive. Only their keys matter.
+// Defines the objects that the witness keeps in the archive. Only their keys matter, not their
+// contents.
 //
 //   witness/<cluster id>/<ticket>/open                     exists while the ticket can be won
-//   witness/<cluster id>/<ticket>/process-<id>.<attempt>   a mark: see claims.ts
-//   witness/<cluster id>/<folder>/probe-<number>           see probe.ts
+//   witness/<cluster id>/<ticket>/process-<id>.<attempt>   a mark (see claims.ts)
+//   witness/<cluster id>/<folder>/probe-<number>           a probe object (see probe.ts)
 //
-// A ticket is `<term>-<checksum of the archive's name>-<random id>`. Every folder begins with
-// the term of the leader that has created it.
+// Tickets have the form `<term>-<checksum of the archive's name>-<random id>`. Every folder name
+// starts with the term of the leader that created it.
 //
-// A ticket that kept `open` but lost the mark of its winner could be won again. So `open` is older
-// than the marks and sorts before them: a tool that empties the bucket in order deletes it first.
+// If the winner's mark were deleted while `open` still existed, the ticket could be won a second
+// time. To prevent that, `open` is both older than the marks and sorts before them, so a tool that
+// empties the bucket in either order will delete it first.
 
 import type { Archive, Random } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";
@@ -19,13 +21,16 @@ import { randomId } from "../members/identity/random-id.ts";
 
 export const OPEN = "open";
 export const MARK_PREFIX = "process-";
-/** A slower request counts as failed. */
+/** Archive requests that take longer than this are treated as failed. */
 export const REQUEST_LIMIT_MS = 5000;
 
-/** The objects as one node sees them. Paths begin below the folder of the cluster. */
+/** One node's view of the witness objects. Paths are relative to the cluster's folder. */
 export type Objects = {
   put(path: string): Promise<void>;
-  /** Returns the rest of each path that begins with `folder`, which is empty or ends with `/`. */
+  /**
+   * Lists the objects under `folder`, returning paths relative to it. `folder` must be empty or end
+   * with `/`.
+   */
   list(folder: string): Promise<readonly string[]>;
   delete(path: string): Promise<void>;
 };
@@ -40,7 +45,10 @@ export function termOf(path: string): number {
   return Number.parseInt(path, 10);
 }
 
-/** False in a copy of the bucket under another name, where the ticket could be won a second time. */
+/**
+ * Returns true if the ticket was created in this archive. This detects a bucket that has been
+ * copied under a different name, where the ticket could otherwise be won a second time.
+ */
 export function wasCreatedIn(archive: Archive, ticket: string): boolean {
   return ticket.split("-")[1] === checksumOf(archive);
 }
@@ -65,7 +73,10 @@ export function ownObjects(access: ArchiveAccess, signal: AbortSignal): Objects 
   };
 }
 
-/** Do not keep the result. Its limit grows during an outage, and would delay the next failover. */
+/**
+ * Wraps the archive with a request timeout. Don't cache the result, because its timeout grows
+ * during an outage and would then slow down the next failover.
+ */
 export function bounded({ loop, archive }: ArchiveAccess, signal: AbortSignal): Archive {
   return new BoundedArchive(archive, { clock: loop.clock, signal, stallMs: REQUEST_LIMIT_MS });
 }

@@ -1,5 +1,6 @@
-// Lets a leader use the archive through its partner, and so find out what that node would see in a
-// failover. The partner may have other credentials, another gateway or another bucket.
+// Lets the leader access the archive through its partner, to find out what the partner would see
+// during a failover. The partner could be using different credentials, a different gateway or even
+// a different bucket.
 
 import { messageOf } from "@quorate/contracts";
 import { archiveFolder, archiveKey, schema } from "@quorate/contracts/adapter-kit";
@@ -8,11 +9,17 @@ import { decodeJson, encodeJson } from "../loop/json.ts";
 import type { PeerCalls } from "../loop/peer-calls.ts";
 import { type Objects, REQUEST_LIMIT_MS } from "./objects.ts";
 
-/** See `peer-calls.ts`. */
+/** The first byte of a witness request. See `peer-calls.ts`. */
 const CALL_TYPE = 0x86;
-/** Longer than the partner's own limit, so that the leader learns of an archive that hangs. */
+/**
+ * This is longer than the partner's own request timeout, so that the partner has time to tell the
+ * leader that the archive is hanging.
+ */
 const CALL_LIMIT_MS = REQUEST_LIMIT_MS + 1000;
-/** A probe needs many calls. If each lost message restarted it, a lossy link would rarely pass. */
+/**
+ * Individual calls are retried because a probe involves many of them. If every lost message
+ * restarted the probe, it would rarely succeed on a lossy link.
+ */
 const MAX_ATTEMPTS = 3;
 
 type Request = { readonly action: keyof Objects | "probePassed"; readonly path: string };
@@ -34,7 +41,10 @@ export class PartnerError extends Error {
   }
 }
 
-/** Every method rejects with a `PartnerError`. */
+/**
+ * Accesses the witness objects through the partner node. All failures are reported as a
+ * `PartnerError`.
+ */
 export class Partner implements Objects {
   readonly id: NodeId;
   readonly #peerCalls: Pick<PeerCalls, "call">;
@@ -64,7 +74,7 @@ export class Partner implements Objects {
 
   async #call(request: Request): Promise<readonly string[]> {
     const bytes = await this.#send(Uint8Array.of(CALL_TYPE, ...encodeJson(request)));
-    // `decodeJson` has checked the value against the schema.
+    // This cast is safe because `decodeJson` validates the value against the schema.
     const response = decodeJson(bytes, responseSchema) as Response | undefined;
     if (response === undefined) throw new PartnerError("optionMissing");
     if (response.failure !== undefined) throw new PartnerError("unreachable", response.failure);
@@ -81,7 +91,7 @@ export class Partner implements Objects {
   }
 }
 
-/** Responds to the calls of a leader whose partner this node is. */
+/** Handles the leader's requests to access the archive through this node. */
 export function serveLeader(peerCalls: PeerCalls, own: Objects, onProbePassed: () => void): void {
   async function respond({ action, path }: Request): Promise<Response> {
     if (action === "list") return { names: await own.list(path) };
@@ -90,7 +100,7 @@ export function serveLeader(peerCalls: PeerCalls, own: Objects, onProbePassed: (
     return { names: [] };
   }
   peerCalls.handle(CALL_TYPE, (call) => {
-    // `decodeJson` has checked the value against the schema.
+    // This cast is safe because `decodeJson` validates the value against the schema.
     const request = decodeJson(call.subarray(1), requestSchema) as Request | undefined;
     if (request === undefined) return undefined;
     const onError = (error: unknown) => encodeJson({ names: [], failure: messageOf(error) });

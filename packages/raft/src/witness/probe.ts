@@ -1,20 +1,26 @@
-// Tests the one property on which a claim depends: a listing shows what the other node has just
-// stored. Two gateways that cache their listings lack it, and so do two copies of a bucket. Both
-// nodes would then win the same ticket, and accept different writes.
+// Tests the one consistency guarantee that claiming a ticket relies on, which is that a listing
+// includes objects that the other node has just written. This doesn't hold if the nodes use
+// separate gateways that cache listings, or separate copies of a bucket. In that case both nodes
+// could win the same ticket and accept conflicting writes.
 
 import type { Objects } from "./objects.ts";
 
-/** True if each node sees an object of the other. `newFolder` returns an unused folder. */
+/**
+ * Returns true if each node can see an object that the other has just written. `newFolder` must
+ * return an unused folder on every call.
+ */
 export async function probe(
   [one, other]: readonly [Objects, Objects],
   newFolder: () => string,
 ): Promise<boolean> {
-  // Not in parallel, because a gateway may clear its whole cache at each write of its own.
+  // Test one direction at a time. A gateway may clear its entire cache whenever it handles a write,
+  // so running both at once could hide stale listings.
   return (await sees(one, other, newFolder())) && sees(other, one, newFolder());
 }
 
 async function sees(reader: Objects, writer: Objects, folder: string): Promise<boolean> {
-  // These two requests fill the cache. A gateway may not cache a folder that does not exist.
+  // Prime the gateway's cache by listing the folder. We write an object first, because a gateway
+  // might not cache a folder that doesn't exist.
   await reader.put(`${folder}probe-1`);
   await reader.list(folder);
   await writer.put(`${folder}probe-2`);
@@ -25,8 +31,9 @@ async function sees(reader: Objects, writer: Objects, folder: string): Promise<b
 }
 
 /**
- * Rejects unless each node may store and delete. A full quota still allows listings. The keys stay
- * the same, so that a bucket that refuses deletions does not fill up.
+ * Checks that each node can write and delete objects, and rejects if not. Listing isn't a
+ * sufficient test, because it still works when the bucket is over quota. The same keys are used
+ * every time, so that a bucket that refuses deletes doesn't fill up.
  */
 export async function checkAccess(nodes: readonly Objects[], folder: string): Promise<void> {
   const pathOf = (position: number) => `${folder}probe-${position + 1}`;

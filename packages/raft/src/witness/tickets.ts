@@ -1,5 +1,6 @@
-// A leader's care for the ticket. It closes old tickets, creates the next one, and checks that each
-// of the two nodes could win it. Otherwise wrong credentials would show only in the failover.
+// Manages witness tickets on the leader. This closes old tickets, creates the next one, and checks
+// that either node would be able to win it. Without that check, problems such as bad credentials
+// would go unnoticed until a failover was needed.
 
 import { messageOf, type Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -18,16 +19,16 @@ import {
 import { Partner, PartnerError } from "./partner.ts";
 import { checkAccess, probe } from "./probe.ts";
 
-/** What a leader has committed, and with whom. */
+/** The leader's current term, committed ticket and partner. */
 export type Situation = {
   readonly term: number;
   readonly ticket: string | undefined;
   readonly partnerId: NodeId | undefined;
-  /** Differs after each start of the partner, which may have changed its options. */
+  /** Changes whenever the partner restarts, since it may have come back with different options. */
   readonly partnerRun: number | undefined;
 };
 
-/** Why the node `id` could not win a ticket. */
+/** The reason why node `id` wouldn't be able to win a ticket. */
 export type Problem = {
   readonly reason: "unreachable" | "optionMissing" | "probeFailed" | "missing" | "marked";
   readonly id: NodeId;
@@ -48,15 +49,24 @@ type Task = Situation & {
 
 const CHECK_EVERY_MS = 30_000;
 const RETRY_MS = 1000;
-/** A second disk matters more than a failover, so a promotion waits only briefly for the bucket. */
+/**
+ * How long a promotion waits for an unreachable archive. This is kept short because getting writes
+ * onto a second disk is more important than being able to fail over.
+ */
 const PROMOTION_WAIT_MS = 2000;
-/** A link or a bucket that keeps failing must not fill the log with tickets. */
+/**
+ * The minimum time between new tickets, so that a flaky link or bucket doesn't fill the log with
+ * them.
+ */
 const TICKET_PAUSE_MS = 1000;
-/** A cache can expire during a probe, so one success does not refute a failure. */
+/**
+ * The number of consecutive probes that must pass after one has failed. A single success isn't
+ * enough, because a cache might have happened to expire during that probe.
+ */
 const PROBES_AFTER_FAILURE = 10;
 
 export class Tickets {
-  /** The ticket that both nodes saw at the latest check. */
+  /** The ticket that both nodes could see in the most recent check. */
   confirmed: Pick<Situation, "ticket" | "partnerRun"> | undefined;
   problem: Problem | undefined;
   readonly #parts: Parts;
@@ -68,7 +78,10 @@ export class Tickets {
     this.#parts = parts;
   }
 
-  /** Works until the signal reports that the situation has changed. Never rejects. */
+  /**
+   * Keeps the ticket usable until `signal` is aborted, which happens when the situation changes.
+   * This never rejects.
+   */
   async maintain(situation: Situation, signal: AbortSignal): Promise<void> {
     const { loop } = this.#parts;
     const own = ownObjects(this.#parts, signal);
@@ -80,7 +93,8 @@ export class Tickets {
       if (result !== "silent") this.#onResult(result, task);
       if (result === undefined && task.partnerId === undefined) return;
       await pause(loop.clock, result === undefined ? CHECK_EVERY_MS : retryMs, signal);
-      // Only an operator ends a failure of the probe, and each request has a price.
+      // Back off unless the archive is merely unreachable. A failed probe won't pass until an
+      // operator intervenes, and every request costs money.
       const backsOff = this.problem !== undefined && this.problem.reason !== "unreachable";
       retryMs = backsOff ? Math.min(2 * retryMs, CHECK_EVERY_MS) : RETRY_MS;
     }
@@ -120,13 +134,15 @@ export class Tickets {
   }
 
   /**
-   * Keeps an older copy of a disk from winning a ticket that the cluster has left. Marks stay,
-   * because a listing in progress may have seen `open` already.
+   * Closes old tickets, so that a node running on outdated data can't win one that the cluster has
+   * stopped using. Marks are left in place, because a listing that's in progress may already have
+   * seen `open`.
    */
   async #closeOldTickets({ own, term }: Task): Promise<void> {
     this.#parts.loop.raft.offerTicket(undefined);
     for (const path of await own.list("")) {
-      // This leader may be deposed, and must not close the ticket of a later term.
+      // This leader may have been deposed without knowing it, so it must not close tickets from
+      // later terms.
       const isOld = termOf(path) <= term;
       if (isOld && !path.includes(`/${MARK_PREFIX}`)) await own.delete(path);
     }
@@ -161,7 +177,10 @@ export class Tickets {
     return newFolderName(term, this.#parts.archive, this.#parts.random);
   }
 
-  /** A partner that is silent says nothing about the witness. The core acts on that silence. */
+  /**
+   * Converts an error to a `Problem`. An unresponsive partner doesn't tell us anything about the
+   * witness, so that case is left for the core to handle.
+   */
   #problemOf(error: unknown, { partnerId }: Task): Problem | "silent" {
     const cause = messageOf(error);
     if (!(error instanceof PartnerError) || partnerId === undefined) {

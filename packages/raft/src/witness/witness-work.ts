@@ -1,10 +1,12 @@
-// Uses the archive as the witness of a *pair*: two voters, each the *partner* of the other. The
-// core's additions/witness.ts explains tickets. The rules here:
+// Uses the archive as the witness for a two-voter cluster, in which each voter is the other's
+// *partner*. See additions/witness.ts in the core for how tickets work. This directory guarantees
+// that:
 //
-// 1. At most one process wins a ticket: claims.ts.
-// 2. Two processes get a ticket only after a probe of their listings: probe.ts.
-// 3. The leader replaces a ticket that a node could not win: tickets.ts.
-// 4. The loop never waits for the archive, so neither does a write or a read: this file.
+// 1. At most one process wins each ticket (claims.ts).
+// 2. Two processes are only given a ticket after checking that they can see each other's writes
+//    (probe.ts).
+// 3. The leader replaces any ticket that one of the nodes wouldn't be able to win (tickets.ts).
+// 4. The node's loop never waits for the archive, so reads and writes don't either (this file).
 
 import type { Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -25,7 +27,10 @@ type Parts = ArchiveAccess & {
   readonly areUploadsFailing: () => boolean;
 };
 
-/** A follower reports a missing ticket after this time, because its leader may lack the option. */
+/**
+ * How long to wait before reporting that there's no ticket. Followers report this too, because the
+ * leader may not have the `witness` option set.
+ */
 const NO_TICKET_MS = 10_000;
 
 export class WitnessWork {
@@ -35,7 +40,10 @@ export class WitnessWork {
   readonly #claims: Claims;
   readonly #tickets: Tickets;
   #maintenance = new AbortController();
-  /** The values for which that maintenance was begun. */
+  /**
+   * The inputs that the current maintenance task was started with. It's restarted if any of them
+   * change.
+   */
   #inputs: readonly unknown[] = [];
   #noTicketSinceMs: number | undefined;
 
@@ -57,7 +65,9 @@ export class WitnessWork {
     return { isReady: ticket !== undefined && isConfirmed, isOnOneDisk: this.#isOnOneDisk };
   }
 
-  /** Why this node does not continue alone. Undefined if the witness has no part in that. */
+  /**
+   * Explains why this node can't continue alone, or is undefined if the witness isn't the reason.
+   */
   get advice(): Advice | undefined {
     const { latestConfiguration, options } = this.#parts.loop.raft;
     const others = votersOf(latestConfiguration.configuration).filter((id) => id !== options.id);
@@ -67,10 +77,11 @@ export class WitnessWork {
     return cause && adviceFor(cause, partner);
   }
 
-  /** Called in each turn, after the outputs of the core. */
+  /** Called on every turn of the node's loop, after the core's output has been processed. */
   perform(nowMs: number): void {
     if (this.#running.signal.aborted) return;
-    // If this node stopped between its mark and its first write, neither node could start alone.
+    // Don't claim a ticket while shutting down. If this node stopped after writing its mark but
+    // before its first log write, neither node would be able to start alone.
     if (!this.#parts.members.isLeaving) this.#claims.claimIfDue(nowMs);
     this.#maintainTicket();
     this.#report(this.#pollConditions(nowMs));
@@ -86,7 +97,8 @@ export class WitnessWork {
     const { loop, areUploadsFailing } = this.#parts;
     if (!loop.raft.isLeader) this.#tickets.problem = undefined;
     const situation = this.#situation();
-    // A lost claim may have left a mark, and failing uploads suggest a failing witness.
+    // Check the ticket again after a claim attempt, which may have left a mark behind, or when
+    // uploads start failing, which suggests that the witness is failing too.
     const doubts = [this.#claims.attempts, areUploadsFailing()];
     const inputs = situation === undefined ? [undefined] : [...Object.values(situation), ...doubts];
     if (inputs.every((input, position) => input === this.#inputs[position])) return;
@@ -97,7 +109,10 @@ export class WitnessWork {
     if (situation !== undefined) void this.#tickets.maintain(situation, this.#maintenance.signal);
   }
 
-  /** Undefined unless this node leads, and no earlier configuration can come back. */
+  /**
+   * Returns the current situation, or undefined unless this node is the leader and its
+   * configuration can no longer be rolled back.
+   */
   #situation(): Situation | undefined {
     const { loop, members } = this.#parts;
     if (!this.#isLeading) return undefined;
@@ -117,7 +132,8 @@ export class WitnessWork {
     const { raft } = this.#parts.loop;
     if (!this.#isLeading) return false;
     const { voters, outgoing } = raft.configurationAt(raft.lastCommitted.index);
-    // Until its first commit, a restarted leader takes an old configuration for the committed one.
+    // Require a commit in the current term, because until then a restarted leader may mistake an
+    // older configuration for the committed one.
     return voters.length === 1 && outgoing === undefined && raft.lastCommitted.term === raft.term;
   }
 

@@ -1,4 +1,4 @@
-// Finds the clusters in an archive and their ends, without a listing of all their segments.
+// Finds the clusters in an archive, and where each one ends, without listing all of their segments.
 
 import type { Archive } from "@quorate/contracts";
 import type { Descent } from "../../members/identity/descent.ts";
@@ -8,23 +8,26 @@ import { addToRanges, segmentsFrom } from "./segment-ranges.ts";
 
 export type Cluster = {
   readonly clusterId: string;
-  /** Where the cluster was restored from. Undefined if it began empty. */
+  /** Where the cluster was restored from, or undefined if it started empty. */
   readonly descent: Descent | undefined;
-  /** Equals `descent`. If the parent was deleted, it names the nearest ancestor that is left. */
+  /**
+   * The same as `descent`, except that it points to the nearest surviving ancestor if the parent
+   * has been deleted.
+   */
   readonly ancestry: Descent | undefined;
-  /** Ascending by index. */
+  /** Sorted by ascending index. */
   readonly snapshots: readonly Listed[];
-  /** The segment ranges from the latest snapshot on: see segment-ranges.ts. */
+  /** The segment ranges since the latest snapshot. See segment-ranges.ts. */
   readonly tail: readonly Listed[];
   /** The object with the highest index. */
   readonly last: Listed;
-  /** The index of `last`, or of the last restored entry if that is not uploaded yet. */
+  /** The index of `last`, or of the last restored entry if that hasn't been uploaded yet. */
   readonly endIndex: number;
 };
 
 type ListedCluster = Omit<Cluster, "ancestry">;
 
-/** Yields the id of each cluster that has an object. */
+/** Yields the ID of every cluster that has at least one object in the archive. */
 export async function* clusterIdsIn(archive: Archive): AsyncIterable<string> {
   for await (const clusterId of foldersIn(archive)) {
     if ((await anyObjectOf(archive, clusterId)) !== undefined) yield clusterId;
@@ -39,14 +42,16 @@ export async function anyObjectOf(
   return snapshot ?? firstIn(archive, { clusterId, folder: "log" });
 }
 
-/** Returns the clusters that have an object, in the order of their last writes. */
+/** Returns every cluster that has at least one object, sorted by the time of its last write. */
 export async function clustersIn(archive: Archive): Promise<readonly Cluster[]> {
   const folders: string[] = [];
   for await (const folder of foldersIn(archive)) folders.push(folder);
-  // List descents last. They are uploaded first, so none is missing for the folders above.
+  // A cluster uploads its descent before anything else, so listing descents after folders
+  // guarantees that we see the descent for every folder found above.
   const descents = await descentsIn(archive);
   const clusters: ListedCluster[] = [];
-  // A server that lists by time instead of by key can hide a successor from `foldersIn`.
+  // Include cluster IDs from descents too, because `foldersIn` can miss a successor if the server
+  // lists objects by time rather than by key.
   for (const clusterId of new Set([...folders, ...descents.keys()])) {
     const cluster = await readCluster(archive, clusterId, descents.get(clusterId));
     if (cluster !== undefined) clusters.push(cluster);
@@ -55,7 +60,10 @@ export async function clustersIn(archive: Archive): Promise<readonly Cluster[]> 
   return clusters.map((cluster) => withAncestry(cluster, clusters, descents));
 }
 
-/** An operator ends a fork by removing a cluster. That must not split the rest of its lineage. */
+/**
+ * Links a cluster to its nearest surviving ancestor. Operators resolve a fork by deleting a
+ * cluster, and that mustn't split the rest of the lineage in two.
+ */
 function withAncestry(
   cluster: ListedCluster,
   all: readonly ListedCluster[],
@@ -88,12 +96,16 @@ async function readCluster(
   return { clusterId, descent, snapshots, tail, last, endIndex };
 }
 
-/** Yields the top folders. Each costs one request, which begins behind the previous folder. */
+/**
+ * Yields the top-level folders, using one request per folder to skip past the previous folder's
+ * contents.
+ */
 async function* foldersIn(archive: Archive): AsyncIterable<string> {
   let folder = await folderAfter(archive, undefined);
   while (folder !== undefined) {
     yield folder;
-    // A tilde sorts after all characters of a key. An adapter may begin one character early.
+    // A tilde sorts after every character used in keys. Use two, because an adapter may start
+    // listing one character early.
     folder = await folderAfter(archive, `${folder}/~~`);
   }
 }

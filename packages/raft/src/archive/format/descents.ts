@@ -1,5 +1,5 @@
-// A *descent* records which cluster a restored cluster replaces, and where that one ended. Its
-// key has all fields, so one listing shows the whole lineage.
+// A *descent* records which cluster a restored cluster replaces, and where the old cluster's log
+// ended. All of the fields are encoded in the key, so a single listing reveals the whole lineage:
 //
 //   descents/<cluster id>-<parent id>-<parent's end>-<source id>-<index>-<restored at ms>
 
@@ -13,7 +13,7 @@ export function descentKeyOf(clusterId: string, descent: Descent): string {
   return `descents/${clusterId}-${parentId}-${parentEndIndex}-${sourceId}-${index}-${restoredAtMs}`;
 }
 
-/** Returns the descents by cluster id. */
+/** Returns all descents in the archive, keyed by cluster ID. */
 export async function descentsIn(archive: Archive): Promise<ReadonlyMap<string, Descent>> {
   const descents = new Map<string, Descent>();
   for await (const { key } of archive.list("descents/")) {

@@ -1,15 +1,17 @@
-// Detects two histories under one cluster id. They arise if a copy of the disks runs beside the
-// original, or if all nodes return to older disks. A restore must never join parts of both.
+// Detects two different histories with the same cluster ID. This happens if a copy of the disks
+// runs alongside the original, or if every node is reverted to an older disk. A restore must never
+// mix entries from the two.
 //
-// In one history, a term has one leader (Election Safety), and each leader is elected with all
-// entries that earlier leaders commit (Leader Completeness). Figure 3.2. The keys show both.
+// Within a single history, each term has at most one leader (Election Safety), and every leader is
+// elected with all of the entries that earlier leaders commit (Leader Completeness). See thesis
+// figure 3.2. Both properties can be checked from the object keys alone.
 
 import { type KeyFields, nameOf, type Writer } from "./keys.ts";
 
 export type Divergence = {
   /** The histories may differ after this index. */
   readonly index: number;
-  /** The names of two leaders that contradict each other. Their keys end in these names. */
+  /** The names of the two conflicting leaders, as they appear at the end of their object keys. */
   readonly writers: readonly [string, string];
 };
 
@@ -35,7 +37,7 @@ function divergenceOf(earlier: Writer, { writer, firstIndex }: Written): Diverge
   return { index: Math.min(...limits), writers: [nameOf(earlier), nameOf(writer)] };
 }
 
-/** Returns the range of indexes that each writer has uploaded, ascending by term. */
+/** Returns the index range uploaded by each writer, sorted by ascending term. */
 function rangesByWriter(objects: readonly Written[]): readonly Written[] {
   const groups = Map.groupBy(objects, ({ writer }) => nameOf(writer));
   const ranges = Array.from(groups.values(), (group) => group.reduce(joinRanges));

@@ -1,31 +1,39 @@
-// The keys of the objects in an archive. A key has everything that a leader or a restore needs to
-// choose objects, so both download only the objects that they use.
+// Formats and parses archive object keys. A key contains everything that a leader or a restore
+// needs to select objects, so neither has to download objects that it won't use:
 //
 //   <cluster id>/<log|snapshots>/<index>-<first index>-<first ms>-<last ms>-<elapsed ms>-<writer>
 
 import type { Archive, ArchiveObject } from "@quorate/contracts";
 
-/** One leader in one term. It is part of each key, so two leaders never write the same object. */
+/**
+ * Identifies a leader in a particular term. Every key includes its writer, so leaders can't
+ * overwrite each other's objects.
+ */
 export type Writer = {
   readonly term: number;
-  /** The last index of the leader's log at its election. */
+  /** The leader's last log index at the time it was elected. */
   readonly inheritedIndex: number;
-  /** Random. It distinguishes the leaders of a cluster from those of a copy of its disks. */
+  /**
+   * A random ID that tells a cluster's leaders apart from leaders running on a copy of its disks.
+   */
   readonly id: string;
 };
 
 export type KeyFields = {
   readonly clusterId: string;
-  /** An object in `log` is a *segment*: consecutive committed entries. */
+  /** Objects in `log` are *segments*, each holding a run of consecutive committed entries. */
   readonly folder: "log" | "snapshots";
-  /** The last entry that the object includes. */
+  /** The index of the last entry covered by the object. */
   readonly index: number;
-  /** The first entry of a segment. For a snapshot, it equals `index`. */
+  /** The index of a segment's first entry. For a snapshot, this is the same as `index`. */
   readonly firstIndex: number;
-  /** The commit times of those two entries, in ms since 1970. */
+  /** The commit times of the first and last entries, in milliseconds since the Unix epoch. */
   readonly firstMs: number;
   readonly lastMs: number;
-  /** For how long leaders had written to this archive before the upload: see retention.ts. */
+  /**
+   * The total time that leaders had been writing to this archive when the object was uploaded. See
+   * retention.ts.
+   */
   readonly elapsedMs: number;
   readonly writer: Writer;
 };
@@ -43,7 +51,10 @@ export function nameOf({ term, inheritedIndex, id }: Writer): string {
   return `${term}.${inheritedIndex}.${id}`;
 }
 
-/** Returns undefined for an object of another program. Such objects are left alone. */
+/**
+ * Returns undefined if the key isn't in our format, so that other applications' objects are left
+ * alone.
+ */
 function parseKey({ key, sizeBytes }: ArchiveObject): Listed | undefined {
   const match = KEY.exec(key);
   if (match === null) return undefined;
@@ -65,7 +76,7 @@ function parseKey({ key, sizeBytes }: ArchiveObject): Listed | undefined {
 
 type Place = Pick<KeyFields, "clusterId" | "folder" | "index">;
 
-/** Yields the objects of one folder from an index on, inclusive, ascending by key. */
+/** Yields the objects in a folder in key order, starting at the given index (inclusive). */
 export async function* objectsFrom(archive: Archive, from: Place): AsyncIterable<Listed> {
   const folder = `${from.clusterId}/${from.folder}/`;
   for await (const object of archive.list(folder, { after: keyPrefixOf(from) })) {
@@ -88,7 +99,7 @@ export async function listFolder(archive: Archive, from: Place): Promise<Listed[
   return objects;
 }
 
-/** The index has a fixed width, so that the order of keys is the order of indexes. */
+/** Zero-pads the index so that keys sort in index order. */
 function keyPrefixOf({ clusterId, folder, index }: Place): string {
   return `${clusterId}/${folder}/${String(index).padStart(16, "0")}`;
 }

@@ -1,16 +1,21 @@
-// Each restore creates a *successor*: a cluster with a new id, which replaces its *parent*. Such a
-// chain of clusters is a *lineage*, and its *head* is the cluster without a successor.
+// Every restore creates a *successor*, a cluster with a new ID that replaces its *parent*. A chain
+// of these clusters is called a *lineage*, and the cluster with no successor is its *head*.
 //
-// A restore begins at the head. The archive has a *fork* if that could omit writes:
+// A restore normally starts from the head. If doing so could lose writes, we say that the archive
+// has a *fork*. There are two cases:
 //
-// 1. A parent has uploaded more after the restore. Example: A was only cut off when B replaced it.
-// 2. There are several heads. Example: both B and C were restored from A.
+// 1. A parent kept uploading after the restore. For example, A was only partitioned, not lost, when
+//    B replaced it.
+// 2. There's more than one head. For example, B and C were both restored from A.
 //
-// Leaders report a fork and keep uploading. A restore fails until a person chooses a cluster.
+// Leaders report forks but keep uploading. Restores fail until an operator picks a cluster.
 
 import type { Cluster } from "./clusters.ts";
 
-/** `clusterId` is the successor (case 1), or the head that has written later (case 2). */
+/**
+ * `clusterId` identifies the successor (case 1 above) or the head that wrote more recently (case
+ * 2).
+ */
 export type Fork = { readonly clusterId: string; readonly problem: string };
 
 export function findCluster(

@@ -1,24 +1,28 @@
-// Sorts the objects of one cluster into periods. A *period* is a snapshot, or the empty state of a
-// new cluster, with all the entries that follow it without a gap. Any index in it can be restored.
+// Groups a cluster's objects into periods. A *period* starts with a snapshot (or a new cluster's
+// empty state) and includes every entry up to the next gap. Any index within a period can be
+// restored.
 
 import type { Listed } from "./keys.ts";
 
 export type Period = {
-  /** The first snapshot, or the segment with entry 1. */
+  /** The period's first snapshot, or the segment containing entry 1. */
   readonly first: Listed;
   /** The object with the highest index. */
   last: Listed;
   readonly snapshots: Listed[];
-  /** Each segment continues the previous segment. It may repeat some of its entries. */
+  /** Each segment picks up where the previous one ends, although they may overlap. */
   readonly segments: Listed[];
   /**
-   * The first segment that follows this period, but belongs to no period. A leader uploads a
-   * segment only after its predecessor, so such a segment shows that an object was lost.
+   * The first segment after this period that isn't part of any period. Leaders upload segments in
+   * order, so an orphaned segment means that an object has been lost.
    */
   afterLoss?: Listed;
 };
 
-/** Segments before the first period are ignored: an interrupted retention leaves them behind. */
+/**
+ * Groups objects into periods. Segments before the first period are ignored, because they can be
+ * left over from an interrupted retention pass.
+ */
 export function periodsOf(objects: readonly Listed[]): readonly Period[] {
   const periods: Period[] = [];
   const snapshots = objects.filter(({ folder }) => folder === "snapshots");
@@ -44,7 +48,10 @@ export function periodsOf(objects: readonly Listed[]): readonly Period[] {
   return periods;
 }
 
-/** Adds the segments that continue the period. Returns the position of the first other segment. */
+/**
+ * Extends the period with contiguous segments, and returns the position of the first segment that
+ * doesn't fit.
+ */
 function extend(period: Period, segments: readonly Listed[], fromPosition: number): number {
   for (let position = fromPosition; ; position += 1) {
     const segment = segments[position];

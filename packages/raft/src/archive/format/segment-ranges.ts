@@ -1,10 +1,11 @@
-// Reads long lists of segments in little memory. A week has 600,000 segments, but few *segment
-// ranges*: consecutive segments of one leader, which are described like one large segment.
+// Processes long segment listings without using much memory. A week of uploads produces 600,000
+// segments, but they collapse into a few *segment ranges*: runs of consecutive segments from the
+// same leader, each represented as one large segment.
 
 import type { Archive } from "@quorate/contracts";
 import { type Listed, objectsFrom } from "./keys.ts";
 
-/** Yields the segments that end at `index` or later, ascending by key. */
+/** Yields the segments that end at or after `index`, in key order. */
 export async function* segmentsFrom(
   archive: Archive,
   clusterId: string,
@@ -13,7 +14,8 @@ export async function* segmentsFrom(
   const from = { clusterId, folder: "log", index } as const;
   let reachedIndex = index;
   for await (const segment of objectsFrom(archive, from)) {
-    // A listing during uploads may skip a new segment. List again, or it would count as lost.
+    // A listing can skip a segment that's uploaded concurrently. List the gap again so that the
+    // segment isn't mistaken for a lost one.
     if (segment.firstIndex > reachedIndex + 1) {
       for await (const missed of objectsFrom(archive, { ...from, index: reachedIndex + 1 })) {
         if (missed.key >= segment.key) break;
@@ -25,7 +27,10 @@ export async function* segmentsFrom(
   }
 }
 
-/** Appends an object to `ranges`. A range has the key of its last segment, and the size of all. */
+/**
+ * Adds an object to `ranges`, merging it into the last range if possible. A range has the key of
+ * its last segment and the combined size of all its segments.
+ */
 export function addToRanges(ranges: Listed[], object: Listed): void {
   const range = ranges.at(-1);
   if (range === undefined || !continues(range, object)) {

@@ -1,4 +1,6 @@
-// The body of a segment. Each entry is: term (float64) · kind (8 bits) · length (32 bits) · data.
+// Encodes and decodes segment bodies. Each entry is laid out as:
+//
+//   term (float64) · kind (8 bits) · length (32 bits) · data
 
 import type { Archive, Entry } from "@quorate/contracts";
 import { entryKinds } from "@quorate/contracts/adapter-kit";
@@ -24,7 +26,10 @@ export function encodeSegment(entries: readonly Entry[]): Uint8Array {
   return body;
 }
 
-/** Rejects with `QUORATE_ARCHIVE_FAILED/corrupt` unless the object has the entries of its key. */
+/**
+ * Downloads and decodes a segment. Rejects with `QUORATE_ARCHIVE_FAILED/corrupt` if the entries
+ * don't match the range in its key.
+ */
 export async function readSegment(archive: Archive, segment: Listed): Promise<readonly Entry[]> {
   const { key, firstIndex, index } = segment;
   const body = await joinChunks(readBody(archive, key));

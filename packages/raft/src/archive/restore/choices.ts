@@ -1,4 +1,5 @@
-// The errors of a restore. A restore never guesses: each error lists the ranges that it can reach.
+// Builds the errors for a failed restore. Rather than guess what the user wants, a restore fails
+// with a list of the ranges that can be restored.
 
 import {
   type Archive,
@@ -11,15 +12,18 @@ import type { Divergence } from "../format/diverged-histories.ts";
 import type { Period } from "../format/periods.ts";
 import { type Filter, type Outline, outlineOf, type Scope } from "./contents.ts";
 
-/** A state that an archive can restore. */
+/** A point in a cluster's history that can be restored from the archive. */
 export type ArchivePoint = {
-  /** The last entry that the state includes. */
+  /** The index of the last entry included in the restored state. */
   readonly index: number;
-  /** The time by which that entry was committed, in ms since 1970 on a leader's clock. */
+  /**
+   * The time by which the entry was committed according to a leader's clock, in milliseconds since
+   * the Unix epoch.
+   */
   readonly timeMs: number;
 };
 
-/** Every index from `from` to `to`, both inclusive, can be restored. */
+/** A range in which every index can be restored, from `from` to `to` inclusive. */
 export type ArchivePeriod = {
   readonly clusterId: string;
   readonly from: ArchivePoint;
@@ -36,7 +40,10 @@ function describePeriod({ first, last }: Period): ArchivePeriod {
   };
 }
 
-/** Returns the periods that can be restored. They end where two histories diverge. */
+/**
+ * Returns the restorable periods. If the history has diverged, they stop at the point of
+ * divergence.
+ */
 export async function choicesOf(
   archive: Archive,
   { clusterId, periods, divergence }: Outline,
@@ -48,7 +55,10 @@ export async function choicesOf(
   return common.periods.map(describePeriod);
 }
 
-/** Lists all objects of the scope, so only a restore that has failed calls it. */
+/**
+ * Returns the restorable periods of every cluster in the scope. This has to list every object, so
+ * it's only called after a restore has failed.
+ */
 export async function choicesIn(
   { archive, clusters }: Scope,
   isIncluded?: Filter,
@@ -76,7 +86,9 @@ export function notRestorable(
   });
 }
 
-/** Returns the problems that the keys alone reveal. */
+/**
+ * Returns the problems that can be detected from the keys alone, without downloading any objects.
+ */
 export function problemsOf({ clusterId, periods, divergence }: Outline): string[] {
   const problems = [
     divergence && describeDivergence(clusterId, divergence),
@@ -103,13 +115,16 @@ export function describeLoss({ last, afterLoss }: Period): string | undefined {
   return `the entries ${range} of cluster ${last.clusterId} are missing: an object was lost`;
 }
 
-/** Returns true for the error of an object that is missing or corrupted. */
+/** Returns true if the error was caused by a missing or corrupted object. */
 export function isDamage(error: unknown): error is QuorateError {
   const codes = ["QUORATE_ARCHIVE_FAILED/missing", "QUORATE_ARCHIVE_FAILED/corrupt"];
   return isQuorateError(error) && codes.includes(fullCodeOf(error));
 }
 
-/** Adds the ranges that remain without a damaged object to its error. Other errors stay. */
+/**
+ * If the error was caused by a damaged object, adds the ranges that can be restored without that
+ * object. Other errors are returned unchanged.
+ */
 export async function withChoices(error: unknown, scope: Scope): Promise<unknown> {
   if (!isDamage(error)) return error;
   const choices = await choicesIn(scope, ({ key }) => key !== error.details["key"]);

@@ -1,4 +1,4 @@
-// Opens an archive for a tool, and summarises all objects of a cluster as an `Outline`.
+// Opens an archive for offline tools, and summarizes a cluster's objects as an `Outline`.
 
 import { type Archive, type Clock, systemClock } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -10,22 +10,26 @@ import { type Listed, objectsFrom } from "../format/keys.ts";
 import { type Period, periodsOf } from "../format/periods.ts";
 import { addToRanges, segmentsFrom } from "../format/segment-ranges.ts";
 
-/** The options of all functions that read an archive. */
+/** Options accepted by every function that reads an archive. */
 export type ArchiveOptions = {
-  /** Selects one of the clusters in the archive. A restore then ignores its successors. */
+  /** Selects a specific cluster in the archive. A restore will ignore that cluster's successors. */
   readonly clusterId?: string | undefined;
-  /** Ends the work with `QUORATE_ABORTED`. */
+  /** Cancels the operation, which then rejects with `QUORATE_ABORTED`. */
   readonly signal?: AbortSignal | undefined;
-  /** Called while objects are downloaded. */
+  /** Called with progress updates while objects are being downloaded. */
   readonly onProgress?: ((progress: { doneBytes: number; totalBytes: number }) => void) | undefined;
-  /** Ends a request after 60 s without progress. Default: the system's clock. */
+  /**
+   * The clock used to time out requests that stall for 60 seconds. Defaults to the system clock.
+   */
   readonly clock?: Clock | undefined;
 };
 
-/** The clusters among which a restore chooses, oldest first. */
+/** The clusters that a restore can choose from, oldest first. */
 export type Scope = { readonly archive: Archive; readonly clusters: readonly Cluster[] };
 
-/** The objects of one cluster, with ranges in place of segments: format/segment-ranges.ts. */
+/**
+ * A summary of a cluster's objects, with segments merged into ranges. See format/segment-ranges.ts.
+ */
 export type Outline = {
   readonly clusterId: string;
   readonly ranges: readonly Listed[];
@@ -38,7 +42,10 @@ export type Filter = (object: Listed) => boolean;
 
 const { callback, exactObject, optional, signal, text } = schema;
 
-/** Checks the arguments of a public function, which may have `further` options. */
+/**
+ * Validates a public function's arguments and adds timeouts to the archive. `further` holds the
+ * schemas for any extra options that the function accepts.
+ */
 export function openArchive(
   archive: Archive,
   options: ArchiveOptions,
@@ -62,7 +69,10 @@ export async function* objectsOf(archive: Archive, clusterId: string): AsyncIter
   yield* objectsFrom(archive, { clusterId, folder: "snapshots", index: 0 });
 }
 
-/** Lists the whole cluster, which takes 600 requests for a week of one upload a second. */
+/**
+ * Lists all of a cluster's objects. At one upload per second, this takes 600 requests per week of
+ * history.
+ */
 export async function outlineOf(
   archive: Archive,
   clusterId: string,

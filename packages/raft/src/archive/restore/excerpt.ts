@@ -1,5 +1,5 @@
-// Lists the part of a cluster that a restore needs. Its size depends on the distance between two
-// snapshots, and not on the retention.
+// Lists just the objects that a restore needs, so that the cost depends on the snapshot interval
+// rather than the retention period.
 
 import type { Cluster } from "../format/clusters.ts";
 import { findDivergence, type Divergence } from "../format/diverged-histories.ts";
@@ -16,7 +16,7 @@ export type Excerpt = Scope & {
 
 export type IndexRange = { readonly firstIndex: number; readonly lastIndex: number };
 
-/** Returns all objects that a restore to any index of the range needs. */
+/** Returns the objects needed to restore to any index in the given range. */
 export async function excerptOf(
   scope: Scope,
   { clusterId, snapshots, tail }: Cluster,
@@ -30,14 +30,17 @@ export async function excerptOf(
       objects.push(segment);
     } else if (!hasPassedRange) {
       hasPassedRange = true;
-      // Without one later segment, a lost object would look like the end of the archive.
+      // Include one segment beyond the range. Otherwise a lost object would look like the end of
+      // the archive.
       objects.push(segment);
-      // Keys sort by their last index, so a long segment that closes a gap may still follow.
+      // Keys are sorted by last index, so a long segment that fills a gap could still appear later
+      // in the listing.
       const [period] = periodsOf(objects);
       if (period !== undefined && period.last.index >= lastIndex) break;
     }
   }
-  // No snapshot is uploaded after a divergence, so the segments after the latest one show it.
+  // Leaders stop uploading snapshots once histories diverge, so any divergence is visible in the
+  // segments after the latest snapshot.
   const divergence = findDivergence([...snapshots, ...objects, ...tail]);
   return { ...scope, clusterId, periods: periodsOf(objects), divergence };
 }

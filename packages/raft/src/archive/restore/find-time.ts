@@ -1,4 +1,4 @@
-// Finds the last entry that was committed by a given time.
+// Finds the last entry committed at or before a given time.
 
 import type { Cluster } from "../format/clusters.ts";
 import type { Listed } from "../format/keys.ts";
@@ -13,21 +13,28 @@ import {
 } from "./choices.ts";
 import type { Excerpt, IndexRange } from "./excerpt.ts";
 
-/** A restore may omit the writes of this long before its time, if their times are not exact. */
+/**
+ * When commit times are inexact, a restore is allowed to omit writes made up to this long before
+ * the target time.
+ */
 export const TOLERATED_SLACK_MS = 2000;
 
-/** Returns the indexes among which `findTime` must search. */
+/** Returns the index range that `findTime` needs to search. */
 export function rangeAround({ snapshots, tail }: Cluster, atMs: number): IndexRange {
   const times = [...snapshots, ...tail.slice(-1)].map(({ lastMs }) => lastMs);
   const goesBack = times.some((timeMs, at) => timeMs < (times[at - 1] ?? 0) - TOLERATED_SLACK_MS);
   if (goesBack) return { firstIndex: 0, lastIndex: Infinity };
-  // A snapshot's time may be later than its entry's, so include one more snapshot on both sides.
+  // A snapshot's timestamp can be later than the commit time of its last entry, so widen the range
+  // by one snapshot on each side.
   const before = snapshots.findLastIndex(({ lastMs }) => lastMs <= atMs);
   const firstIndex = snapshots[before - 1]?.index ?? 0;
   return { firstIndex, lastIndex: snapshots[before + 2]?.index ?? Infinity };
 }
 
-/** Rejects with `QUORATE_NOT_RESTORABLE` unless exactly one index belongs to the time. */
+/**
+ * Returns the index to restore for the given time. Rejects with `QUORATE_NOT_RESTORABLE` unless
+ * there's exactly one match.
+ */
 export async function findTime(excerpt: Excerpt, atMs: number): Promise<number> {
   const { clusterId, periods } = excerpt;
   const time = formatTime(atMs);
@@ -67,7 +74,10 @@ export async function findTime(excerpt: Excerpt, atMs: number): Promise<number> 
   throw ambiguous(problem, [found, { index, timeMs }]);
 }
 
-/** Returns each point that may be the last before `atMs`, depending on which clock was wrong. */
+/**
+ * Returns every point that could be the last one before `atMs`. If the timestamps go backwards
+ * there can be several, because we can't tell which clock was wrong.
+ */
 function candidatesFor(points: readonly ArchivePoint[], atMs: number): readonly ArchivePoint[] {
   const timeAt = (position: number): number => points[position]?.timeMs ?? Infinity;
   const isCrossing = (at: number): boolean => timeAt(at) <= atMs && timeAt(at + 1) > atMs;
@@ -75,9 +85,11 @@ function candidatesFor(points: readonly ArchivePoint[], atMs: number): readonly 
   if (crossing === -1) return [];
   const goesBack = (earlier: number, later: number): boolean =>
     timeAt(earlier) - timeAt(later) > TOLERATED_SLACK_MS;
-  // The entries after this point have earlier times, so they may be from after `atMs`.
+  // The clock jumped backwards after this point, so the entries that follow may really have been
+  // committed after `atMs`.
   const beforeStep = points.findLastIndex((_, at) => at < crossing && goesBack(at, crossing));
-  // The entries up to this point have later times than their successor, so they may be from before.
+  // The clock may have been running ahead up to this point, so these entries may really have been
+  // committed before `atMs`.
   const endOfLead = points.findIndex((_, at) => at > crossing && goesBack(crossing + 1, at + 1));
   const others = points.some((_, at) => at > crossing && isCrossing(at))
     ? []
@@ -85,7 +97,10 @@ function candidatesFor(points: readonly ArchivePoint[], atMs: number): readonly 
   return points.filter((_, at) => isCrossing(at) || others.includes(at));
 }
 
-/** Yields the points of a period in order. Only a segment that includes `atMs` yields all. */
+/**
+ * Yields a period's points in order. A segment that spans `atMs` contributes all of its commit
+ * times, while other segments only contribute their last.
+ */
 async function* pointsOf({ archive }: Excerpt, period: Period, atMs: number) {
   const endOf = ({ index, lastMs }: Listed): ArchivePoint => ({ index, timeMs: lastMs });
   let previousIndex = 0;

@@ -1,4 +1,4 @@
-// Finds the cluster of a lineage that has a requested index or time.
+// Finds which cluster in a lineage holds a given index or time.
 
 import type { Cluster } from "../format/clusters.ts";
 import { firstIn } from "../format/keys.ts";
@@ -10,7 +10,10 @@ import { findTime, rangeAround, TOLERATED_SLACK_MS } from "./find-time.ts";
 
 export type Place = { readonly cluster: Cluster; readonly index: number };
 
-/** A restored entry that a cluster has not uploaded is read from the cluster that it came from. */
+/**
+ * Finds the cluster that holds `index`. If a restored cluster hasn't uploaded an inherited entry
+ * itself, falls back to the cluster it was restored from.
+ */
 export async function placeOfIndex(
   lineage: Scope,
   cluster: Cluster,
@@ -25,13 +28,14 @@ export async function placeOfIndex(
   return isUploaded ? { cluster, index } : placeOfIndex(lineage, source, index);
 }
 
-/** A time belongs to the cluster that ran then, even if a later restore has undone its writes. */
+/** Finds the cluster that was running at `atMs`, even if a later restore rolled back its writes. */
 export async function placeOfTime(lineage: Scope, cluster: Cluster, atMs: number): Promise<Place> {
   const { descent, ancestry } = cluster;
   const parent = ancestorsOf(lineage, cluster).at(-1);
   if (parent !== undefined && ancestry !== undefined) {
     if (atMs < (await firstTimeOf(lineage, cluster))) {
-      // Between the loss of the parent and its restore, no write was possible.
+      // Nothing could have been written between losing the parent and restoring it, so any time in
+      // that window maps to the parent's last entry.
       const isInOutage = parent.last.lastMs < atMs && atMs <= ancestry.restoredAtMs;
       const isAtEnd = isInOutage && parent.endIndex === ancestry.parentEndIndex;
       return isAtEnd
@@ -45,7 +49,8 @@ export async function placeOfTime(lineage: Scope, cluster: Cluster, atMs: number
   }
   const excerpt = await excerptOf(lineage, cluster, rangeAround(cluster, atMs));
   const index = await findTime(excerpt, atMs);
-  // Restored entries get the time of the first start, but belong to every moment of the cluster.
+  // Restored entries are timestamped when the new cluster first starts, but they're part of its
+  // state from the very beginning, so always include them.
   return placeOfIndex(lineage, cluster, Math.max(index, descent?.index ?? 0));
 }
 
@@ -53,7 +58,10 @@ function ancestorsOf({ clusters }: Scope, cluster: Cluster): readonly Cluster[] 
   return clusters.slice(0, clusters.indexOf(cluster));
 }
 
-/** The first object alone may have the time of a clock that was corrected later. */
+/**
+ * Returns the cluster's earliest timestamp. Checking the first object isn't enough, because it may
+ * have been written before a bad clock was corrected.
+ */
 async function firstTimeOf({ archive }: Scope, cluster: Cluster): Promise<number> {
   const { clusterId, snapshots, tail, last } = cluster;
   const segment = await firstIn(archive, { clusterId, folder: "log" });

@@ -1,4 +1,4 @@
-// Describes and verifies an archive, without a running cluster.
+// Lists and verifies the contents of an archive. Doesn't need a running cluster.
 
 import type { Archive } from "@quorate/contracts";
 import type { Descent } from "../../members/identity/descent.ts";
@@ -23,24 +23,27 @@ import { noCluster } from "./read-archive.ts";
 
 export type ArchivedCluster = {
   readonly clusterId: string;
-  /** The name of the cluster. Undefined if the object that would give it is damaged. */
+  /** The cluster name, or undefined if the object it's read from is damaged. */
   readonly cluster: string | undefined;
-  /** Undefined unless the cluster was restored. */
+  /** Where the cluster was restored from, or undefined if it started empty. */
   readonly descent: Descent | undefined;
-  /** Describes why a restore must choose between this cluster and another one. */
+  /** Describes each fork that forces a restore to choose between this cluster and another. */
   readonly forks: readonly string[];
-  /** Oldest first. Between two periods is a gap. */
+  /** The restorable periods, oldest first. Consecutive periods are separated by a gap. */
   readonly periods: readonly ArchivePeriod[];
   readonly objects: number;
   readonly snapshots: number;
   readonly sizeBytes: number;
-  /** Describes lost and corrupted objects, and a second history. A gap is not a problem. */
+  /**
+   * Describes any lost objects, corrupted objects or diverged histories. Gaps don't count as
+   * problems.
+   */
   readonly problems: readonly string[];
 };
 
 /**
- * Returns the clusters in an archive, oldest first. It does not verify their objects. Rejects with
- * `QUORATE_ARCHIVE_FAILED`.
+ * Returns the clusters in an archive, oldest first, without verifying their objects. Rejects with
+ * `QUORATE_ARCHIVE_FAILED` if the archive can't be read.
  */
 export async function listArchive(
   archive: Archive,
@@ -56,8 +59,9 @@ export async function listArchive(
 }
 
 /**
- * Like `listArchive`, but downloads every object and verifies its checksums. The periods consist of
- * intact objects. Rejects with `QUORATE_NOT_RESTORABLE/empty` if there is nothing to verify.
+ * Like `listArchive`, but also downloads every object and verifies its checksums. The returned
+ * periods only cover intact objects. Rejects with `QUORATE_NOT_RESTORABLE/empty` if there's nothing
+ * to verify.
  */
 export async function verifyArchive(
   archive: Archive,
@@ -70,7 +74,7 @@ export async function verifyArchive(
   const totalBytes = sizeOf(outlines.flatMap(({ ranges }) => ranges));
   let doneBytes = 0;
   const onBytes = (bytes: number): void => {
-    // A running cluster adds objects meanwhile.
+    // Cap the progress at the original total, since a running cluster keeps adding objects.
     doneBytes = Math.min(doneBytes + bytes, totalBytes);
     options.onProgress?.({ doneBytes, totalBytes });
   };
@@ -97,7 +101,8 @@ async function verifyCluster(all: Scope, outline: Outline, onBytes: (bytes: numb
     if (damage !== undefined) damaged.set(key, damage);
   }
   if (damaged.size === 0) return describeCluster(all, outline);
-  // The retention of a running cluster may have deleted objects meanwhile. That is no damage.
+  // List the objects again, because a running cluster may have deleted expired ones in the meantime
+  // and those shouldn't be reported as damage.
   const problems = problemsOf(await outlineOf(archive, clusterId));
   for await (const { key } of objectsOf(archive, clusterId)) {
     const damage = damaged.get(key);

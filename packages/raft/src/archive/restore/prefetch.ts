@@ -1,14 +1,17 @@
-// Downloads several objects at once. A day has up to 86,400 segments, and one request at a time
-// would take most of an hour.
+// Downloads objects concurrently. A day of history can have up to 86,400 segments, which would take
+// most of an hour to fetch one at a time.
 
 import type { Listed } from "../format/keys.ts";
 import { sizeOf } from "./contents.ts";
 
-/** Node warns of a leak if more than ten downloads listen to the caller's signal. */
+/**
+ * Kept below ten, because Node.js warns about a memory leak if more than ten listeners are added to
+ * the caller's abort signal.
+ */
 const MAX_DOWNLOADS = 8;
 const MAX_BYTES = 16 * 2 ** 20;
 
-/** Yields each object with the result of `download`, in the order of `objects`. */
+/** Yields each object along with its `download` result, preserving the order of `objects`. */
 export async function* prefetch<Result>(
   objects: Iterable<Listed> | AsyncIterable<Listed>,
   download: (object: Listed) => Promise<Result>,
@@ -23,7 +26,8 @@ export async function* prefetch<Result>(
   }
   for await (const object of objects) {
     const result = download(object);
-    // The rejection is thrown in its turn, and must not count as unhandled until then.
+    // Any error is thrown when this object is yielded. Until then, don't let it be reported as an
+    // unhandled rejection.
     result.catch(() => {});
     started.set(object, result);
     yield* takeWhile(

@@ -1,4 +1,4 @@
-// Chooses the point of a restore: a cluster, and an index in one of its periods.
+// Resolves a restore target to a specific cluster and an index within one of its periods.
 
 import { type Archive, systemClock } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
@@ -19,7 +19,7 @@ import { type Excerpt, excerptOf } from "./excerpt.ts";
 import { placeOfIndex, placeOfTime } from "./follow-lineage.ts";
 
 export type ReadArchiveOptions = ArchiveOptions & {
-  /** The index of the last entry, or the time of the last write. Default: the end. */
+  /** The log index or time to restore to, inclusive. Defaults to the end of the archive. */
   readonly at?: number | Date | undefined;
 };
 
@@ -29,14 +29,15 @@ const atSchema = schema.is(
 );
 
 /**
- * Returns the data of a cluster at one point of its archive, for `writeNewCluster`. The snapshot
- * and the entries are downloaded and verified while that function reads them.
+ * Returns a cluster's data as of a given point in its archive, ready to pass to `writeNewCluster`.
+ * The snapshot and entries are downloaded and verified as `writeNewCluster` reads them.
  *
- * After earlier restores, it begins at the latest cluster, and follows its ancestors back to `at`.
- * If the archive has a fork, `clusterId` must name the cluster at which to begin.
+ * If the cluster has been restored before, the search starts at the newest cluster and follows its
+ * ancestors back to `at`. If the archive has a fork, you must set `clusterId` to choose where to
+ * start.
  *
- * Both functions reject with `QUORATE_NOT_RESTORABLE`, whose `details.choices` lists the periods
- * that can be restored instead, or with `QUORATE_ARCHIVE_FAILED`.
+ * Both functions can reject with `QUORATE_ARCHIVE_FAILED` or `QUORATE_NOT_RESTORABLE`. For the
+ * latter, `details.choices` lists the periods that can be restored instead.
  */
 export async function readArchive(
   archive: Archive,
@@ -46,7 +47,8 @@ export async function readArchive(
   const clusters = await clustersIn(bounded);
   const head = await chooseHead({ archive: bounded, clusters }, options.clusterId);
   const lineage = { archive: bounded, clusters: lineageOf(head, clusters) };
-  // The default is the highest index, so that a lost object is an error, not a shorter history.
+  // Default to the highest known index, so that a lost object causes an error instead of silently
+  // truncating the history.
   const { at = head.endIndex, clock = systemClock } = options;
   try {
     const { cluster, index } =

@@ -1,5 +1,6 @@
-// A leader's duties towards the other clusters in its archive (format/lineage.ts). It records which
-// cluster it replaces, reports a fork or a successor, and deletes the ancestors that have expired.
+// Manages a cluster's relationship to the other clusters in its archive (see format/lineage.ts).
+// The leader records which cluster it replaces, reports any fork or successor, and deletes expired
+// ancestors.
 
 import { type Archive, QuorateError } from "@quorate/contracts";
 import type { Loop } from "../../loop/loop.ts";
@@ -18,15 +19,23 @@ type Parts = {
   readonly loop: Loop;
   readonly cluster: string;
   readonly retentionMs: number;
-  /** The longest time between two snapshots. A short retention needs frequent checks. */
+  /**
+   * The maximum time between snapshots. Checks run at least this often, so that a short retention
+   * period is honoured.
+   */
   readonly snapshotIntervalMs: number;
   readonly segmentPlan: SegmentPlan;
 };
 
-/** Most forks show soon after a restore, so the pause between two checks doubles from here. */
+/**
+ * Most forks appear soon after a restore, so checks start at this interval and then back off
+ * exponentially.
+ */
 const FIRST_PAUSE_MS = 2000;
 const MAX_PAUSE_MS = 600_000;
-/** A check costs five requests or more, so it stays rare if `archiveIntervalMs` is long. */
+/**
+ * Each check costs at least five requests, so check less often when `archiveIntervalMs` is long.
+ */
 const UPLOADS_PER_CHECK = 150;
 
 export class LineageKeeper {
@@ -35,8 +44,8 @@ export class LineageKeeper {
   #pauseMs = FIRST_PAUSE_MS;
   #dueAtMs = 0;
   /**
-   * The last uploaded index at which the archive had no other cluster. Until this cluster uploads
-   * more, it cannot cause a fork, so the check is skipped.
+   * The last uploaded index at which this was the only cluster in the archive. It can't cause a
+   * fork without uploading more, so checks are skipped until then.
    */
   #aloneAtIndex: number | undefined;
   #conflict: QuorateError | undefined;
@@ -46,7 +55,9 @@ export class LineageKeeper {
     this.#retention = new Retention(parts.archive);
   }
 
-  /** Called before the first upload. Rejects if the archive belongs to another lineage. */
+  /**
+   * Must be called before the first upload. Rejects if the archive belongs to a different lineage.
+   */
   async enter(archive: Archive): Promise<void> {
     const { source, loop, cluster } = this.#parts;
     const { clusterId } = source;
@@ -54,7 +65,7 @@ export class LineageKeeper {
     await this.#putDescent(archive);
   }
 
-  /** Returns true if this cluster has a successor, so that any upload makes a fork. */
+  /** Returns true if this cluster has a successor, in which case any upload would create a fork. */
   async isReplaced(archive: Archive): Promise<boolean> {
     for (const [clusterId, { parentId }] of await descentsIn(archive)) {
       if (parentId !== this.#parts.source.clusterId) continue;
@@ -63,7 +74,10 @@ export class LineageKeeper {
     return false;
   }
 
-  /** Rejects while there is a fork or a successor. That is only reported, and uploads go on. */
+  /**
+   * Checks the lineage if it's time to, and rejects as long as there's a fork or a successor. The
+   * error is only reported; it doesn't stop uploads.
+   */
   async runIfDue(endIndex: number): Promise<void> {
     const { loop, snapshotIntervalMs, segmentPlan } = this.#parts;
     const isNeeded = endIndex > 0 && endIndex !== this.#aloneAtIndex;
@@ -82,7 +96,8 @@ export class LineageKeeper {
     const own = findCluster(clusters, source.clusterId);
     if (own === undefined) return;
     if (own.descent === undefined && loop.descent() !== undefined) {
-      // Another program has deleted the descent, and the lineage would seem to have a fork.
+      // Something else deleted our descent marker. Upload it again, or the lineage would appear to
+      // have a fork.
       await this.#putDescent(archive);
       return;
     }
@@ -95,7 +110,8 @@ export class LineageKeeper {
     const { source, retentionMs } = this.#parts;
     const kept = own.snapshots.findLast(({ index }) => index > (own.descent?.index ?? 0));
     if (kept === undefined || source.elapsedMs < retentionMs) return;
-    // The oldest go first, because a cluster's descent goes with it, and links it to older ones.
+    // Delete the oldest ancestors first. Deleting a cluster also deletes its descent, which is the
+    // only link to its own ancestors.
     for (const ancestor of lineageOf(own, clusters).slice(0, -1)) {
       await this.#retention.deleteAncestor(ancestor, kept);
     }

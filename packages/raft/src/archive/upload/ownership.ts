@@ -1,5 +1,6 @@
-// Keeps a cluster out of another cluster's archive. A laptop with old data would otherwise make a
-// fork there. A test restore would count as production's successor, and let its objects expire.
+// Stops a cluster from uploading to another cluster's archive. Without this check, a laptop with
+// old data could create a fork, or a test restore could be treated as production's successor and
+// expire production's backups.
 
 import { type Archive, QuorateError, reasonOf } from "@quorate/contracts";
 import type { Descent } from "../../members/identity/descent.ts";
@@ -14,13 +15,13 @@ type Newcomer = {
 };
 
 /**
- * Rejects with `QUORATE_ARCHIVE_FAILED/foreign`, unless the archive is empty, already has the
- * newcomer, or the newcomer was restored under the name of the archive's cluster.
+ * Rejects with `QUORATE_ARCHIVE_FAILED/foreign` unless the archive is empty, it already contains
+ * this cluster, or this is a restored cluster with the same name as the archive's owner.
  */
 export async function checkOwnership(archive: Archive, newcomer: Newcomer): Promise<void> {
   const { cluster, clusterId, descent } = newcomer;
-  // Look only at the parent first. After many restores, a listing of all clusters takes many
-  // requests, and each failure would delay the first upload.
+  // Try the parent first. After many restores, listing every cluster takes a lot of requests, any
+  // of which could fail and delay the first upload.
   const ofParent = descent && (await anyObjectOf(archive, descent.parentId));
   const object = ofParent ?? (await foreignObject(archive, clusterId));
   if (object === undefined) return;
@@ -38,7 +39,10 @@ async function foreignObject(archive: Archive, ownId: string): Promise<Listed | 
   return ids.includes(ownId) ? undefined : clusters.at(-1)?.last;
 }
 
-/** An old object that is corrupted, or in cold storage, must not stop the uploads for ever. */
+/**
+ * Returns undefined if the object is corrupted or in cold storage, so that one unreadable old
+ * object can't block uploads forever.
+ */
 async function clusterNameIn(archive: Archive, { key }: Listed): Promise<string | undefined> {
   try {
     return (await readHeader(archive, key)).cluster;

@@ -1,11 +1,11 @@
-// The waits between the rounds of the archive's background tasks.
+// An abortable sleep for the archive's background tasks.
 
 import type { Clock } from "@quorate/contracts";
 
-/** The usual time between two rounds. */
+/** The default interval between iterations of a background task. */
 export const ROUND_MS = 1000;
 
-/** Resolves after `ms`, or as soon as the signal aborts. */
+/** Resolves after `ms` milliseconds, or as soon as the signal is aborted. */
 export async function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
   if (signal.aborted) return;
   const { promise, resolve } = Promise.withResolvers<unknown>();

@@ -1,5 +1,5 @@
-// The last index that is in the archive. Followers request it from their leader, and keep the later
-// entries. Otherwise a failover while the archive is unreachable would leave a gap.
+// Tracks the last archived index. Followers poll the leader for it and keep all later entries,
+// because otherwise a failover during an archive outage would leave a gap in the archive.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
@@ -7,15 +7,24 @@ import { decodeJson, encodeJson } from "../../loop/json.ts";
 import type { PeerCalls } from "../../loop/peer-calls.ts";
 
 type Reached = {
-  /** The archive of the leader. During a change of the option, it differs from this node's. */
+  /**
+   * The name of the leader's archive. It can differ from this node's while a config change is being
+   * rolled out.
+   */
   readonly name: string;
-  /** The leader's `archiveIntervalMs`, which may differ in the same way. */
+  /** The leader's `archiveIntervalMs`, which can also differ from this node's. */
   readonly intervalMs: number;
-  /** The last index that can be restored, or 0. */
+  /** The last restorable index, or 0 if there is none. */
   readonly archivedIndex: number;
-  /** `archivedIndex`, plus the idle entries after it (uploader.ts), which do not count as lag. */
+  /**
+   * `archivedIndex`, advanced past any idle entries that follow it, since those don't count as lag.
+   * See uploader.ts.
+   */
   readonly settledIndex: number;
-  /** The log is needed from this index on: the next leader compares this entry with the archive. */
+  /**
+   * The first index that must stay in the log, so that the next leader can compare that entry with
+   * the archive.
+   */
   readonly neededIndex: number;
 };
 
@@ -55,7 +64,10 @@ export class Progress {
     this.reached = { ...this.reached, settledIndex };
   }
 
-  /** Called when the uploads begin anew at a snapshot, so that the entries after it are kept. */
+  /**
+   * Called when uploads restart from a snapshot, so that the entries after the snapshot aren't
+   * compacted.
+   */
   onPeriodBegins(neededIndex: number): void {
     this.reached = { ...this.reached, neededIndex };
   }
@@ -64,12 +76,13 @@ export class Progress {
     const before = this.reached;
     const call = this.#peers.call(leaderId, Uint8Array.of(CALL_TYPE), {});
     const response = await call.catch(() => undefined);
-    // This node may have become the leader meanwhile.
+    // Discard the response if progress changed while we were waiting, since this node may have
+    // become the leader.
     if (response === undefined || this.reached !== before) return;
-    // `decodeJson` has checked the value against the schema.
+    // The cast is safe because `decodeJson` validated the value against the schema.
     const reached = decodeJson(response, reachedSchema) as Reached | undefined;
     this.leaderWithoutArchive = reached === undefined ? leaderId : undefined;
-    // A leader that has just started has not listed the archive yet.
+    // Ignore a leader that has only just started and hasn't listed the archive yet.
     if (reached !== undefined && reached.neededIndex > 0) this.reached = reached;
   }
 }

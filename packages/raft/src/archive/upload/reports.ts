@@ -1,4 +1,4 @@
-// The conditions and incidents of an archive.
+// Reports archive problems as conditions and incidents.
 
 import { type Condition, isQuorateError, messageOf } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
@@ -6,12 +6,18 @@ import type { Loop } from "../../loop/loop.ts";
 import type { Progress } from "./progress.ts";
 import { DEFAULT_INTERVAL_MS } from "./segment-plan.ts";
 
-/** The checks and tasks that fail independently of each other. */
+/** The checks and background tasks, each of which can fail independently. */
 type Subject = "access" | "log" | "snapshot" | "upkeep" | "lineage" | "lag";
 
-/** Object stores fail now and then, so a shorter failure of an upload needs no attention. */
+/**
+ * Transient errors are normal for object stores, so upload failures aren't reported until they've
+ * lasted this long.
+ */
 const TOLERATED_FAILURE_MS = 5000;
-/** Reported at once. Not `diverged`, which a deposed leader sees in the next leader's uploads. */
+/**
+ * Failure reasons that are reported immediately. `diverged` is left out because a deposed leader
+ * gets that error when it sees the new leader's uploads.
+ */
 const URGENT_REASONS = new Set<string | undefined>([
   "denied",
   "missing",
@@ -23,7 +29,7 @@ const URGENT_REASONS = new Set<string | undefined>([
 const TOLERATED_LAG_MS = 30_000;
 
 export class Reports {
-  /** The gaps that this process has left in the archive. */
+  /** The number of gaps that this process has left in the archive. */
   gaps = 0;
   readonly #loop: Loop;
   readonly #name: string;
@@ -35,13 +41,18 @@ export class Reports {
     this.#name = name;
   }
 
-  /** One cause, such as wrong credentials, appears once even if several tasks fail. */
+  /**
+   * The active conditions, deduplicated so that a single cause, such as bad credentials, is only
+   * listed once even if it breaks several tasks.
+   */
   get conditions(): readonly Condition[] {
     const all = [...this.#conditions.values()];
     return all.filter((one) => one === all.find((other) => isSameKind(one, other)));
   }
 
-  /** True from the first failure of a task, even before that is a condition. */
+  /**
+   * True as soon as any task fails, even if the failure hasn't been reported as a condition yet.
+   */
   get isFailing(): boolean {
     return this.#failingSinceMs.size > 0;
   }

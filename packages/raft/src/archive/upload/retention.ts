@@ -1,8 +1,9 @@
-// Deletes the objects that only a restore to an expired moment would need.
+// Deletes objects that are only needed for restoring to a point outside the retention period.
 //
-// No wall clock takes part, because a clock that is a year ahead would expire the whole history.
-// Each leader continues the `elapsedMs` of the latest object with its monotonic clock. That count
-// omits some time at each election, so an object may expire late, but never early.
+// Expiry never uses the wall clock, because a clock set a year ahead would wipe out the entire
+// history. Instead, each leader takes `elapsedMs` from the latest object and advances it with its
+// monotonic clock. Some time goes uncounted at each election, so objects can expire late but never
+// early.
 
 import { type Archive, reasonOf } from "@quorate/contracts";
 import type { Cluster } from "../format/clusters.ts";
@@ -14,9 +15,12 @@ export const DEFAULT_RETENTION_MS: number = 7 * 86_400_000;
 
 export class Retention {
   readonly #archive: Archive;
-  /** No object before this index is left. */
+  /** All objects before this index have been deleted. */
   #clearedIndex = 0;
-  /** The latest check of a snapshot. A retry of the deletions must not download it again. */
+  /**
+   * Caches the result of the last snapshot verification, so that retrying a deletion doesn't
+   * download the snapshot again.
+   */
   #checked: { readonly key: string; readonly corruption?: unknown } | undefined;
 
   constructor(archive: Archive) {
@@ -24,8 +28,8 @@ export class Retention {
   }
 
   /**
-   * Keeps the latest snapshot whose `elapsedMs` is at most `expiredMs`, and everything after it.
-   * `snapshots` are all snapshots of one cluster, ascending by index.
+   * Deletes everything before the latest snapshot whose `elapsedMs` is at most `expiredMs`.
+   * `snapshots` must list all of the cluster's snapshots in index order.
    */
   async deleteExpired(snapshots: readonly Listed[], expiredMs: number): Promise<void> {
     const kept = snapshots.findLast(({ elapsedMs }) => elapsedMs <= expiredMs);
@@ -37,7 +41,9 @@ export class Retention {
     this.#clearedIndex = kept.index;
   }
 
-  /** Deletes a whole cluster in favour of the snapshot `kept` of a later cluster. */
+  /**
+   * Deletes an entire cluster that has been superseded by `kept`, a snapshot from a later cluster.
+   */
   async deleteAncestor({ clusterId, descent, snapshots }: Cluster, kept: Listed): Promise<void> {
     const archive = this.#archive;
     await this.#checkIntact(kept);
@@ -45,14 +51,18 @@ export class Retention {
     for await (const { key } of this.#objectsBefore({ clusterId, index }, snapshots)) {
       await archive.delete(key);
     }
-    // Delete the rest backwards, or a crash would leave segments without their beginning.
+    // Delete the remaining objects newest first, so that a crash can't leave segments without the
+    // snapshot they build on.
     const tail = await listFolder(archive, { clusterId, folder: "log", index });
     const rest = [...snapshots.filter((snapshot) => snapshot.index === index), ...tail];
     for (const { key } of rest.toReversed()) await archive.delete(key);
     if (descent !== undefined) await archive.delete(descentKeyOf(clusterId, descent));
   }
 
-  /** The oldest come first. A crash then shortens the history, and leaves no hole in it. */
+  /**
+   * Yields objects oldest first, so that a crash during deletion shortens the history instead of
+   * leaving a hole in it.
+   */
   async *#objectsBefore(
     { clusterId, index }: Pick<Listed, "clusterId" | "index">,
     snapshots: readonly Listed[],
@@ -68,7 +78,10 @@ export class Retention {
     yield* older;
   }
 
-  /** If the snapshot is corrupted, the expired objects are the only way to the later entries. */
+  /**
+   * Verifies a snapshot before anything older is deleted. If it's corrupted, the expired objects
+   * are the only way to restore the entries that follow it.
+   */
   async #checkIntact({ key }: Listed): Promise<void> {
     if (this.#checked?.key !== key) {
       try {

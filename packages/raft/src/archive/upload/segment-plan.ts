@@ -1,27 +1,36 @@
-// Decides when the waiting entries are uploaded. Each upload is a request that the user pays for,
-// so they wait for the interval, unless that could leave a gap in the archive.
+// Decides when to upload pending entries. Every upload is a billable request, so entries are
+// batched for the upload interval unless waiting could leave a gap in the archive.
 
 import type { Entry } from "@quorate/contracts";
 import type { SnapshotWork } from "../../snapshots/snapshots.ts";
 import { ROUND_MS } from "./pause.ts";
 
 export const DEFAULT_INTERVAL_MS = 1000;
-/** Fits one segment. A longer wait would save few requests, and prolong a `close`. */
+/**
+ * Upload early once nearly a full segment is pending. Waiting longer would save few requests and
+ * would slow down `close`.
+ */
 const MAX_WAITING_BYTES = 3 * 2 ** 20;
-/** Added for each entry. If too many small entries waited, timeline.ts would merge their times. */
+/**
+ * A fixed cost counted for every entry. Without it, so many small entries could accumulate that
+ * timeline.ts would have to merge their commit times.
+ */
 const ENTRY_OVERHEAD_BYTES = 200;
 const MAX_HEAD_START_MS = 2000;
 
 export class SegmentPlan {
   readonly intervalMs: number;
-  /** The time between two decisions. It divides the interval. */
+  /** How often to check whether an upload is due. Divides evenly into the upload interval. */
   readonly roundMs: number;
   /**
-   * For this long, a new leader leaves the waiting entries to the previous leader. In a rolling
-   * restart, only that node still has their commit times.
+   * How long a new leader waits to let the previous leader upload the pending entries. During a
+   * rolling restart, the previous leader is the only node that still knows their commit times.
    */
   readonly headStartMs: number;
-  /** Once the node leaves, no entry waits: the other steps of `close` may use up its time. */
+  /**
+   * Once the node starts leaving, entries are uploaded immediately, because the other shutdown
+   * steps could use up the whole `close` timeout.
+   */
   isLeaving = false;
   readonly #snapshots: SnapshotWork | undefined;
   #dueAtMs = -Infinity;
@@ -34,11 +43,12 @@ export class SegmentPlan {
     this.#snapshots = snapshots;
   }
 
-  /** Returns true if the entries after `endIndex` must not wait for another round. */
+  /** Returns true if the entries after `endIndex` should be uploaded now. */
   isDue({ endIndex, nowMs }: Record<"endIndex" | "nowMs", number>): boolean {
     if (this.isLeaving || nowMs >= this.#dueAtMs) return true;
     const { latestIndex = 0, maxPinnedBytes = Infinity } = this.#snapshots ?? {};
-    // A follower that installs the latest snapshot could not upload the entries before it.
+    // Upload right away if there's a newer snapshot. A follower that installs it won't have the
+    // earlier entries, so it couldn't upload them after a failover.
     if (latestIndex > endIndex) return true;
     return this.#waitingBytes >= Math.min(MAX_WAITING_BYTES, maxPinnedBytes / 4);
   }
@@ -47,19 +57,22 @@ export class SegmentPlan {
     for (const { data } of entries) this.#waitingBytes += data.length + ENTRY_OVERHEAD_BYTES;
   }
 
-  /** Entries that the archive lacks after an election or a loss are uploaded at once. */
+  /**
+   * Makes an upload due immediately, so that the archive catches up quickly after an election or a
+   * lost object.
+   */
   onSurvey(): void {
     this.#dueAtMs = -Infinity;
   }
 
-  /** The upload stays due until it succeeds. */
+  /** Keeps the upload due until it succeeds, so that retries don't wait for the interval. */
   onUploadBegins(): void {
     this.#dueAtMs = -Infinity;
     this.#waitingBytes = 0;
   }
 
   onUploaded(beganAtMs: number): void {
-    // Without the half round, the jitter of timers would often add a whole round.
+    // Subtract half a round. Otherwise timer jitter would often delay the upload by a whole round.
     this.#dueAtMs = beganAtMs + this.intervalMs - this.roundMs / 2;
   }
 }

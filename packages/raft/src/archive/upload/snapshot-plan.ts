@@ -1,18 +1,22 @@
-// Decides when to upload a snapshot: when a restore would spend more time on the segments than on
-// the snapshot, or when the retention needs a snapshot before it can delete anything.
+// Decides when to upload a snapshot. One is due when a restore would spend longer on the segments
+// than on the snapshot itself, or when retention needs a newer snapshot before it can delete
+// anything.
 
 import type { Survey } from "./survey.ts";
 
-/** Added for each segment, because each costs a restore one request. */
+/**
+ * A fixed cost counted for every segment, because a restore has to make a separate request for each
+ * one.
+ */
 const SEGMENT_OVERHEAD_BYTES = 32 * 1024;
-/** Prevents constant snapshots of a small state. */
+/** Avoids uploading snapshots constantly when the state is small. */
 const MIN_GROWTH_BYTES = 64 * 2 ** 20;
 const SNAPSHOTS_PER_RETENTION = 7;
 
 export class SnapshotPlan {
-  /** The longest time between two snapshots of a cluster that has writes. */
+  /** The maximum time between snapshots while the cluster is receiving writes. */
   readonly intervalMs: number;
-  /** Only a new segment sets it, so an idle cluster uploads no snapshot. */
+  /** Only set when a segment is uploaded, so an idle cluster never uploads snapshots. */
   isDue = false;
   #latest = { sizeBytes: 0, elapsedMs: 0 };
   #growthBytes = 0;

@@ -1,5 +1,5 @@
-// A *survey* lists the latest objects of a cluster. It finds the index at which the uploads
-// continue, and checks that the archive has the same history as the leader's log.
+// A *survey* lists a cluster's most recent objects to find out where uploads should resume, and
+// checks that the archived history matches the leader's log.
 
 import { type Archive, codeOf, QuorateError, reasonOf } from "@quorate/contracts";
 import { findDivergence } from "../format/diverged-histories.ts";
@@ -10,24 +10,33 @@ import { isSameEntry, readSegment } from "../format/segment.ts";
 import type { Source } from "./source.ts";
 
 export type Survey = {
-  /** All snapshots of the cluster, ascending by index. */
+  /** All of the cluster's snapshots, in index order. */
   readonly snapshots: readonly Listed[];
-  /** The segments that continue the latest snapshot. */
+  /** The contiguous segments that follow the latest snapshot. */
   readonly segments: readonly Listed[];
-  /** The last index of the latest period, or 0 if there is no period. */
+  /** The last index of the latest period, or 0 if there are no periods. */
   readonly endIndex: number;
-  /** The first segment behind a lost object. */
+  /** The first segment after a lost object, if any. */
   readonly afterLoss: Listed | undefined;
-  /** One of the last segments, if it is corrupted. No restore reaches the entries after it. */
+  /**
+   * A recent segment that was found to be corrupted, if any. The entries after it can't be
+   * restored.
+   */
   readonly corrupted: Listed | undefined;
 };
 
 type Comparison = "same" | "different" | "corrupt" | "unknown";
 
-/** A single segment may have one entry, which two histories can share by chance. */
+/**
+ * Compare several segments, because a segment may hold just one entry, which could be identical in
+ * two histories by chance.
+ */
 const COMPARED_SEGMENTS = 3;
 
-/** Rejects with `QUORATE_ARCHIVE_FAILED/diverged` if the archive has another history. */
+/**
+ * Surveys the archive. Rejects with `QUORATE_ARCHIVE_FAILED/diverged` if its history conflicts with
+ * the leader's log.
+ */
 export async function surveyArchive(archive: Archive, source: Source): Promise<Survey> {
   const { clusterId, writer } = source;
   const snapshots = await listFolder(archive, { clusterId, folder: "snapshots", index: 0 });
@@ -41,7 +50,8 @@ export async function surveyArchive(archive: Archive, source: Source): Promise<S
   if (findDivergence([...objects, own]) !== undefined) {
     throw await markDiverged(archive, source, endIndex);
   }
-  // Upload no marker here: a leader that was just deposed finds the next leader's objects too.
+  // Don't upload a divergence marker in this case, because a recently deposed leader would also see
+  // objects beyond its commit index.
   if (objects.some((object) => object.index > source.commitIndex)) throw diverged(archive, source);
 
   const isOwnEnd = last === undefined || last.writer.id === writer.id;
@@ -59,8 +69,9 @@ export async function surveyArchive(archive: Archive, source: Source): Promise<S
 }
 
 /**
- * Compares the last segments with the log, and returns the last corrupted segment. A node that has
- * returned to an older disk may have written other entries with the same terms.
+ * Compares the most recent segments with the log, and returns the last corrupted segment, if any.
+ * Comparing terms isn't enough, because a node that was reverted to an older disk may have written
+ * different entries in the same terms.
  */
 async function checkTail(
   archive: Archive,
@@ -89,7 +100,8 @@ async function compare(archive: Archive, source: Source, segment: Listed): Promi
     return isSame ? "same" : "different";
   } catch (error) {
     if (reasonOf(error) === "corrupt") return "corrupt";
-    // The object of a release that was rolled back, or one in cold storage, must not stop uploads.
+    // Don't block uploads just because an object is in cold storage or was written by a newer
+    // release that has since been rolled back.
     if (codeOf(error) === "QUORATE_VERSION_MISMATCH" || reasonOf(error) === "denied") {
       return "unknown";
     }
@@ -98,10 +110,12 @@ async function compare(archive: Archive, source: Source, segment: Listed): Promi
 }
 
 /**
- * Uploads a marker that stops later leaders too, and returns the error. After a compaction they
- * have no entries to compare. They would upload a snapshot, and let the other history expire.
+ * Uploads a marker that stops future leaders from uploading too, and returns the error to throw.
+ * Once the log is compacted, those leaders have no entries left to compare, so without the marker
+ * they would upload a snapshot and let the other history expire.
  *
- * It applies only while the archive ends at `endIndex`, so a copy cannot stop its original.
+ * The marker only applies while the archive ends at `endIndex`, so a copy of a cluster can't block
+ * the original.
  */
 async function markDiverged(archive: Archive, source: Source, endIndex: number): Promise<Error> {
   if (!source.hasPutMarker) {

@@ -1,33 +1,40 @@
-// Records when entries were committed, because the log has no times. Followers record them too: a
-// new leader uploads the entries that its predecessor has left.
+// Records when entries were committed, since the log itself has no timestamps. Followers do this
+// too, because a new leader has to upload whatever its predecessor left behind.
 //
-// A recorded time is never earlier than the commit. So a restore to a time before a mistake never
-// contains the mistake.
+// A recorded time is never earlier than the actual commit. This guarantees that restoring to a time
+// before a bad write never includes that write.
 
 import type { Clock } from "@quorate/contracts";
 import type { CommitTime } from "../format/object.ts";
 
 type Sample = {
   readonly index: number;
-  /** The wall time at which this node learned that the entries up to `index` were committed. */
+  /**
+   * The wall-clock time at which this node learned that the entries up to `index` were committed.
+   */
   readonly atMs: number;
-  /** The same moment on the monotonic clock. */
+  /** The same instant as `atMs`, on the monotonic clock. */
   readonly seenMs: number;
-  /** The monotonic time before which no entry after the previous sample was committed. */
+  /**
+   * The earliest monotonic time at which any entry after the previous sample could have been
+   * committed.
+   */
   readonly notBeforeMs: number;
 };
 
-/** Beyond this number, neighbours are merged. That happens only while uploads fail. */
+/**
+ * Adjacent samples are merged above this limit, which is only reached while uploads are failing.
+ */
 const MAX_SAMPLES = 50_000;
-/** The latest time that a `Date` can have. */
+/** The largest timestamp that a `Date` can represent. */
 const MAX_TIME_MS = 8.64e15;
 
 export class Timeline {
   readonly #clock: Clock;
   readonly #wallClock: () => number;
-  /** Ascending by index. */
+  /** Sorted by ascending index. */
   #samples: Sample[] = [];
-  /** The last moment at which this node had the commit index of the leader. */
+  /** The last time that this node's commit index was known to match the leader's. */
   #currentAtMs = -Infinity;
 
   constructor(clock: Clock, wallClock: () => number) {
@@ -35,13 +42,14 @@ export class Timeline {
     this.#wallClock = wallClock;
   }
 
-  /** Notes that the entries up to `index` have been committed. */
+  /** Records that all entries up to `index` have been committed. */
   onCommitted(index: number): void {
     const last = this.#samples.at(-1);
     if (index <= (last?.index ?? 0)) return;
     const atMs = Math.min(Math.max(0, Math.floor(this.#wallClock())), MAX_TIME_MS);
     const sample = { index, atMs, seenMs: this.#clock.now(), notBeforeMs: this.#currentAtMs };
-    // The commits of one millisecond share a sample, unless that would make their time inexact.
+    // Commits in the same millisecond share a sample, unless that would make their time less
+    // accurate.
     if (last?.atMs === atMs && sample.seenMs - last.notBeforeMs < 2) {
       this.#samples[this.#samples.length - 1] = { ...last, index };
     } else {
@@ -50,20 +58,23 @@ export class Timeline {
     if (this.#samples.length > MAX_SAMPLES) this.#thin();
   }
 
-  /** Notes that no entry after the recorded entries was committed before this moment. */
+  /**
+   * Records that the timeline is up to date, meaning that any further entries will have been
+   * committed after this moment.
+   */
   onCurrent(): void {
     this.#currentAtMs = this.#clock.now();
   }
 
-  /** Returns the time since the entry after `index` was committed, or 0 if there is none. */
+  /** Returns how long ago the entry after `index` was committed, or 0 if there's no such entry. */
   ageAfter(index: number): number {
     const sample = this.#samples.find((each) => each.index > index);
     return sample === undefined ? 0 : Math.round(this.#clock.now() - sample.seenMs);
   }
 
   /**
-   * Returns the times of committed entries, both ends inclusive. The result ends early where the
-   * clock went back, so that the two times in a key enclose all times of its segment.
+   * Returns the commit times for an inclusive index range. Stops early if the clock went backwards,
+   * so that the first and last times in a segment's key always bound every time in the segment.
    */
   between({ firstIndex, lastIndex }: Record<"firstIndex" | "lastIndex", number>): CommitTime[] {
     const times: CommitTime[] = [];
@@ -79,7 +90,10 @@ export class Timeline {
     return times;
   }
 
-  /** Merges the samples up to `index` into one, which serves if a lost object is uploaded again. */
+  /**
+   * Collapses the samples up to `index` into one, which is kept in case a lost object has to be
+   * uploaded again.
+   */
   forget(index: number): void {
     const position = this.#samples.findLastIndex((sample) => sample.index <= index);
     const last = this.#samples[position];

@@ -1,5 +1,6 @@
-// Checks from time to time that the archive still has the leader's objects, and applies the
-// retention. After another program has deleted an object, all later segments would be useless.
+// Periodically checks that the leader's uploads are still in the archive, and deletes expired
+// objects. The check matters because if something else deletes an object, all later segments become
+// useless.
 
 import { type Archive, type Clock, QuorateError, reasonOf } from "@quorate/contracts";
 import { Retention } from "./retention.ts";
@@ -11,24 +12,38 @@ type Parts = {
   readonly source: Source;
   readonly clock: Clock;
   readonly retentionMs: number;
-  /** The longest time between two snapshots. A short retention needs a frequent upkeep. */
+  /**
+   * The maximum time between snapshots. Upkeep runs at least this often, so that a short retention
+   * period is honoured.
+   */
   readonly snapshotIntervalMs: number;
   readonly uploadIntervalMs: number;
 };
 
 const IDLE_INTERVAL_MS = 3_600_000;
 const BUSY_INTERVAL_MS = 60_000;
-/** A survey lists all segments since the latest snapshot, so a long list makes it rarer. */
+/**
+ * A survey lists every segment since the latest snapshot, so surveys run less often as the number
+ * of segments grows.
+ */
 const INTERVAL_PER_SEGMENT_MS = 10;
-/** A listing has the price of an upload, so surveys stay rare if `archiveIntervalMs` is long. */
+/**
+ * A list request costs as much as an upload, so survey less often when `archiveIntervalMs` is long.
+ */
 const MIN_UPLOADS_PER_SURVEY = 30;
 
 export class Upkeep {
-  /** True if the archive has lost objects or diverged, so the uploader must find its end again. */
+  /**
+   * True if the archive has lost objects or diverged, so the uploader has to work out again where
+   * to resume.
+   */
   needsSurvey = false;
   readonly #parts: Parts;
   readonly #retention: Retention;
-  /** Undefined before the uploader's first survey, so that a failure is not reported twice. */
+  /**
+   * Undefined until the uploader's first survey succeeds, so that the same failure isn't reported
+   * twice.
+   */
   #lastCheck: Record<"atMs" | "endIndex" | "segments", number> | undefined;
 
   constructor(parts: Parts) {
@@ -36,13 +51,16 @@ export class Upkeep {
     this.#retention = new Retention(parts.archive);
   }
 
-  /** Called after each survey of the uploader. */
+  /** Called whenever the uploader completes a survey. */
   onSurvey(): void {
     this.needsSurvey = false;
     this.#lastCheck ??= { atMs: -Infinity, endIndex: 0, segments: 0 };
   }
 
-  /** It also runs while uploads fail, because only its deletions can help a full archive. */
+  /**
+   * Checks the archive and deletes expired objects if it's time to. This runs even while uploads
+   * are failing, because it's the only way to free up space in a full archive.
+   */
   async runIfDue(endIndex: number): Promise<void> {
     const { source, clock, retentionMs } = this.#parts;
     if (!this.#isDue(endIndex)) return;
@@ -51,7 +69,7 @@ export class Upkeep {
     this.#lastCheck = { atMs: clock.now(), endIndex, segments: segments.length };
   }
 
-  /** Rejects unless the archive has this leader's history up to `endIndex`. */
+  /** Rejects unless the archive contains this leader's history up to `endIndex`. */
   async checkEnd(endIndex: number): Promise<Survey> {
     const { archive, source } = this.#parts;
     const survey = await surveyArchive(archive, source).catch((error: unknown) => {

@@ -1,13 +1,13 @@
-// The uploads of one leader in one term. Four tasks run beside each other, so that neither a large
-// snapshot nor many deletions delay the entries:
+// Performs the uploads for one leader in one term. The work is split into four concurrent tasks, so
+// that a large snapshot or a backlog of deletions can't hold up log entries:
 //
-//   log        uploads the entries that were committed since its last upload
-//   snapshot   uploads a snapshot when snapshot-plan.ts says so
+//   log        uploads the entries committed since the previous upload
+//   snapshot   uploads a snapshot when one is due (see snapshot-plan.ts)
 //   upkeep     checks that the archive is still complete, and deletes expired objects
-//   lineage    looks for a fork among the clusters of the archive, and deletes expired ancestors
+//   lineage    checks for forks between the archive's clusters, and deletes expired ancestors
 //
-// An *idle entry* changes none of the user's data: see the option `isIdleEntry`. It waits for the
-// next write, so that a cluster without writes pays for no requests.
+// An *idle entry* is one that doesn't change any user data (see the `isIdleEntry` option). Idle
+// entries are held back until the next write, so that an idle cluster doesn't pay for requests.
 
 import { type Archive, QuorateError, reasonOf, type SnapshotReader } from "@quorate/contracts";
 import { BoundedArchive } from "../bounded-archive.ts";
@@ -28,14 +28,14 @@ export type UploaderParts = SourceParts & {
   readonly segmentPlan: SegmentPlan;
   readonly progress: Progress;
   readonly reports: Reports;
-  /** See `SnapshotWork.open`. Undefined for a node without a snapshot store. */
+  /** See `SnapshotWork.open`. Undefined if the node doesn't have a snapshot store. */
   readonly openSnapshot: ((minIndex: number) => Promise<SnapshotReader>) | undefined;
 };
 
-/** The longest pause of each task after repeated failures. */
+/** The maximum retry backoff for each task. */
 const MAX_RETRY_MS = { log: 4000, snapshot: 120_000, upkeep: 30_000, lineage: 30_000 };
 const MAX_WAITING_ROUNDS = 300;
-/** The first pause after a failure in `finish`. It is short, because `close` waits for them. */
+/** The initial retry delay in `finish`. It's short because `close` is waiting for those retries. */
 const LAST_RETRY_MS = 100;
 
 export class Uploader {
@@ -46,18 +46,30 @@ export class Uploader {
   readonly #lineage: LineageKeeper;
   readonly #leading = new AbortController();
   readonly #finishing = new AbortController();
-  /** For the task `log`, whose requests go on after the leadership has ended. */
+  /** A separate handle for the `log` task, whose requests continue after the leader steps down. */
   readonly #logArchive: Archive;
   #logTask: Promise<void> = Promise.resolve();
-  /** The last index that is in the archive. Undefined while the archive needs a survey. */
+  /** The last archived index, or undefined until the next survey completes. */
   #endIndex: number | undefined;
-  /** The first segment after a lost object, while this leader uploads the lost entries again. */
+  /**
+   * The first segment after a lost object. Only set while the lost entries are being uploaded
+   * again.
+   */
   #afterLoss: Listed | undefined;
-  /** The entries after `#endIndex` up to this index are idle entries, which wait for a write. */
+  /**
+   * The entries between `#endIndex` and this index are all idle, and are being held until the next
+   * write.
+   */
   #idleIndex = 0;
-  /** The last entry for which `#needsUpload` was true, so that no round reads it again. */
+  /**
+   * Caches the last index for which `#needsUpload` returned true, so that the entry isn't read
+   * again every round.
+   */
   #dueIndex = 0;
-  /** A snapshot waits for the entries up to this index, even if they are idle entries. */
+  /**
+   * A pending snapshot needs the entries up to this index, so they must be uploaded even if they're
+   * idle.
+   */
   #snapshotIndex = 0;
 
   constructor(parts: UploaderParts, writer: Writer) {
@@ -89,14 +101,15 @@ export class Uploader {
     void this.#repeat("lineage", () => this.#lineage.runIfDue(this.#endIndex ?? 0));
   }
 
-  /** The last index that is in the archive, if this leader knows it. */
+  /** The last archived index, or undefined if this leader doesn't know it yet. */
   get endIndex(): number | undefined {
     return this.#endIndex;
   }
 
   /**
-   * Uploads the remaining entries after the leadership, because there may be no next leader. While
-   * the archive is unreachable and lacks a write, only `abort` ends the attempts.
+   * Uploads the remaining entries after the leader steps down, since there may not be another
+   * leader to do it. If the archive is unreachable and is still missing a write, this keeps
+   * retrying until `abort` is called.
    */
   async finish(): Promise<void> {
     const { loop, progress, reports } = this.#parts;
@@ -115,7 +128,7 @@ export class Uploader {
     }
   }
 
-  /** Ends all uploads at once. */
+  /** Cancels all uploads immediately. */
   abort(): void {
     this.#leading.abort();
     this.#finishing.abort();
@@ -135,7 +148,8 @@ export class Uploader {
     const { source } = this;
     const { loop, segmentPlan } = this.#parts;
     const nowMs = loop.clock.now();
-    // Later commits wait for the next round. Otherwise a steady load would cause tiny segments.
+    // Leave any later commits for the next round. Otherwise a steady stream of writes would produce
+    // lots of tiny segments.
     const { commitIndex } = source;
     let endIndex = this.#endIndex;
     if (endIndex === undefined || this.#upkeep.needsSurvey) endIndex = await this.#findEnd();
@@ -154,7 +168,10 @@ export class Uploader {
     segmentPlan.onUploaded(nowMs);
   }
 
-  /** Returns the last archived index. If the log cannot continue there, it uploads a snapshot. */
+  /**
+   * Surveys the archive and returns the last archived index. If uploads can't resume from there
+   * using the log, uploads a snapshot first.
+   */
   async #findEnd(): Promise<number> {
     const { source } = this;
     this.#endIndex = undefined;
@@ -178,12 +195,13 @@ export class Uploader {
     return this.#advanceEndIndex(nextIndex);
   }
 
-  /** Returns true if all entries after `endIndex` can wait for a later write. */
+  /** Returns true if all of the entries after `endIndex` can be held back until the next write. */
   async #canDeferAfter(endIndex: number): Promise<boolean> {
     const { source } = this;
     if (endIndex + 1 < source.firstIndex || endIndex < this.#snapshotIndex) return false;
     if (this.#dueIndex > endIndex) return false;
-    // Single entries are read, because under load the first of them already decides.
+    // Read one entry at a time, because under load the very first one is a write and we can stop
+    // there.
     const firstIndex = Math.max(endIndex, this.#idleIndex) + 1;
     for (let index = firstIndex; index <= source.commitIndex; index += 1) {
       if (await this.#needsUpload(index, endIndex)) {
@@ -193,18 +211,20 @@ export class Uploader {
       this.#idleIndex = index;
       this.#progress?.onIdleUpTo(index);
     }
-    // No write follows the end of the leadership, so idle entries wait only to avoid a fork.
+    // There won't be another write once the leader has stepped down, so flush the idle entries
+    // unless that would create a fork.
     return this.#leading.signal.aborted ? this.#isReplaced(endIndex) : true;
   }
 
-  /** Returns true if this entry is uploaded even if no other entry follows it. */
+  /** Returns true if the entry should be uploaded without waiting for a later write. */
   async #needsUpload(index: number, endIndex: number): Promise<boolean> {
     const { isIdleEntry = () => false } = this.#parts;
     const entries = await this.source.read(index, index);
     if (entries.some((entry) => this.source.isWrite(entry))) return true;
     if (entries.every(isIdleEntry)) return false;
-    // The entry begins a term or changes the members. If a restore has replaced this cluster, its
-    // upload would make a fork, although the user has written nothing.
+    // This entry starts a term or changes the membership. Hold it back if the cluster has been
+    // replaced by a restore, because uploading it would create a fork even though no user data was
+    // written.
     return !(await this.#isReplaced(endIndex));
   }
 
@@ -216,14 +236,16 @@ export class Uploader {
     const { openSnapshot } = this.#parts;
     const endIndex = this.#endIndex;
     if (endIndex === undefined || openSnapshot === undefined || !this.#snapshotPlan.isDue) return;
-    // Later surveys begin at this snapshot, and would miss a second history before it.
+    // Check the archive first. Future surveys will start from this snapshot, so they wouldn't
+    // notice a divergence before it.
     await this.#upkeep.checkEnd(endIndex);
     await this.#uploadSnapshot(archive, endIndex, (index) => this.#untilUploaded(index));
   }
 
   /**
-   * If a snapshot arrived before its entries, the next leader would leave a gap before it. The wait
-   * is bounded, because an open snapshot occupies disk space.
+   * Waits until the log has been uploaded up to `index`. If a snapshot reached the archive before
+   * its entries, the next leader would leave a gap before it. The wait is bounded because an open
+   * snapshot takes up disk space.
    */
   async #untilUploaded(index: number): Promise<void> {
     this.#snapshotIndex = index;
@@ -233,7 +255,7 @@ export class Uploader {
     }
   }
 
-  /** Returns the index of the snapshot. `prepare` runs before its upload. */
+  /** Uploads a snapshot and returns its index. Calls `prepare` just before the upload starts. */
   async #uploadSnapshot(
     archive: Archive,
     minIndex: number,
@@ -278,7 +300,10 @@ export class Uploader {
     return index;
   }
 
-  /** Undefined after the leadership, because the next leader's progress then counts. */
+  /**
+   * Undefined once this leader has stepped down, because from then on the new leader reports
+   * progress.
+   */
   get #progress(): Progress | undefined {
     return this.#leading.signal.aborted ? undefined : this.#parts.progress;
   }

@@ -1,8 +1,9 @@
-// Decides whether a message from another process may reach this node's core or its calls.
+// Decides whether to admit a message from another process, before it reaches the Raft core or this
+// node's call handling.
 //
-// The decision depends on the announcement that has the stamp of the message, and not on
-// connections. So it works for every transport, and for a virtual machine that is set back to an
-// earlier state while its connections stay open.
+// The decision is based on the announcement that matches the message's stamp rather than on the
+// connection it arrived over. That way it works with any transport, and even when a VM is reverted
+// to an earlier state while its connections stay open.
 
 import type { Message } from "@quorate/contracts";
 import { areSameInitialVoters } from "../bootstrap/bootstrap.ts";
@@ -14,10 +15,10 @@ import type { Contact } from "./contacts.ts";
 import { initialVotersOf } from "./announcement.ts";
 
 /**
- * - `accept`: the message is handled.
- * - `needsDisk`: the message may be accepted as soon as a write of the metadata is complete.
- * - `needsAnnouncement`: the message may be accepted after an exchange of announcements.
- * - `reject`: the message is dropped. An announcement tells its sender why.
+ * - `accept`: handle the message.
+ * - `needsDisk`: check the message again once the pending metadata write has finished.
+ * - `needsAnnouncement`: check the message again after exchanging announcements with its sender.
+ * - `reject`: drop the message. An announcement will tell the sender why.
  */
 export type Admission = "accept" | "needsDisk" | "needsAnnouncement" | "reject";
 
@@ -34,7 +35,10 @@ const voteMessages = new Set<Message["type"]>([
   "voteResponse",
 ]);
 
-/** `sender` is undefined if no announcement with the stamp of the message was accepted. */
+/**
+ * Decides whether to admit a message. `sender` is undefined if the message's stamp doesn't match
+ * any accepted announcement.
+ */
 export function admissionOf(
   message: Message,
   sender: Contact | undefined,
@@ -49,20 +53,24 @@ export function admissionOf(
   ) {
     return identity.hasData ? "reject" : "needsAnnouncement";
   }
-  // A removed node must not disrupt elections (thesis 4.2.3). But a node with a later
-  // configuration may be a new member that this node's log does not contain yet (thesis 4.1).
+  // Reject non-members so that a removed node can't disrupt elections (thesis 4.2.3). Make an
+  // exception for a sender with a newer configuration, since it may be a new member that isn't in
+  // our log yet (thesis 4.1).
   const mayBeMember =
     peers.isMember(sender.nodeId) ||
     sender.announcement.configurationIndex > peers.oldestConfigurationIndex;
   if (!mayBeMember) return "reject";
-  // The sender's current run must be on this node's disk first. Then this node can detect any older
-  // copy of the sender's store, even after its own crash.
+  // Don't admit the message until the sender's current run is on our disk, so that we can still
+  // detect an older copy of its store after we crash.
   const stored = findKnownStore(metadataStore.durable, sender);
   if (stored?.run === currentRun(sender.announcement.history)) return "accept";
   return metadataStore.latest === metadataStore.durable ? "needsAnnouncement" : "needsDisk";
 }
 
-/** True for a vote between initial voters, which have no common cluster id until one has won. */
+/**
+ * Returns true for a vote message between initial voters, which don't share a cluster ID until one
+ * of them wins the first election.
+ */
 function isOfFirstElection(
   message: Message,
   { announcement }: Contact,

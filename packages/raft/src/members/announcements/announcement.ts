@@ -1,5 +1,5 @@
-// The content of an announcement: everything that a node must check before it admits the messages
-// of another process.
+// Defines the announcement, a handshake message that carries everything a node must check before it
+// admits another process's messages.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
@@ -13,77 +13,90 @@ import {
 } from "../identity/store-history.ts";
 
 /**
- * - `bootstrap`: the store is empty, and the node takes part in the first election of a cluster.
- * - `waiting`: the store is empty, and the node waits for a leader.
- * - `member`: the store has data of the cluster `clusterId`.
+ * - `bootstrap`: the store is empty and the node is taking part in a cluster's first election.
+ * - `waiting`: the store is empty and the node is waiting for a leader.
+ * - `member`: the store has data from the cluster identified by `clusterId`.
  */
 export type Stage = "bootstrap" | "waiting" | "member";
 
 /**
- * The two steps of a departure:
+ * The two steps of a graceful shutdown:
  *
- * - `drain`: the node gives up its leadership and its vote, but still makes calls.
- * - `cluster`: the node is about to stop, and asks to be removed.
+ * - `drain`: the node gives up leadership and its vote, but can still make calls.
+ * - `cluster`: the node is about to stop and is asking to be removed.
  */
 export type Leaving = "drain" | "cluster";
 
-/** The part of an announcement that is equal for all peers. Each change is announced at once. */
+/**
+ * The part of an announcement that's the same for every peer. Any change to it is announced
+ * immediately.
+ */
 export type Introduction = {
   readonly clusterId: string;
-  /** The origin of a restored cluster. It changes only together with `clusterId`. */
+  /** Where a restored cluster came from. This only changes when `clusterId` does. */
   readonly descent?: Descent | undefined;
   readonly stage: Stage;
   readonly history: StoreHistory;
   /**
-   * The voters with which the sender would bootstrap a cluster if it lost its disk. Undefined if it
-   * would not bootstrap a cluster.
+   * The voters that the sender would bootstrap a cluster with if it lost its disk, or undefined if
+   * it wouldn't bootstrap one.
    */
   readonly initialVoters?: readonly NodeId[] | undefined;
-  /** The initial voters that an empty node with `peers` has chosen. */
+  /** The initial voters that the sender has chosen, if it's empty and uses the `peers` option. */
   readonly choice?: readonly NodeId[] | undefined;
-  /** The sender's own address, in the form that the log stores. */
+  /** The sender's own address, in the format stored in the log. */
   readonly address?: string | undefined;
   /** The index of the latest configuration in the sender's log. */
   readonly configurationIndex: number;
-  /** The sender's option `voters`. */
+  /** The sender's `voters` option. */
   readonly voters?: number | undefined;
   readonly leaving?: Leaving | undefined;
-  /** From a leader with the option `voters`: the runs of the learners that may report ready. */
+  /**
+   * The run IDs of the learners that are allowed to report ready. Only sent by a leader that has
+   * the `voters` option.
+   */
   readonly readyRuns?: readonly number[] | undefined;
 };
 
-/** An introduction, with the fields that depend on the receiver or on the moment. */
+/** An introduction plus the fields that vary by receiver or from one announcement to the next. */
 export type Announcement = Introduction & {
-  /** Grows with each announcement of one process. */
+  /** Increases with every announcement that a process sends. */
   readonly sequence: number;
-  /** True if the sender resends this announcement until it receives a reply. */
+  /** True if the sender will keep resending this announcement until it gets a reply. */
   readonly wantsReply: boolean;
-  /** The sequence number of the announcement to which this announcement replies. */
+  /** The sequence number of the announcement being replied to. */
   readonly replyTo?: number | undefined;
   readonly isLeader: boolean;
-  /** The number of voters of the sender's cluster, if the sender is one of them. */
+  /** The number of voters in the sender's cluster. Only set if the sender is a voter. */
   readonly voterCount?: number | undefined;
-  /** False while the sender's log can contain no acknowledged write. */
+  /** False if the sender's log can't contain any acknowledged writes yet. */
   readonly mayHaveCommitted: boolean;
   /** True if the sender is stopping because its store is an older copy. */
   readonly isOlderCopy: boolean;
-  /** True if the sending process has voted, has led, or has acknowledged entries or a snapshot. */
+  /**
+   * True if the sending process has ever voted, been leader, or acknowledged entries or a snapshot.
+   */
   readonly hasPromised: boolean;
-  /** Set while the sender contests a restart of the receiver. See identity/restart-verifier.ts. */
+  /**
+   * Set while the sender is contesting the receiver's restart. See identity/restart-verifier.ts.
+   */
   readonly contestedMark?: number | undefined;
-  /** The other nodes, with the peer addresses that the sender uses. */
+  /** The peer addresses that the sender uses to reach other nodes. */
   readonly routes: readonly { readonly id: NodeId; readonly address: string }[];
-  /** The latest versions of the receiver's stores that the sender has seen. */
+  /** The latest version that the sender has seen of each of the receiver's stores. */
   readonly known: readonly StoreVersion[];
-  /** The incarnation that the sender's configuration records for the receiver. */
+  /** The receiver's incarnation according to the sender's configuration. */
   readonly recordedIncarnation?: string | undefined;
-  /** The index of the sender's committed configuration, if the receiver is not a member of it. */
+  /**
+   * The index of the sender's committed configuration. Only set if the receiver isn't a member of
+   * it.
+   */
   readonly excludedAtIndex?: number | undefined;
-  /** From a leader: the receiver's `leaving`, once that step is complete. */
+  /** The leader echoes the receiver's `leaving` value here once that shutdown step is complete. */
   readonly released?: Leaving | undefined;
 };
 
-/** The longest list of routes or of known stores in one announcement. */
+/** The maximum number of routes, or of known stores, in one announcement. */
 export const MAX_LISTED = 32;
 
 const { count, flag, is, listOf, object, oneOf, optional } = schema;
@@ -151,12 +164,12 @@ export function isSameIntroduction(one: Introduction, other: Introduction): bool
   );
 }
 
-/** Returns the initial voters of the first election in which an empty sender takes part. */
+/** Returns the initial voters for the first election that an empty sender is taking part in. */
 export function initialVotersOf({ choice, initialVoters }: Introduction): readonly NodeId[] {
   return choice ?? initialVoters ?? [];
 }
 
-/** True if both lists are missing, or have the same ids in the same order. */
+/** Returns true if both lists are undefined, or if they contain the same IDs in the same order. */
 export function isSameList<Id>(
   one: readonly Id[] | undefined,
   other: readonly Id[] | undefined,
@@ -166,10 +179,10 @@ export function isSameList<Id>(
 }
 
 /**
- * Encodes an announcement, and shortens its lists until it has at most `maxBytes`. The transport
- * would drop a larger announcement, and the receiver would then admit no message of this node.
+ * Encodes an announcement, trimming its lists to fit within `maxBytes`. The transport would drop an
+ * oversized announcement, and the receiver would then never admit any of our messages.
  *
- * Routes are dropped first, because they are only hints. The last element of `known` always stays.
+ * Routes are trimmed first because they're only hints. The last element of `known` is always kept.
  */
 export function encodeAnnouncement(announcement: Announcement, maxBytes: number): Uint8Array {
   const data = encodeJson(announcement);
@@ -182,8 +195,8 @@ export function encodeAnnouncement(announcement: Announcement, maxBytes: number)
   return encodeAnnouncement({ ...announcement, known: known.slice(1) }, maxBytes);
 }
 
-/** Returns undefined if the bytes are not a valid announcement. */
+/** Decodes an announcement, or returns undefined if it's malformed. */
 export function decodeAnnouncement(data: Uint8Array): Announcement | undefined {
-  // `decodeJson` has checked the value against the schema.
+  // The cast is safe because `decodeJson` validates the value against the schema.
   return decodeJson(data, announcementSchema) as Announcement | undefined;
 }

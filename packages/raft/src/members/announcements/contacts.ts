@@ -1,28 +1,33 @@
-// Stores the latest announcement of each process that has contacted this node.
+// Keeps the latest announcement from each process that has contacted this node.
 //
-// Several processes can claim one node id: a member and its replacement on an empty disk, or the
-// members "n1" of two clusters. So announcements are stored by node id and incarnation, and no
-// process can replace the announcement of another.
+// Several processes can claim the same node ID, such as a member and its replacement on an empty
+// disk, or the "n1" members of two different clusters. Announcements are therefore keyed by both
+// node ID and incarnation, so that one process can't overwrite another's.
 
 import type { NodeId } from "@quorate/core";
 import { currentRun, stampOf } from "../identity/store-history.ts";
 import type { Announcement } from "./announcement.ts";
 
-/** Another process, with its latest announcement. Times are from this node's monotonic clock. */
+/**
+ * A remote process and its latest announcement. Times are measured on this node's monotonic clock.
+ */
 export type Contact = {
   readonly nodeId: NodeId;
   readonly incarnation: string;
   readonly announcement: Announcement;
-  /** The stamp that the process puts on its messages. */
+  /** The stamp that the process attaches to its messages. */
   readonly stamp: number;
-  /** The stamp of its preceding generation. Messages with that stamp are valid until `untilMs`. */
+  /**
+   * The stamp from the process's previous generation, which remains valid until `untilMs` for
+   * messages that are still in flight.
+   */
   readonly previous: { readonly stamp: number; readonly untilMs: number } | undefined;
   readonly receivedAtMs: number;
   /**
-   * When the process last replied to an announcement of this node; -Infinity if never.
+   * When the process last replied to one of our announcements, or -Infinity if it never has.
    *
-   * Only a reply proves that the process is running now, at the address that this node uses. Any
-   * other announcement may have been delayed.
+   * Only a reply proves that the process is currently running at the address we use for it, because
+   * any other announcement could have been delayed.
    */
   readonly repliedAtMs: number;
 };
@@ -31,14 +36,17 @@ export type ReceivedAnnouncement = Pick<Contact, "nodeId" | "incarnation" | "ann
   readonly isReply: boolean;
 };
 
-/** How long a message or an announcement may be in flight. */
+/** The longest we expect a message or announcement to be in flight. */
 const MAX_DELAY_MS = 5000;
-/** Remote hosts choose their own ids, so this table needs a bound. */
+/**
+ * Remote hosts choose their own IDs, so the contact table could grow without bound if it had no
+ * limit.
+ */
 const MAX_NODE_IDS = 256;
 const MAX_PROCESSES_PER_ID = 4;
 
 export class Contacts {
-  /** The most recent contact of each node id comes first. */
+  /** Each node ID's contacts, most recent first. */
   readonly #byNodeId = new Map<NodeId, readonly Contact[]>();
   readonly #isMember: (id: NodeId) => boolean;
 
@@ -46,7 +54,10 @@ export class Contacts {
     this.#isMember = isMember;
   }
 
-  /** Returns the updated contact, or undefined if a later announcement has arrived first. */
+  /**
+   * Records an announcement and returns the updated contact, or undefined if a newer announcement
+   * has already arrived.
+   */
   record(
     { nodeId, incarnation, announcement, isReply }: ReceivedAnnouncement,
     nowMs: number,
@@ -73,7 +84,7 @@ export class Contacts {
     return contact;
   }
 
-  /** Returns the process that puts this stamp on its messages, if its announcement has arrived. */
+  /** Returns the process that uses this stamp, or undefined if its announcement hasn't arrived. */
   withStamp(nodeId: NodeId, stamp: number | undefined, nowMs: number): Contact | undefined {
     for (const contact of this.of(nodeId)) {
       const { previous } = contact;
@@ -85,12 +96,12 @@ export class Contacts {
     return undefined;
   }
 
-  /** Returns the processes that claim a node id, the most recent contact first. */
+  /** Returns the processes that claim a node ID, most recently heard from first. */
   of(nodeId: NodeId): readonly Contact[] {
     return this.#byNodeId.get(nodeId) ?? [];
   }
 
-  /** Returns the most recent contact of each node id. */
+  /** Returns the most recent contact for each node ID. */
   latest(): readonly Contact[] {
     const latest: Contact[] = [];
     for (const [contact] of this.#byNodeId.values()) {
@@ -112,10 +123,10 @@ export class Contacts {
 }
 
 /**
- * True if a later announcement of the same run has arrived first.
+ * Returns true if a newer announcement from the same run has already arrived.
  *
- * Sequence numbers are compared only for a while. A machine that was set back with its memory
- * repeats lower numbers, and its announcements must not be ignored for ever.
+ * Sequence numbers are only compared for a limited time. A VM that's reverted to a memory snapshot
+ * reuses lower numbers, and we mustn't ignore its announcements forever.
  */
 function isOvertaken(
   announcement: Announcement,
@@ -133,7 +144,8 @@ function previousStamp(
   nowMs: number,
 ): Contact["previous"] {
   if (earlier.stamp === stampOf(announcement.history)) return earlier.previous;
-  // If the sender has changed its cluster id, its earlier messages were meant for another cluster.
+  // If the sender has changed its cluster ID, its earlier messages were meant for a different
+  // cluster, so stop accepting the old stamp.
   if (earlier.announcement.clusterId !== announcement.clusterId) return undefined;
   return { stamp: earlier.stamp, untilMs: nowMs + MAX_DELAY_MS };
 }

@@ -1,5 +1,5 @@
-// Sends the announcements of a node, and handles the announcements that it receives.
-// announcement.ts defines their content, and timer.ts decides when they are due.
+// Sends this node's announcements and handles incoming ones. See announcement.ts for what they
+// contain and timer.ts for when they're sent.
 
 import type { Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -39,10 +39,16 @@ type Dependencies = {
   readonly restartVerifier: RestartVerifier;
   readonly suspension: Suspension;
   readonly peers: PeerRegistry;
-  /** True with `peers` or a broker. Announcements then also have the addresses of non-members. */
+  /**
+   * True when using `peers` or a broker, in which case announcements also include non-members'
+   * addresses.
+   */
   readonly usesDiscovery: boolean;
   readonly changes: AutomaticChanges;
-  /** Returns the highest term that the core has sent. The current term may not be durable yet. */
+  /**
+   * Returns the highest term that the core has sent. Announcements use this because the current
+   * term may not be durable yet.
+   */
   readonly sentTerm: () => number;
   readonly hasAdmittedMessage: () => boolean;
   /** See `Announcement.hasPromised`. */
@@ -51,12 +57,15 @@ type Dependencies = {
 
 export class AnnouncementExchange {
   readonly #dependencies: Dependencies;
-  /** Random, so that a reply to an earlier run of this node does not count for this run. */
+  /**
+   * Chosen at random so that a reply meant for an earlier run of this node isn't mistaken for a
+   * reply to this run.
+   */
   readonly #firstSequence: number;
   #nextSequence: number;
-  /** For each peer that wants a reply, the sequence number of its latest announcement. */
+  /** The latest sequence number from each peer that's waiting for a reply. */
   readonly #owedReplies = new Map<NodeId, number>();
-  /** The introduction that was last sent to the peers. */
+  /** The introduction we last sent, used to detect changes. */
   #announced: Introduction | undefined;
   #isOlderCopy = false;
 
@@ -67,8 +76,8 @@ export class AnnouncementExchange {
   }
 
   /**
-   * Handles an announcement. Throws `QUORATE_STORE_OUTDATED` if it proves that this store is an
-   * older copy.
+   * Handles an incoming announcement. Throws `QUORATE_STORE_OUTDATED` if it proves that our store
+   * is an older copy.
    */
   receive(message: Received & { readonly type: "announcement" }, nowMs: number): void {
     const { loop, identity, metadataStore, peers } = this.#dependencies;
@@ -95,26 +104,30 @@ export class AnnouncementExchange {
       return;
     }
     identity.onContest(announcement.contestedMark);
-    // Check the sender first. If it is a copy, it may name a version from a copy of this store, and
-    // this node would stop although it is the original.
+    // Verify the sender first. A sender that's itself a copy may report a version it saw from a
+    // copy of our store, which would make this node stop even though it's the original.
     if (!this.#checkSender(peer, received, nowMs)) return;
     if (!this.#namesForgottenVersion(announcement)) {
       this.#onAccepted(peer, received, nowMs);
       return;
     }
-    // Any process can send an announcement, so stop only if the peer confirms it in a reply.
+    // Any process can send an announcement, so only stop once the peer has confirmed the version in
+    // a reply.
     if (isReply) this.#stopAsOlderCopy(message, nowMs);
     peer.announcementTimer.sendSoon(nowMs);
   }
 
-  /** Reports to all peers that this node stops, because its store is an older copy. */
+  /** Tells every peer that this node is stopping because its store is an older copy. */
   announceOlderCopy(nowMs: number): void {
     const { identity, peers } = this.#dependencies;
     this.#isOlderCopy = true;
     for (const peer of peers.all()) this.#sendTo(peer, identity.introduction(), nowMs);
   }
 
-  /** Sends the announcements that are due: replies, retries, and changes of this node. */
+  /**
+   * Sends any announcements that are due, including replies, retries and changes to this node's
+   * state.
+   */
   send(nowMs: number): void {
     const { identity, peers, changes, suspension } = this.#dependencies;
     if (suspension.isQuarantined) return;
@@ -136,7 +149,7 @@ export class AnnouncementExchange {
     this.#owedReplies.clear();
   }
 
-  /** Returns when {@link send} must be called next. */
+  /** Returns the time at which {@link send} next needs to be called. */
   nextDeadline(): number {
     let deadlineMs = Number.POSITIVE_INFINITY;
     if (this.#dependencies.suspension.isQuarantined) return deadlineMs;
@@ -147,8 +160,8 @@ export class AnnouncementExchange {
   }
 
   /**
-   * Records a node of another cluster, so that it gets a reply and causes a condition. Its reports
-   * about stores and members are ignored.
+   * Records a node from another cluster so that we can reply to it and raise a condition. Anything
+   * it reports about stores and members is ignored.
    */
   #onForeignNode({ route }: Peer, received: ReceivedAnnouncement, nowMs: number): void {
     const { contacts, peers } = this.#dependencies;
@@ -157,7 +170,10 @@ export class AnnouncementExchange {
     route.learn("announced", peers.peerAddressOf(received.announcement.address));
   }
 
-  /** True if the sender has seen a version of this store that the store has forgotten. */
+  /**
+   * Returns true if the sender has seen a version of our store that's missing from the store's own
+   * history.
+   */
   #namesForgottenVersion({ known }: Announcement): boolean {
     const { incarnation, metadataStore } = this.#dependencies;
     const version = known.find((each) => each.incarnation === incarnation);
@@ -166,21 +182,21 @@ export class AnnouncementExchange {
 
   #stopAsOlderCopy({ from: peer, term }: Received, nowMs: number): never {
     const { loop, metadataStore, hasAdmittedMessage } = this.#dependencies;
-    // A term above the sender's means that this copy may have helped to elect a leader, perhaps
-    // before its last restart.
+    // If our term is higher than the sender's, this copy may have helped to elect a leader,
+    // possibly before its last restart.
     const writesMayBeLost = hasAdmittedMessage() || loop.raft.status().term > term;
     const rejection = { nodeId: loop.raft.options.id, peer, writesMayBeLost };
-    // Store the rejection. A supervisor will restart this node, and the peer that has detected the
-    // copy may be down by then. Closing the storage waits for this write.
+    // Persist the rejection, because a supervisor will restart this node and the peer that detected
+    // the copy may be down by then. Closing the storage waits for this write to finish.
     metadataStore.changeBeforeStop({ ...metadataStore.latest, rejection });
     this.announceOlderCopy(nowMs);
     throw storeOutdated(rejection);
   }
 
   /**
-   * Returns true if identity/restart-verifier.ts accepts the sender. Otherwise its announcement is not
-   * recorded, so no message with its stamp is admitted. This node's next announcement names the
-   * version that it has stored for the sender, which stops an older copy.
+   * Returns true if the restart verifier accepts the sender. If it doesn't, the announcement isn't
+   * recorded, so messages with its stamp aren't admitted. Our next announcement then tells the
+   * sender which version of its store we have on record, which makes an older copy stop.
    */
   #checkSender(peer: Peer, received: ReceivedAnnouncement, nowMs: number): boolean {
     const { loop, duplicates, restartVerifier } = this.#dependencies;
@@ -211,13 +227,14 @@ export class AnnouncementExchange {
     }
     const hasReplied = Number.isFinite(contact.repliedAtMs);
     if (earlier === undefined && !hasReplied) peer.announcementTimer.sendNow(nowMs);
-    // Only a reply shows that the sender is at the address in use, and an empty node needs recent
-    // replies. It requests at most one a second. Otherwise two empty nodes would exchange
-    // announcements without a pause.
+    // Only a reply proves that the sender is at the address we use, and an empty node needs that
+    // proof to be recent. Ask at most once a second, or two empty nodes would exchange
+    // announcements in a tight loop.
     const needsReply = identity.hasData ? !hasReplied : nowMs - contact.repliedAtMs >= RETRY_MS;
     if (needsReply) peer.announcementTimer.sendSoon(nowMs);
     const store = { nodeId, ...versionOf(incarnation, history), initialVoters };
-    // Store a peer's first version only after a reply, or a copy could displace its original.
+    // Wait for a reply before saving a peer's store version for the first time. Otherwise a copy
+    // could displace the original.
     const isVerified = hasReplied || findKnownStore(metadataStore.latest, received) !== undefined;
     if (isVerified) metadataStore.change(withKnownStore(metadataStore.latest, store));
     if (announcement.stage === "member" || this.#dependencies.usesDiscovery) {
@@ -228,7 +245,8 @@ export class AnnouncementExchange {
   #learnAddress(peer: Peer, { nodeId, announcement }: ReceivedAnnouncement, nowMs: number): void {
     const { contacts, peers } = this.#dependencies;
     const run = currentRun(announcement.history);
-    // Compare the address too. With `peers`, a process finds its own address only after its start.
+    // Compare the address as well as the run, because with `peers` a process only discovers its own
+    // address after it has started.
     const isRepeated = ({ announcement: earlier }: Contact) =>
       currentRun(earlier.history) === run && earlier.address === announcement.address;
     if (peer.route.address !== undefined && contacts.of(nodeId).some(isRepeated)) return;
@@ -236,10 +254,11 @@ export class AnnouncementExchange {
   }
 
   /**
-   * Learns the addresses that a peer reports.
+   * Learns the addresses that a peer reports for other nodes.
    *
-   * Unknown nodes are added only if the peer has a newer configuration. An empty node with
-   * `peers` adds all of them, because its own DNS response may omit the nodes that have data.
+   * Unknown nodes are normally only added if the peer has a newer configuration. An empty node
+   * using `peers` adds them all, because its own DNS results may be missing the nodes that have
+   * data.
    */
   #learnMembers(
     { configurationIndex, routes, excludedAtIndex }: Announcement,

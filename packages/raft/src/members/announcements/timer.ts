@@ -1,25 +1,30 @@
-// Decides when a node sends an announcement to one peer. An announcement may be lost, so the node
-// resends it until the peer replies. An idle cluster sends announcements only after a change.
+// Decides when to send an announcement to a peer. Announcements can be lost, so they're resent
+// until the peer replies. An idle cluster only sends them when something changes.
 
-/** The time between two announcements to a peer that does not reply. */
+/** How often to resend an announcement to a peer that hasn't replied. */
 export const RETRY_MS = 1000;
-/** The shortest time between two announcements of `sendSoon`. */
+/** The minimum gap between announcements triggered by `sendSoon`. */
 const MIN_PAUSE_MS = 100;
 
 /**
- * True if a process whose last announcement arrived at `announcementAtMs` counts as running.
+ * Returns true if a process whose last announcement arrived at `announcementAtMs` should be
+ * considered running.
  *
- * The nodes for which this matters send an announcement every {@link RETRY_MS}: empty nodes, nodes
- * of other clusters, and second processes with one id. A few of those announcements may be lost.
+ * This matters for empty nodes, nodes from other clusters and processes with a duplicate ID, all of
+ * which announce themselves every {@link RETRY_MS}. The window is long enough to tolerate a few
+ * lost announcements.
  */
 export function isRecent(announcementAtMs: number, nowMs: number): boolean {
   return nowMs - announcementAtMs < 5 * RETRY_MS;
 }
 
 export class AnnouncementTimer {
-  /** Since when this node has waited for a reply; undefined if it needs none. */
+  /** When this node started waiting for a reply, or undefined if it isn't waiting for one. */
   #waitingSinceMs: number | undefined;
-  /** Only a reply to this announcement or a later one ends the wait. Undefined until it is sent. */
+  /**
+   * Only a reply with this sequence number or a later one ends the wait. Undefined until the
+   * announcement has been sent.
+   */
   #firstSequence: number | undefined;
   #sentAtMs = Number.NEGATIVE_INFINITY;
   #dueAtMs = Number.POSITIVE_INFINITY;
@@ -28,28 +33,36 @@ export class AnnouncementTimer {
     return this.#waitingSinceMs;
   }
 
-  /** True if a reply has been missing for so long that the announcement was resent. */
+  /** Returns true if we've been waiting for a reply long enough to resend the announcement. */
   isOverdue(nowMs: number): boolean {
     return nowMs - (this.#waitingSinceMs ?? nowMs) >= RETRY_MS;
   }
 
-  /** When the next announcement is due; Infinity if no reply is needed. */
+  /** When the next announcement is due, or Infinity if we don't need a reply. */
   get dueAtMs(): number {
     return this.#dueAtMs;
   }
 
-  /** Makes an announcement due at once. Replies to earlier announcements no longer end the wait. */
+  /**
+   * Schedules an announcement immediately. Replies to earlier announcements no longer end the wait.
+   */
   sendNow(nowMs: number): void {
     this.#firstSequence = undefined;
     this.#schedule(nowMs, nowMs);
   }
 
-  /** Makes an announcement due after a short pause. All calls during the pause share it. */
+  /**
+   * Schedules an announcement as soon as `MIN_PAUSE_MS` has passed since the previous one,
+   * coalescing any calls made in the meantime.
+   */
   sendSoon(nowMs: number): void {
     this.#schedule(this.#sentAtMs + MIN_PAUSE_MS, nowMs);
   }
 
-  /** Makes an announcement due at the usual rate, to keep the peer's reply recent. */
+  /**
+   * Schedules an announcement at the normal retry rate, so that we always have a recent reply from
+   * the peer.
+   */
   poll(nowMs: number): void {
     if (nowMs >= this.#sentAtMs + RETRY_MS) this.#schedule(nowMs, nowMs);
   }
@@ -63,7 +76,8 @@ export class AnnouncementTimer {
   onReply(sequence: number, nowMs: number): void {
     if (this.#waitingSinceMs === undefined) return;
     if (this.#firstSequence === undefined || sequence < this.#firstSequence) {
-      // The peer is running, but it has not confirmed the latest announcement yet.
+      // The peer is alive, but it hasn't acknowledged our latest announcement yet, so restart the
+      // wait.
       this.#waitingSinceMs = nowMs;
       return;
     }

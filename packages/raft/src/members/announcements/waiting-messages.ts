@@ -1,10 +1,10 @@
-// Holds messages that have arrived before the announcement of their sender was checked. They can
-// overtake the announcement, because they use other lanes. Dropping them would be safe, but could
-// cost an election timeout.
+// Buffers messages that arrive before their sender's announcement has been verified. They can
+// overtake the announcement because they travel on different lanes. Dropping them would be safe,
+// but could cost an election timeout.
 
 import type { Message } from "@quorate/contracts";
 
-/** A message with the incarnation from its envelope. */
+/** A message together with the incarnation from its envelope. */
 export type Received = Message & { readonly incarnation: string };
 
 const MAX_MESSAGES = 1024;
@@ -13,7 +13,7 @@ const MAX_WAIT_MS = 3000;
 
 type Waiting = { readonly message: Received; readonly sizeBytes: number; readonly sinceMs: number };
 
-/** A bounded queue that drops its oldest messages. */
+/** A bounded queue that drops its oldest messages when it's full. */
 export class WaitingMessages {
   #queue: Waiting[] = [];
   #sizeBytes = 0;
@@ -27,7 +27,10 @@ export class WaitingMessages {
     }
   }
 
-  /** Drops the expired messages, and keeps the others for which `mustWait` returns true. */
+  /**
+   * Drops expired messages and passes the rest to `mustWait`, keeping only those for which it
+   * returns true.
+   */
   retry(nowMs: number, mustWait: (message: Received) => boolean): void {
     const recent = this.#queue.filter(({ sinceMs }) => nowMs - sinceMs < MAX_WAIT_MS);
     this.#queue = recent.filter(({ message }) => mustWait(message));

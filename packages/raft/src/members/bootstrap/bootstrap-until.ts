@@ -1,19 +1,25 @@
-// The option `bootstrapUntil`, which permits empty nodes to bootstrap a cluster.
+// Implements the `bootstrapUntil` option, which allows empty nodes to bootstrap a cluster.
 //
-// Empty nodes cannot distinguish a first start from lost volumes, so the operator must say which it
-// is. A flag would stay set after the first start, and a command would end up in a script. A date
-// expires by itself, so it may stay in the configuration for ever.
+// Empty nodes can't tell a first start from the loss of all their volumes, so the operator has to
+// say which it is. A flag would be left on after the first start, and a one-off command would end
+// up in a script. A date expires by itself, so it's safe to leave in the configuration.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 
-/** The permission begins this long before `bootstrapUntil`, so a distant date permits nothing. */
+/**
+ * Bootstrapping is only allowed for this long before `bootstrapUntil`, so a date in the far future
+ * can't leave it permanently enabled.
+ */
 const PERMISSION_MS = 24 * 60 * 60 * 1000;
 const SUGGESTED_MS = 2 * 60 * 60 * 1000;
 
-/** `later` means that the 24 hours before `bootstrapUntil` have not begun. */
+/** `later` means that `bootstrapUntil` is still more than 24 hours away. */
 export type Permission = "granted" | "later" | "expired";
 
-/** Returns the permission at a wall-clock time. Without `bootstrapUntil`, it never expires. */
+/**
+ * Returns whether bootstrapping is allowed at a given wall-clock time. It's always allowed if
+ * `bootstrapUntilMs` is undefined.
+ */
 export function permissionAt(wallMs: number, bootstrapUntilMs: number | undefined): Permission {
   if (bootstrapUntilMs === undefined) return "granted";
   if (wallMs >= bootstrapUntilMs) return "expired";
@@ -22,11 +28,15 @@ export function permissionAt(wallMs: number, bootstrapUntilMs: number | undefine
 
 const dateAndTime = /^(\d{4}-\d\d-\d\d)T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
 
-/** Returns milliseconds since 1970, or undefined if the value is not a valid time with a zone. */
+/**
+ * Returns milliseconds since the Unix epoch, or undefined unless the value is a valid date and time
+ * with a time zone.
+ */
 export function parseBootstrapUntil(value: unknown): number | undefined {
   const date = typeof value === "string" ? dateAndTime.exec(value)?.[1] : undefined;
   if (date === undefined) return undefined;
-  // `Date.parse` turns February 30 into a day of March.
+  // `Date.parse` rolls an invalid date such as February 30 over into March, so check the day
+  // separately.
   const isInCalendar = new Date(date).getUTCDate() === Number(date.slice(-2));
   const ms = Date.parse(String(value));
   return isInCalendar && Number.isFinite(ms) ? ms : undefined;
@@ -37,12 +47,12 @@ export const bootstrapUntilSchema: schema.Schema = schema.is(
   (value) => parseBootstrapUntil(value) !== undefined,
 );
 
-/** Like `permissionAt`, for a checked value of `bootstrapUntil`. */
+/** Like `permissionAt`, but takes a `bootstrapUntil` string that has already been validated. */
 export function bootstrapPermission(bootstrapUntil: string, wallMs: number): Permission {
   return permissionAt(wallMs, parseBootstrapUntil(bootstrapUntil));
 }
 
-/** Returns a value of `bootstrapUntil` that allows bootstrapping for the next two hours. */
+/** Returns a `bootstrapUntil` value that allows bootstrapping for the next two hours. */
 export function suggestBootstrapUntil(wallMs: number): string {
   const end = new Date(wallMs + SUGGESTED_MS);
   return `${end.toISOString().slice(0, "2027-01-15T12:00".length)}Z`;

@@ -1,13 +1,14 @@
-// The rules by which an empty store gets its cluster id. They are pure functions, which
-// identity/identity.ts applies.
+// The rules that decide how an empty store gets its cluster ID. They're pure functions, applied by
+// identity/identity.ts.
 //
-// Every empty store generates a random id. If all initial voters are empty, they hold the first
-// election, and the id of the winner becomes the id of the cluster. Every other empty store adopts
-// the id from a node that has data. A store with data never changes its id, so the logs of two
-// clusters never mix.
+// Every empty store generates a random provisional ID. If all the initial voters are empty, they
+// hold the first election and the winner's ID becomes the cluster ID. Any other empty store adopts
+// the ID of a node that has data. A store with data never changes its ID, so the logs of two
+// clusters can never be mixed.
 //
-// An empty store has only its term and its vote, and keeps both when its id changes. So it can
-// change its id as often as needed, and an interrupted first start leaves nothing to clean up.
+// An empty store only holds a term and a vote, and it keeps both when its ID changes. It can
+// therefore change its ID as often as necessary, and an interrupted bootstrap leaves nothing to
+// clean up.
 
 import type { NodeId } from "@quorate/core";
 import type { Contact } from "../announcements/contacts.ts";
@@ -21,36 +22,39 @@ import {
   waitReasonOfDiscovery,
 } from "./initial-voters.ts";
 
-/** The input of the rules: the state of an empty node, and the announcements of its peers. */
+/** The input to the bootstrap rules: an empty node's state and its peers' announcements. */
 export type EmptyNode = {
   readonly id: NodeId;
   readonly incarnation: string;
-  /** The voters in the option `members`. With `peers`, the voters that initial-voters.ts chose. */
+  /** The voters in the `members` option or, with `peers`, the ones chosen by initial-voters.ts. */
   readonly initialVoters: readonly NodeId[];
-  /** Undefined without `peers`. */
+  /** Only set when the `peers` option is used. */
   readonly discovered: DiscoveredNodes | undefined;
-  /** `missing` means that the node needs `bootstrapUntil` and does not have it. */
+  /** `missing` means that `bootstrapUntil` is required but isn't set. */
   readonly permission: Permission | "missing";
-  /** Undefined if the node has no archive, or an empty archive. */
+  /** Undefined if no archive is configured or the archive is empty. */
   readonly waitReasonOfArchive: ArchiveWaitReason | undefined;
-  /** The most recent contact of each node id. */
+  /** The most recent contact for each node ID. */
   readonly contacts: readonly Contact[];
   /**
-   * A peer that has reported committed data at any time during this run. If that peer restarts
-   * empty, its data may still exist on a volume that is not mounted.
+   * A peer that has reported committed data at any point during this run. We remember it even if it
+   * restarts empty, because its data may still exist on a volume that isn't mounted.
    */
   readonly peerThatHadData: Contact | undefined;
   readonly startedAtMs: number;
   readonly nowMs: number;
 };
 
-/** The archive has a cluster, or may have one. A new cluster would hide the loss of its data. */
+/**
+ * The archive contains, or might contain, a cluster. Bootstrapping a new one would hide the fact
+ * that its data has been lost.
+ */
 export type ArchiveWaitReason =
   | { readonly type: "archiveUsed"; readonly archive: string }
   | { readonly type: "archivePending"; readonly archive: string }
   | { readonly type: "archiveFailed"; readonly detail: string; readonly hint: string | undefined };
 
-/** Why an empty node does not bootstrap a cluster. */
+/** The reason an empty node isn't bootstrapping a cluster. */
 export type WaitReason =
   | DiscoveryWaitReason
   | ArchiveWaitReason
@@ -68,29 +72,34 @@ export type WaitReason =
   | { readonly type: "noResponse"; readonly peers: readonly NodeId[] };
 
 /**
- * How long an empty node waits for replies of all initial voters before it adopts the id of the
- * only leader that has replied.
+ * How long an empty node waits to hear from all the initial voters before it adopts the cluster ID
+ * of the only leader that has replied.
  */
 const WAIT_FOR_INITIAL_VOTERS_MS = 1000;
 
-/** Returns the id that an empty store must adopt now, if there is one. */
+/** Returns the cluster ID that an empty store should adopt now, if any. */
 export function clusterIdToAdopt(node: EmptyNode): string | undefined {
-  // A configuration has this incarnation if this store voted in its first election, or was
-  // readmitted. That cluster may need this vote to elect a leader, so do not wait for a leader.
+  // A peer's configuration records our incarnation if this store voted in that cluster's first
+  // election or was readmitted. The cluster may need our vote to elect a leader, so don't wait for
+  // it to have one.
   const recordingThisStore = replyingPeersWithData(node).filter(
     ({ announcement }) => announcement.recordedIncarnation === node.incarnation,
   );
-  // The first leader that replies may belong to another cluster of the same name.
+  // Don't trust the first leader to reply, because it may belong to another cluster with the same
+  // name.
   const hasWaited = haveAllReplied(node) || node.nowMs >= waitEndMs(node);
   const leaders = leadersOf(node);
-  // With `peers`, the other initial voters may have abandoned that cluster and bootstrapped a new
-  // one. The vote of this store would then give the abandoned cluster a majority too.
+  // With `peers`, the other initial voters may have abandoned the cluster that records this store
+  // and bootstrapped a new one. Our vote would then give the abandoned cluster a majority as well.
   const mayBeAbandoned = node.discovered !== undefined && (!hasWaited || leaders.length > 0);
   if (recordingThisStore.length > 0 && !mayBeAbandoned) return onlyClusterId(recordingThisStore);
   return hasWaited ? onlyClusterId(leaders) : undefined;
 }
 
-/** True if the leader whose id this store adopts has reported that this node is not a member. */
+/**
+ * Returns true if the leader whose cluster ID we're adopting has reported that this node isn't a
+ * member.
+ */
 export function isNotAdded(node: EmptyNode): boolean {
   const adopted = clusterIdToAdopt(node);
   return leadersOf(node).some(
@@ -99,22 +108,26 @@ export function isNotAdded(node: EmptyNode): boolean {
   );
 }
 
-/** Returns when an empty node stops waiting for the replies of all initial voters. */
+/** Returns the time at which an empty node stops waiting for all the initial voters to reply. */
 export function waitEndMs({ startedAtMs }: Pick<EmptyNode, "startedAtMs">): number {
   return startedAtMs + WAIT_FOR_INITIAL_VOTERS_MS;
 }
 
-/** True if the adopted id is of a lost cluster: all initial voters reply, and none has data. */
+/**
+ * Returns true if the cluster whose ID we adopted no longer exists, meaning that all the initial
+ * voters have replied and no peer has data.
+ */
 export function isClusterGone(node: EmptyNode): boolean {
   return peersWithData(node).length === 0 && haveAllReplied(node);
 }
 
-/** Returns why this node must not even vote in a first election. */
+/** Returns the reason, if any, that this node mustn't even vote in a first election. */
 export function ownWaitReason(node: EmptyNode): WaitReason | undefined {
   const leaders = leadersOf(node);
   const hasTwoLeaders = leaders.length > 1 && onlyClusterId(leaders) === undefined;
   if (hasTwoLeaders) return { type: "twoClusters", leaders };
-  // A peer with data blocks bootstrapping even if it no longer replies: its data still exists.
+  // A peer with data blocks bootstrapping even after it stops replying, because its data still
+  // exists.
   const contact = peersWithData(node)[0] ?? node.peerThatHadData;
   if (contact !== undefined) return { type: "dataExists", contact };
   if (node.discovered !== undefined) return waitReasonWithPeers(node, node.discovered);
@@ -122,15 +135,15 @@ export function ownWaitReason(node: EmptyNode): WaitReason | undefined {
   return waitReasonOfPermission(node);
 }
 
-/** Returns the initial voters that a node with `peers` should change to, if there are any. */
+/** Returns the initial voters that a node using `peers` should switch to, if any. */
 export function newInitialVoters(node: EmptyNode): readonly NodeId[] | undefined {
   if (node.discovered === undefined || peersWithData(node).length > 0) return undefined;
   return chooseInitialVoters(node.discovered);
 }
 
 function waitReasonWithPeers(node: EmptyNode, discovered: DiscoveredNodes): WaitReason | undefined {
-  // Report an incomplete discovery first. The missing node may have data, and the advice to set
-  // `bootstrapUntil` would then be dangerous.
+  // Report incomplete discovery first. The missing node may have data, in which case advising the
+  // operator to set `bootstrapUntil` would be dangerous.
   if (discovered.problem !== undefined) return { type: "discovery", problem: discovered.problem };
   const reason = waitReasonOfPermission(node) ?? waitReasonOfDiscovery(discovered);
   if (reason !== undefined) return reason;
@@ -140,21 +153,23 @@ function waitReasonWithPeers(node: EmptyNode, discovered: DiscoveredNodes): Wait
 }
 
 function waitReasonOfPermission(node: EmptyNode): WaitReason | undefined {
-  // The archive comes first. After the loss of all disks, a new `bootstrapUntil` would not help.
+  // Check the archive first, because updating `bootstrapUntil` won't help if every disk has been
+  // lost.
   if (node.waitReasonOfArchive !== undefined) return node.waitReasonOfArchive;
   return node.permission === "granted" ? undefined : { type: "notPermitted" };
 }
 
-/** Returns why the other initial voters are not ready for a first election. */
+/** Returns the reason, if any, that the other initial voters aren't ready for a first election. */
 export function waitReasonOfInitialVoters(node: EmptyNode): WaitReason | undefined {
   for (const contact of node.contacts) {
     const { nodeId: peer, announcement } = contact;
-    // With `peers`, every node counts. A node that is not an initial voter in this node's
-    // choice may be an initial voter in the choice of another node.
+    // With `peers`, check every node, because one that we didn't choose as an initial voter may
+    // have been chosen by another node.
     const isOtherNode = node.discovered !== undefined && hasRecentReply(contact, node);
     if (!node.initialVoters.includes(peer) && !isOtherNode) continue;
     if (announcement.stage !== "bootstrap") return { type: "peerWaits", peer };
-    // With different lists, one initial voter could vote in the first elections of two clusters.
+    // If the lists differ, a single initial voter could vote in the first elections of two
+    // different clusters.
     const initialVoters = initialVotersOf(announcement);
     if (!areSameInitialVoters(initialVoters, node.initialVoters)) {
       return { type: "otherInitialVoters", peer, initialVoters };
@@ -184,7 +199,10 @@ function haveAllReplied(node: EmptyNode): boolean {
   return node.discovered?.problem === undefined && silentInitialVoters(node).length === 0;
 }
 
-/** Returns the initial voters without a recent reply. With `peers`, all nodes must reply. */
+/**
+ * Returns the initial voters that haven't replied recently. With `peers`, this covers every
+ * discovered node.
+ */
 export function silentInitialVoters(node: EmptyNode): readonly NodeId[] {
   const replied = node.contacts.filter((contact) => hasRecentReply(contact, node));
   const isSilent = (id: NodeId) => id !== node.id && !replied.some(({ nodeId }) => nodeId === id);
@@ -195,7 +213,10 @@ function hasRecentReply({ repliedAtMs }: Contact, { nowMs }: EmptyNode): boolean
   return isRecent(repliedAtMs, nowMs);
 }
 
-/** Returns the cluster id of the contacts; undefined if they have none or several. */
+/**
+ * Returns the cluster ID that all the contacts share, or undefined if they disagree or there are no
+ * contacts.
+ */
 function onlyClusterId(contacts: readonly Contact[]): string | undefined {
   const [first, second] = new Set(contacts.map(({ announcement }) => announcement.clusterId));
   return second === undefined ? first : undefined;

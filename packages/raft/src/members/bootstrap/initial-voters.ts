@@ -1,21 +1,23 @@
-// Chooses the initial voters of a cluster whose nodes have random ids. With `voters: 3`, they are
-// the three lowest ids among the discovered nodes. Every node announces its *choice*, and the first
-// election begins only if all choices are equal. So six new nodes bootstrap one cluster, not two.
+// Chooses the initial voters for a cluster whose nodes have random IDs. With `voters: 3`, they're
+// the three discovered nodes with the lowest IDs. Every node announces its *choice*, and the first
+// election only starts once all the choices match, so six new nodes bootstrap one cluster rather
+// than two.
 //
-// A node that has voted keeps its choice. The election may have a winner whose messages are late,
-// and an election with other initial voters would then bootstrap a second cluster. If no leader
-// appears for 20 s, an initial voter has probably crashed, and the node chooses again.
+// Once a node has voted, it sticks to its choice. The election may have a winner whose messages are
+// delayed, and another election with different initial voters would then bootstrap a second
+// cluster. If no leader appears within 20 s, an initial voter has probably crashed, so the node
+// chooses again.
 
 import type { NodeId, RaftStatus } from "@quorate/core";
 import type { DiscoveryProblem, DiscoveryResult } from "../peers/peer-discovery.ts";
 
-/** The nodes found through `peers`, and the number of initial voters to choose among them. */
+/** The nodes discovered through `peers`, and how many of them to choose as initial voters. */
 export type DiscoveredNodes = DiscoveryResult & {
   readonly voters: number;
   readonly usesBroker?: boolean;
 };
 
-/** Why the nodes are not ready to choose initial voters. */
+/** The reason the nodes aren't ready to choose initial voters. */
 export type DiscoveryWaitReason =
   | { readonly type: "discovery"; readonly problem: DiscoveryProblem }
   | { readonly type: "tooFew"; readonly found: number; readonly voters: number }
@@ -23,14 +25,20 @@ export type DiscoveryWaitReason =
   | { readonly type: "hasVoted" };
 
 /**
- * DNS responses must stay the same for this long. A stale or partial response may omit exactly the
- * nodes that have the data.
+ * How long DNS results must be stable before bootstrapping. A stale or partial response could be
+ * missing precisely the nodes that have data.
  */
 export const STABLE_DNS_MS = 5000;
-/** How long an empty node waits for the winner of a first election before it chooses again. */
+/**
+ * How long an empty node waits for the first election to produce a leader before choosing its
+ * initial voters again.
+ */
 export const FIRST_ELECTION_MS = 20_000;
 
-/** Returns undefined unless all nodes have replied and there are at least `voters` of them. */
+/**
+ * Chooses the initial voters. Returns undefined unless every node has replied and there are at
+ * least `voters` of them.
+ */
 export function chooseInitialVoters({
   ids,
   problem,
@@ -39,7 +47,7 @@ export function chooseInitialVoters({
   return problem === undefined && ids.length >= voters ? ids.slice(0, voters) : undefined;
 }
 
-/** Returns why the nodes that have replied must not bootstrap a cluster yet. */
+/** Returns the reason, if any, that the nodes that have replied mustn't bootstrap a cluster yet. */
 export function waitReasonOfDiscovery(
   discovered: DiscoveredNodes,
 ): DiscoveryWaitReason | undefined {
@@ -48,7 +56,10 @@ export function waitReasonOfDiscovery(
   return isDns && unchangedMs < STABLE_DNS_MS ? { type: "dnsChanges" } : undefined;
 }
 
-/** Tracks when an empty store last voted. After a restart, a stored vote counts as new. */
+/**
+ * Tracks when an empty store last voted. After a restart, a persisted vote is treated as if it had
+ * just been cast.
+ */
 export class LatestVote {
   #term = 0;
   #votedFor: NodeId | undefined;
@@ -61,7 +72,9 @@ export class LatestVote {
     this.#atMs = nowMs;
   }
 
-  /** True while the node must keep its initial voters. */
+  /**
+   * Returns true while the vote is recent enough that the node mustn't change its initial voters.
+   */
   isBinding(nowMs: number): boolean {
     return nowMs - this.#atMs < FIRST_ELECTION_MS;
   }

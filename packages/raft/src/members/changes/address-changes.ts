@@ -1,6 +1,6 @@
-// Keeps the addresses in the log current. A member announces the address from its own options, and
-// the leader writes that address to the log. From there it reaches clients, and members that have
-// not received the announcement.
+// Keeps the addresses in the log up to date. Each member announces the address from its own
+// options, and the leader writes it to the log. That's how it reaches clients and any members that
+// missed the announcement.
 
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
 import { incarnationOf, membersOf } from "@quorate/core/internal";
@@ -16,7 +16,9 @@ export type Leader = {
   readonly peers: PeerRegistry;
 };
 
-/** Returns a change for each member whose address differs from the address in the log. */
+/**
+ * Returns a `move` change for each member whose current address differs from the one in the log.
+ */
 export function addressChanges(leader: Leader): readonly MembershipChange[] {
   const { options, latestConfiguration } = leader.raft;
   const { configuration } = latestConfiguration;
@@ -31,10 +33,11 @@ export function addressChanges(leader: Leader): readonly MembershipChange[] {
 }
 
 /**
- * Returns the address that a member has announced, if that process replies to the leader.
+ * Returns the address that a member has announced, provided that the process is replying to the
+ * leader.
  *
- * The reply need not come from the new address. The leader may still use the old address, and a
- * broker uses neither.
+ * The reply doesn't have to come from the new address, because the leader may still be using the
+ * old one, and a broker doesn't use either.
  */
 function confirmedAddress({ raft, clusterId, contacts, peers }: Leader, id: NodeId) {
   const [contact] = contacts.of(id);

@@ -1,7 +1,7 @@
-// Proposes the membership changes that policy.ts decides on, while this node leads.
+// Proposes the membership changes chosen by policy.ts while this node is the leader.
 //
-// It sets no timer. A leader has a turn for each heartbeat anyway, so an idle cluster does not wake
-// up more often for this.
+// It doesn't set a timer of its own. A leader already runs a turn for every heartbeat, so this adds
+// no extra wake-ups to an idle cluster.
 
 import type { ChangeResult, MembershipChange, NodeId } from "@quorate/core";
 import { isJoint } from "@quorate/core/internal";
@@ -24,7 +24,10 @@ import {
 } from "./policy.ts";
 import { ReadyLearners } from "./ready-learners.ts";
 
-/** The time between two searches for due changes. A busy leader has thousands of turns a second. */
+/**
+ * The minimum interval between checks for membership changes. A busy leader runs thousands of turns
+ * a second, which is too often to check on every one.
+ */
 const PAUSE_MS = 25;
 
 export class AutomaticChanges {
@@ -34,7 +37,9 @@ export class AutomaticChanges {
   #dueAtMs = Number.NEGATIVE_INFINITY;
   #leavingIds: readonly NodeId[] = [];
   #listingTooFew: readonly NodeId[] = [];
-  /** The learners whose promotion such a list has prevented since the last change of votes. */
+  /**
+   * Learners whose promotion has been rejected with `listsTooFew` since the voters last changed.
+   */
   readonly #blockedLearners = new Set<NodeId>();
   #voterTarget: number | undefined;
 
@@ -44,7 +49,10 @@ export class AutomaticChanges {
     this.#readyLearners = new ReadyLearners(node);
   }
 
-  /** The members whose options list no majority of the voters, and so block a change of voters. */
+  /**
+   * The members that are blocking a change of voters because their options don't list a majority of
+   * the voters.
+   */
   get listingTooFew(): readonly NodeId[] {
     return this.#listingTooFew;
   }
@@ -53,7 +61,10 @@ export class AutomaticChanges {
     return this.#voterTarget ?? this.#node.voters;
   }
 
-  /** True on a learner until its leader reports that all voters respond and none is leaving. */
+  /**
+   * True if this node is a learner and its leader hasn't yet confirmed that every voter is
+   * responding and none is leaving.
+   */
   get isAwaitingVoters(): boolean {
     const { raft, voters, run } = this.#node;
     const { learners } = raft.latestConfiguration.configuration;
@@ -65,13 +76,16 @@ export class AutomaticChanges {
     return announcement === undefined || (announcement.voters !== undefined && !isConfirmed);
   }
 
-  /** The fields of this node's announcements that concern joining and leaving. */
+  /** Returns the announcement fields that relate to joining and leaving the cluster. */
   introduction(): Pick<Introduction, "voters" | "leaving" | "readyRuns"> {
     const { voters } = this.#node;
     return { voters, leaving: this.#departure.leaving, readyRuns: this.#readyLearners.runs };
   }
 
-  /** Returns the step of a peer's departure once the peer need not wait for that step. */
+  /**
+   * Returns a leaving peer's current shutdown step if that step is complete, or undefined if the
+   * peer has to keep waiting.
+   */
   released(id: NodeId, nowMs: number): Leaving | undefined {
     const { raft, voters } = this.#node;
     const leaving = contactOf(this.#node, id)?.announcement.leaving;
@@ -81,7 +95,8 @@ export class AutomaticChanges {
     if (voters === undefined) {
       return leaving;
     }
-    // An uncommitted change may still need the peer's vote, or the next leader may undo it.
+    // Don't release the peer until the configuration has committed. The change may still need the
+    // peer's vote, or the next leader may undo it.
     if (!this.#isConfigurationCommitted()) {
       return undefined;
     }
@@ -90,12 +105,15 @@ export class AutomaticChanges {
     return member !== undefined && isNeeded(member, view) ? undefined : leaving;
   }
 
-  /** Makes the next call of {@link tick} look for changes. */
+  /** Forces the next {@link tick} to check for membership changes. */
   checkAtNextTick(): void {
     this.#dueAtMs = Number.NEGATIVE_INFINITY;
   }
 
-  /** Proposes the due change. Returns true if `readyRuns` or `listingTooFew` has changed. */
+  /**
+   * Proposes any membership change that's due. Returns true if `readyRuns` or `listingTooFew` has
+   * changed.
+   */
   tick(nowMs: number): boolean {
     if (this.#node.voters === undefined || nowMs < this.#dueAtMs) {
       return false;
@@ -113,8 +131,8 @@ export class AutomaticChanges {
     } else {
       this.checkAtNextTick();
     }
-    // Right after `checkPeers`, look in every turn. Otherwise the responses would be noticed only
-    // at the next heartbeat.
+    // Check on every turn just after `checkPeers`. Otherwise we wouldn't notice the responses until
+    // the next heartbeat.
     if (nowMs < this.#node.checkedAtMs + PAUSE_MS) {
       this.checkAtNextTick();
     }
@@ -122,7 +140,10 @@ export class AutomaticChanges {
     return !areSameReady || !isSameList(listedTooFew, this.#listingTooFew);
   }
 
-  /** Checks all peers when a departure begins, so that no vote goes to a crashed learner. */
+  /**
+   * Checks on all peers when a node starts to leave, so that its vote isn't given to a learner that
+   * has crashed.
+   */
   #noteDepartures(nowMs: number): void {
     const known = this.#leavingIds;
     const leaving = this.#node.contacts.filter(
@@ -143,8 +164,9 @@ export class AutomaticChanges {
     const result = hasVoteChanges ? this.#proposeVotes(changesOfVotes) : undefined;
     const isBlocked = result?.accepted === false && result.reason === "listsTooFew";
     this.#listingTooFew = isBlocked ? (result.ids ?? []) : [];
-    // A blocked change counts as complete. It is unblocked by restarting a node with a longer
-    // list, and a deploy restarts that node only after the learners are ready.
+    // Treat a blocked change as complete to avoid a deadlock. Unblocking it means restarting a node
+    // with a longer list, but a rolling deploy won't restart that node until the learners are
+    // ready.
     const isComplete = isBlocked || (!hasVoteChanges && !lacksVoters(view));
     if (isComplete && areVotersHealthy(view)) {
       this.#readyLearners.update(view, nowMs);
@@ -157,7 +179,10 @@ export class AutomaticChanges {
     }
   }
 
-  /** Returns undefined while the second voter of a pair waits for its ticket. */
+  /**
+   * Proposes a change of voters. Returns undefined while a pair's second voter is still waiting for
+   * a ticket.
+   */
   #proposeVotes(changes: readonly MembershipChange[]): ChangeResult | undefined {
     const { raft } = this.#node;
     const promoted = changes.filter(({ type }) => type === "promote").map(({ id }) => id);

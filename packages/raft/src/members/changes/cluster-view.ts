@@ -1,4 +1,4 @@
-// Combines a leader's status and the announcements of its peers into the input of policy.ts.
+// Builds the input to policy.ts from the leader's Raft status and its peers' announcements.
 
 import type { NodeId, PeerStatus, Raft } from "@quorate/core";
 import { incarnationOf, membersOf } from "@quorate/core/internal";
@@ -7,31 +7,33 @@ import type { Announcement, Leaving } from "../announcements/announcement.ts";
 import { isRecent } from "../announcements/timer.ts";
 import type { ClusterView, MemberView } from "./policy.ts";
 
-/** The parts of this node from which a view is computed. */
+/** The local state needed to build a cluster view. */
 export type LocalNode = {
   readonly raft: Raft;
   readonly contacts: Contacts;
   readonly clusterId: () => string | undefined;
   readonly voters: number | undefined;
-  /** The id of this process's run. See identity/store-history.ts. */
+  /** This process's run ID. See identity/store-history.ts. */
   readonly run: number;
   /** When {@link checkPeers} was last called. */
   checkedAtMs: number;
 };
 
 /**
- * Requests a response from every follower. A follower does not count as caught up until its
- * response arrives.
+ * Asks every follower for a response, and stops treating each one as caught up until its response
+ * arrives.
  *
- * An idle leader sends few heartbeats. Without this check, it could give a vote or its leadership
- * to a member that crashed seconds ago.
+ * An idle leader rarely sends heartbeats, so without this check it could promote, or transfer
+ * leadership to, a member that crashed several seconds ago.
  */
 export function checkPeers(node: LocalNode, nowMs: number): void {
   node.checkedAtMs = nowMs;
   node.raft.checkPeers(nowMs);
 }
 
-/** Returns the leader's view of its cluster. `leaving` is the leader's own step of departure. */
+/**
+ * Returns the leader's view of the cluster. `leaving` is the leader's own shutdown step, if any.
+ */
 export function clusterView(
   node: LocalNode,
   leaving: Leaving | undefined,
@@ -69,8 +71,9 @@ export function clusterView(
 }
 
 /**
- * Returns the contact with this id in this cluster: the store in the configuration, or else the
- * latest. A late `leaving` from a node's old disk must not remove that node on its new disk.
+ * Returns our cluster's contact for a node ID, preferring the store recorded in the configuration
+ * over the most recent one. This stops a delayed `leaving` announcement from a node's old disk from
+ * removing the node after it has returned with a new disk.
  */
 export function contactOf(node: LocalNode, id: NodeId): Contact | undefined {
   const own = node.contacts
@@ -80,15 +83,15 @@ export function contactOf(node: LocalNode, id: NodeId): Contact | undefined {
   return own.find(({ incarnation }) => incarnation === recorded) ?? own[0];
 }
 
-/** Returns the latest announcement of the leader that this node follows. */
+/** Returns the latest announcement from this node's current leader. */
 export function leaderAnnouncement(node: LocalNode): Announcement | undefined {
   const { leaderId } = node.raft.status();
   return leaderId === undefined ? undefined : contactOf(node, leaderId)?.announcement;
 }
 
 /**
- * Returns the running nodes that wait to be added. Such a node has no leader and sends an
- * announcement every second, so a node without a recent announcement has stopped.
+ * Returns the running nodes that are waiting to be added to the cluster. They have no leader, so
+ * they announce themselves every second, and any that hasn't done so recently must have stopped.
  */
 export function joinersOf(node: LocalNode, nowMs: number): ClusterView["joiners"] {
   const members = membersOf(node.raft.latestConfiguration.configuration);

@@ -1,9 +1,10 @@
-// Lets a node leave without costing the cluster its majority or a long election.
+// Lets a node shut down gracefully, without costing the cluster its majority or causing a long
+// election.
 //
-// The node reports its departure in its announcements, and transfers its leadership. With the
-// option `voters`, it then waits until the leader reports that its vote is no longer needed. It
-// does not wait if no node can replace it, such as when all members are leaving. The caller sets
-// the timeout.
+// The node announces that it's leaving and transfers leadership if it's the leader. With the
+// `voters` option, it then waits for the leader to confirm that its vote is no longer needed. It
+// doesn't wait if there's no node to replace it, for example when every member is leaving. The
+// caller is responsible for the timeout.
 
 import type { NodeId, RaftStatus } from "@quorate/core";
 import { membersOf } from "@quorate/core/internal";
@@ -20,11 +21,14 @@ import {
 import { isNeeded } from "./policy.ts";
 
 /**
- * A node without a leader stays for this many election timeouts, because an election may need its
- * vote. After that, it assumes that no majority is left.
+ * How many election timeouts a leaving node waits when there's no leader, in case an election needs
+ * its vote. After that, it assumes that the majority is gone.
  */
 const TIMEOUTS_WITHOUT_LEADER = 3;
-/** The pause after all transfers have failed, if the cluster still needs this leader. */
+/**
+ * How long to wait before retrying when every leadership transfer has failed and the cluster still
+ * needs this leader.
+ */
 const RETRY_TRANSFERS_MS = 1000;
 
 export class Departure {
@@ -32,11 +36,11 @@ export class Departure {
   readonly #peers: PeerRegistry;
   #leaving: Leaving | undefined;
   #waiting: (() => void)[] = [];
-  /** The index of the last entry that this node has appended as a leaving leader. */
+  /** The index of the last entry that this node appended as leader while it was leaving. */
   #ledUntilIndex: number | undefined;
   /**
-   * The term of the last transfer to each voter. A failed transfer pauses the writes, so each voter
-   * is normally tried once in a term.
+   * The term in which we last tried to transfer leadership to each voter. A failed transfer pauses
+   * writes, so each voter is normally only tried once per term.
    */
   readonly #transferTerms = new Map<NodeId, number>();
   #lastTransferAtMs = Number.NEGATIVE_INFINITY;
@@ -54,14 +58,17 @@ export class Departure {
     return this.#waiting.length > 0;
   }
 
-  /** Resolves when this step is complete. A node never returns to an earlier step. */
+  /**
+   * Starts a shutdown step and resolves when it's complete. A node never goes back to an earlier
+   * step.
+   */
   begin(step: Leaving, nowMs: number): Promise<void> {
     checkPeers(this.#node, nowMs);
     this.#leaving = this.#leaving === "cluster" ? "cluster" : step;
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
-  /** Resolves all promises of `begin`. */
+  /** Resolves every pending promise returned by `begin`. */
   end(): void {
     const waiting = this.#waiting;
     this.#waiting = [];
@@ -70,7 +77,7 @@ export class Departure {
     }
   }
 
-  /** Called in each turn. `leaderlessMs` is 0 while a leader is known. */
+  /** Advances the shutdown on every turn. `leaderlessMs` is 0 while there's a known leader. */
   tick(leaderlessMs: number, nowMs: number): void {
     if (this.#leaving === undefined) {
       return;
@@ -85,7 +92,7 @@ export class Departure {
     }
   }
 
-  /** Transfers the leadership (thesis 3.10). Returns true while this node must keep running. */
+  /** Tries to transfer leadership (thesis 3.10). Returns true if this node has to keep running. */
   #tickAsLeader(status: RaftStatus, nowMs: number): boolean {
     const { raft, voters } = this.#node;
     const { term, transferringTo, contactTimeoutMs } = status;
@@ -107,15 +114,15 @@ export class Departure {
     }
     if (candidates.length === 0) {
       const mustStay = voters !== undefined && isNeeded(view.leader, view);
-      // Try all voters again. Otherwise one lost message would end a cluster that has no majority
-      // without this node.
+      // Retry every voter. Otherwise a single lost message could take down a cluster that has no
+      // majority without this node.
       if (mustStay && nowMs - this.#lastTransferAtMs >= RETRY_TRANSFERS_MS) {
         this.#transferTerms.clear();
       }
       return mustStay;
     }
-    // Choose the voter that was promoted last, which the core lists last. A deploy stops the oldest
-    // node next, and a second transfer would pause the writes again.
+    // Prefer the most recently promoted voter, which the core lists last. A rolling deploy will
+    // stop the oldest node next, and a second transfer would pause writes again.
     const caughtUp = candidates.filter(({ isCaughtUp }) => isCaughtUp).map(({ id }) => id);
     const nextLeader = status.configuration.voters.findLast((id) => caughtUp.includes(id));
     if (nextLeader !== undefined) {
@@ -126,12 +133,13 @@ export class Departure {
     return true;
   }
 
-  /** Returns true while this node must keep running. */
+  /** Returns true if this node has to keep running. */
   #tickAsFollower(status: RaftStatus, time: { leaderlessMs: number; nowMs: number }): boolean {
     const { leaderId, lastIndex, commitIndex, contactTimeoutMs, electionBackoffMs } = status;
     const isMember = lastIndex > 0 && !status.isRemoved;
     const needsRelease = this.#node.voters !== undefined && isMember;
-    // A former leader waits for the new leader's first commit, which decides its open proposals.
+    // A former leader waits for the new leader's first commit, because that determines the outcome
+    // of its pending proposals.
     const awaitsCommit = this.#ledUntilIndex !== undefined && commitIndex <= this.#ledUntilIndex;
     if (leaderId === undefined) {
       const timeoutMs = TIMEOUTS_WITHOUT_LEADER * (contactTimeoutMs + electionBackoffMs);

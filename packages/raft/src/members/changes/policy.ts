@@ -1,8 +1,9 @@
-// The rules by which a leader with the option `voters` adds, promotes, demotes and removes members.
+// The rules that a leader with the `voters` option follows to add, promote, demote and remove
+// members.
 //
-// The rules are pure functions of the leader's status and of the announcements. So a node joins or
-// leaves without sending a request, and a new leader continues where its predecessor stopped. The
-// core still checks that each change is safe (thesis chapter 4).
+// They're pure functions of the leader's status and its peers' announcements, so a node can join or
+// leave without sending a request, and a new leader simply picks up where the previous one left
+// off. The core still checks that each change is safe (thesis chapter 4).
 
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type { Leaving } from "../announcements/announcement.ts";
@@ -11,43 +12,49 @@ import type { Leaving } from "../announcements/announcement.ts";
 export type MemberView = {
   readonly id: NodeId;
   readonly isVoter: boolean;
-  /** The member's own option `voters`. */
+  /** The member's own `voters` option. */
   readonly voters: number | undefined;
   readonly leaving: Leaving | undefined;
-  /** How long a response has been overdue. The pauses between idle heartbeats do not count. */
+  /** How long a response has been overdue, not counting the gaps between idle heartbeats. */
   readonly silentMs: number;
-  /** The time since the member's last response, including the pauses between idle heartbeats. */
+  /** The time since the member last responded, including the gaps between idle heartbeats. */
   readonly lastContactMs: number;
-  /** True if the member has acknowledged entries, and `silentMs` is below `contactTimeoutMs`. */
+  /** True if the member has acknowledged entries and `silentMs` is less than `contactTimeoutMs`. */
   readonly responds: boolean;
-  /** True if the member responds, has the latest configuration, and lacks only a few entries. */
+  /**
+   * True if the member is responding, has the latest configuration and is at most a few entries
+   * behind.
+   */
   readonly isCaughtUp: boolean;
 };
 
 export type ClusterView = {
   readonly leader: MemberView;
-  /** All other members, sorted by their logs, longest first. */
+  /** All the other members, with the most up-to-date log first. */
   readonly followers: readonly MemberView[];
-  /** The running nodes of this cluster that are not members and are not leaving. */
+  /**
+   * Running nodes that belong to this cluster but aren't members, excluding any that are leaving.
+   */
   readonly joiners: readonly { readonly id: NodeId; readonly address?: string }[];
-  /** The leader's election timeout. It grows on an overloaded machine. */
+  /** The leader's election timeout, which increases when the host is overloaded. */
   readonly contactTimeoutMs: number;
-  /** The leader's option `witness`. */
+  /** The leader's `witness` option. */
   readonly hasWitness?: boolean;
 };
 
 /**
- * A voter that is silent for this long is replaced by a learner. The time is short, because a
- * second crash before the replacement would end the majority, and a needless replacement is
- * harmless.
+ * How long a voter can be silent before a learner replaces it. This is deliberately short, because
+ * a second crash before the replacement would cost the cluster its majority, whereas an unnecessary
+ * replacement is harmless.
  */
 const MIN_VOTER_SILENCE_MS = 2000;
-/** A learner that is silent for this long is removed. */
+/** How long a learner can be silent before it's removed. */
 const LEARNER_SILENCE_MS = 30_000;
 
 /**
- * Returns the promotions and demotions that are due, as one change. It ranks the members, and gives
- * the votes to the first of them. A `blocked` learner must not hold up the others.
+ * Returns the promotions and demotions that are due, to be proposed as a single change. Members are
+ * ranked, and those at the top become the voters. Learners in `blocked` rank below the other
+ * learners so that they don't hold them up.
  */
 export function voteChanges(
   view: ClusterView,
@@ -59,29 +66,30 @@ export function voteChanges(
     .filter(({ isVoter }) => !isVoter)
     .toSorted((one, other) => Number(blocked.has(one.id)) - Number(blocked.has(other.id)));
   const leavingOrSilent = voters.filter((voter) => !stays(voter, view));
-  // A leaving or silent voter ranks last, but keeps its vote until a learner can take it. Otherwise
-  // a shutdown of all nodes would leave a single voter, and the loss of that one disk would end
-  // the cluster.
+  // A leaving or silent voter ranks last, but keeps its vote until a learner can take over.
+  // Otherwise shutting down every node would leave a single voter, and losing that one disk would
+  // destroy the cluster.
   const ranking = [
     leader,
     ...voters.filter((voter) => stays(voter, view)),
     ...learners.filter((learner) => stays(learner, view) && learner.isCaughtUp),
     ...leavingOrSilent.toSorted((one, other) => one.silentMs - other.silentMs),
   ];
-  // Suppose that a growing cluster has the voters A and B, and B is leaving. If B kept its vote, A
-  // would have no majority afterwards. So the last of an even number of voters is demoted, which
-  // does not reduce the failures that the cluster tolerates.
+  // Suppose a growing cluster has voters A and B, and B is leaving. If B kept its vote, A would be
+  // left without a majority. So when there's an even number of voters, demote the lowest-ranked
+  // one, which doesn't reduce the cluster's fault tolerance.
   const target = voterTarget(view);
   const dropsLast =
     leavingOrSilent.length > 0 && ranking.length < target && ranking.length % 2 === 0;
-  // One of a pair gives up its vote before it stops, so that a deploy does not need the witness.
-  // A learner gets that vote in a later step, because only that step can bring a ticket.
+  // In a pair, a voter gives up its vote before stopping so that a deploy doesn't depend on the
+  // witness. A learner is promoted in a separate step, because that's the only kind of change that
+  // can add a ticket.
   const isPair = view.hasWitness === true && target === 2 && voters.length === 1;
   const leavesPair = isPair && voters[0]?.leaving !== undefined;
   const usual = dropsLast ? ranking.length - 1 : target;
   const wanted = leavesPair ? 1 : usual;
-  // A leader never demotes itself, because it would stop before the next leader has its entries.
-  // It transfers the leadership first, and needs a second voter for that.
+  // A leader never demotes itself, because it would stop before the next leader had its entries. It
+  // transfers leadership first, which requires a second voter.
   const votes = Math.max(wanted, leader.leaving === undefined ? 1 : 2);
   const promoted = ranking.slice(0, votes).filter(({ isVoter }) => !isVoter);
   const demoted = ranking.slice(votes).filter(({ isVoter }) => isVoter);
@@ -91,7 +99,7 @@ export function voteChanges(
   ];
 }
 
-/** Returns the additions and removals of learners that are due, as one change. */
+/** Returns the learner additions and removals that are due, to be proposed as a single change. */
 export function learnerChanges(view: ClusterView): readonly MembershipChange[] {
   const silenceMs = Math.max(LEARNER_SILENCE_MS, view.contactTimeoutMs);
   const learners = view.followers.filter(({ isVoter }) => !isVoter);
@@ -104,15 +112,15 @@ export function learnerChanges(view: ClusterView): readonly MembershipChange[] {
   ];
 }
 
-/** True if a leaving member must keep running. */
+/** Returns true if the cluster still needs a leaving member to keep running. */
 export function isNeeded(member: MemberView, view: ClusterView): boolean {
   const members = membersOf(view);
   const staying = members.filter((each) => stays(each, view));
   if (staying.length + view.joiners.length === 0) {
     return false;
   }
-  // A learner stays until it is removed. Otherwise a new leader that has missed its announcement
-  // could promote it after it has stopped.
+  // Keep a learner running until it has been removed. Otherwise a new leader that missed its
+  // announcement could promote it after it has stopped.
   if (!member.isVoter) {
     return member.leaving === "cluster";
   }
@@ -123,26 +131,29 @@ export function isNeeded(member: MemberView, view: ClusterView): boolean {
 }
 
 /**
- * True if all voters respond and none is leaving. Only then may a deploy stop its next node.
+ * Returns true if every voter is responding and none is leaving, which is when it's safe for a
+ * rolling deploy to stop its next node.
  *
- * This is stricter than `stays`, because a voter that has only just fallen silent may have crashed.
+ * This is stricter than `stays`, because a voter that has only just gone silent may have crashed.
  */
 export function areVotersHealthy(view: ClusterView): boolean {
   const voters = membersOf(view).filter(({ isVoter }) => isVoter);
   return voters.every(({ leaving, responds }) => leaving === undefined && responds);
 }
 
-/** True if the next learner that catches up gets a vote. */
+/**
+ * Returns true if the cluster is short of voters, so the next learner to catch up will be promoted.
+ */
 export function lacksVoters(view: ClusterView): boolean {
   return voterCount(view) < voterTarget(view);
 }
 
 /**
- * Returns the number of voters to aim for. It changes only if all staying members want more voters,
- * or all want fewer.
+ * Returns the number of voters to aim for. It only changes if all the remaining members want more
+ * voters, or all of them want fewer.
  *
- * Suppose that a rolling deploy changes `voters` from 3 to 5. If only the leader's value counted,
- * each election between old and new nodes would reverse the previous change.
+ * Suppose a rolling deploy changes `voters` from 3 to 5. If only the leader's value counted, the
+ * change would be reversed every time leadership moved between old and new nodes.
  */
 export function voterTarget(view: ClusterView): number {
   const staying = membersOf(view).filter((member) => stays(member, view));
@@ -158,7 +169,7 @@ function voterCount(view: ClusterView): number {
   return membersOf(view).filter(({ isVoter }) => isVoter).length;
 }
 
-/** True if a member is neither leaving nor silent. */
+/** Returns true if a member is neither leaving nor silent. */
 function stays({ leaving, silentMs }: MemberView, { contactTimeoutMs }: ClusterView): boolean {
   return leaving === undefined && silentMs < Math.max(MIN_VOTER_SILENCE_MS, contactTimeoutMs);
 }

@@ -1,6 +1,6 @@
-// Decides when a node is ready, and waits for that. A rolling update stops the next node as
-// soon as this node is ready. If this node's vote did not count yet, the cluster would then
-// lose its majority.
+// Decides when a node is ready, and lets callers wait for that. A rolling update stops the next
+// node as soon as this one reports ready, so reporting ready before our vote counts would cost the
+// cluster its majority.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "../../api.ts";
@@ -10,11 +10,11 @@ import { Waiting } from "../../loop/waiting.ts";
 type Wait = {
   readonly statuses: () => AsyncIterable<NodeStatus>;
   readonly id: string;
-  /** Aborted when the node stops. Its reason is the cause of a failure. */
+  /** Aborted when the node stops. If the node failed, the abort reason is the cause. */
   readonly ending: AbortSignal;
   /**
-   * The node must have applied this index. While it catches up, it passes through earlier
-   * configurations, which must not count.
+   * The index that the node must have applied. While it's catching up it passes through older
+   * configurations, which mustn't make it look ready.
    */
   readonly minIndex: number;
   readonly clock: Clock;
@@ -23,9 +23,9 @@ type Wait = {
 };
 
 /**
- * True for a voter whose vote counts, and for a learner that is not about to get a vote. With the
- * option `voters`, a learner also needs its leader's report that all voters respond and none is
- * leaving.
+ * Returns true for a voter whose vote counts, or for a learner that isn't about to be promoted.
+ * With the `voters` option, a learner also needs its leader to confirm that every voter is
+ * responding and none is leaving.
  */
 export function isInPlace(status: NodeStatus): boolean {
   const { id, incarnation, configuration, configurationIndex, commitIndex, conditions } = status;
@@ -35,13 +35,15 @@ export function isInPlace(status: NodeStatus): boolean {
   if (configurationIndex > commitIndex) return false;
   if (configuration.voters.includes(id)) return true;
   if (status.isAwaitingVoters) return false;
-  // A rejected promotion must not block a rolling update, because its remedy is the restart of
+  // A rejected promotion mustn't block a rolling update, because the fix for it is to restart
   // another member.
   const isPromotionRejected = conditions.some(({ code }) => code === "QUORATE_MEMBERS_OUTDATED");
   return configuration.learners.includes(id) && (record?.promotes !== true || isPromotionRejected);
 }
 
-/** Resolves when {@link isInPlace} holds. Rejects with `QUORATE_MEMBER_BEHIND` at the deadline. */
+/**
+ * Resolves once {@link isInPlace} is true, or rejects with `QUORATE_MEMBER_BEHIND` at the deadline.
+ */
 export async function untilInPlace(wait: Wait): Promise<void> {
   const { id, clock, deadlineMs, signal } = wait;
   const caller = new Waiting<void>(clock.now(), signal && { signal }, "none");
@@ -59,7 +61,8 @@ export async function untilInPlace(wait: Wait): Promise<void> {
 async function followStatus({ statuses, id, ending, minIndex }: Wait, caller: Waiting<void>) {
   for await (const status of statuses()) {
     if (caller.isSettled) return;
-    // The commit index is not enough, because the node may still be installing a snapshot.
+    // Check the applied index rather than the commit index, because the node may still be
+    // installing a snapshot.
     if (status.lastApplied >= minIndex && isInPlace(status)) {
       caller.resolve();
       return;

@@ -1,17 +1,21 @@
-// Decides on a leader which learners may report that they are ready.
+// Lets the leader decide which learners can report that they're ready.
 //
-// A deploy stops its next node when a learner is ready, so all voters must be running then. The
-// last response to an idle leader can be seconds old, and its voter may have crashed since. So a
-// learner is ready only when every voter has responded after that learner caught up.
+// A rolling deploy stops its next node as soon as a learner is ready, so every voter must be
+// running at that point. An idle leader's last response from a voter can be several seconds old,
+// and the voter may have crashed since. A learner is therefore only ready once every voter has
+// responded after the learner caught up.
 
 import { currentRun } from "../identity/store-history.ts";
 import { checkPeers, contactOf, type LocalNode } from "./cluster-view.ts";
 import type { ClusterView } from "./policy.ts";
 
-/** Learners are identified by their runs, because a restarted learner needs a new check. */
+/**
+ * Tracks learners by run ID rather than node ID, because a learner that restarts has to be checked
+ * again.
+ */
 export class ReadyLearners {
   readonly #node: LocalNode;
-  /** For each run that has caught up, the time at which the voters were asked to respond. */
+  /** Maps each run that has caught up to the time at which we asked the voters to respond. */
   #checkedAtMs = new Map<number, number>();
   #runs: readonly number[] = [];
 
@@ -19,12 +23,14 @@ export class ReadyLearners {
     this.#node = node;
   }
 
-  /** The runs of the learners that are ready, ascending. */
+  /** The run IDs of the learners that are ready, in ascending order. */
   get runs(): readonly number[] {
     return this.#runs;
   }
 
-  /** Call it while no voter is missing, silent or leaving. */
+  /**
+   * Updates the set of ready learners. Only call this while no voter is missing, silent or leaving.
+   */
   update({ followers }: ClusterView, nowMs: number): void {
     const checks = new Map<number, number>();
     for (const { id, isVoter, isCaughtUp } of followers) {
@@ -49,7 +55,10 @@ export class ReadyLearners {
     this.#runs = confirmed.map(([run]) => run).toSorted((one, other) => one - other);
   }
 
-  /** Call it when a voter is missing, silent or leaving, and when this node does not lead. */
+  /**
+   * Resets all readiness checks. Call this when a voter is missing, silent or leaving, or when this
+   * node isn't the leader.
+   */
   clear(): void {
     this.#checkedAtMs.clear();
     this.#runs = [];

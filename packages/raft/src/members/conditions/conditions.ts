@@ -1,5 +1,5 @@
-// Finds the conditions of a node's membership, and reports each of them once. Their messages
-// are in messages.ts and no-leader.ts.
+// Detects membership conditions (warnings that stay active until their cause is fixed) and reports
+// each one once. Their messages are in messages.ts and no-leader.ts.
 
 import type { NodeId } from "@quorate/core";
 import { votersOf } from "@quorate/core/internal";
@@ -30,15 +30,20 @@ type Dependencies = {
 };
 
 /**
- * How long most listed nodes must belong to another cluster before this node stops. Over a broker,
- * a node of that cluster can reply just before the real member with the same node id does.
+ * How long a majority of the listed nodes must belong to another cluster before this node stops.
+ * The delay is needed because, over a broker, the other cluster's node can reply just before the
+ * real member with the same node ID.
  */
 const WRONG_DISK_MS = 1000;
-/** How long a node may be without a leader before it warns. An election usually takes less. */
+/**
+ * How long a node can go without a leader before it warns. A normal election finishes well within
+ * this time.
+ */
 const NO_LEADER_MS = 5000;
 /**
- * The delay of `QUORATE_MEMBERS_OUTDATED` with the option `peers`. A member lists too few voters
- * for a moment whenever a new node starts at one of its addresses.
+ * How long to wait before reporting `QUORATE_MEMBERS_OUTDATED` when using the `peers` option. A
+ * member briefly lists too few voters whenever a new node starts at one of the addresses in its
+ * list.
  */
 const SHORT_LIST_MS = 3000;
 const MAX_REMEMBERED = 64;
@@ -46,7 +51,10 @@ const MAX_REMEMBERED = 64;
 export class Conditions {
   readonly #dependencies: Dependencies;
   #conditions: readonly Condition[] = [];
-  /** The published conditions. Each stays here while any current condition has its code. */
+  /**
+   * The conditions we've already published. Each is remembered for as long as any current condition
+   * has the same code.
+   */
   #reported: readonly Condition[] = [];
   #wrongDiskSinceMs: number | undefined;
   #shortListSinceMs: number | undefined;
@@ -60,8 +68,8 @@ export class Conditions {
   }
 
   /**
-   * Updates the conditions. Returns true if they can change without any event, as time passes.
-   * Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster.
+   * Updates the conditions, and returns true if they could change with time alone, without any
+   * event. Throws `QUORATE_CLUSTER_MISMATCH` if this node is running on another cluster's disk.
    */
   reconcile(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
     const { identity, duplicates, suspension } = this.#dependencies;
@@ -83,9 +91,10 @@ export class Conditions {
     const { loop, identity, peers, deployment, changes, adviceOfWitness } = this.#dependencies;
     const { id, configuration, isRemoved } = loop.raft.status();
     const ofWitness = adviceOfWitness();
-    // One of a pair is removed at each planned stop, and only its partner can add it again.
+    // In a pair, a node is removed on every graceful shutdown, and only its partner can add it
+    // back.
     const waitsForPartner = ofWitness !== undefined && changes.desiredVoters !== undefined;
-    // Other reports name these causes: `QUORATE_NOT_BOOTSTRAPPED`, and the event `removed`.
+    // These cases are already reported by `QUORATE_NOT_BOOTSTRAPPED` and the `removed` event.
     if (!identity.hasData || (isRemoved && !waitsForPartner)) return [];
     const voters = votersOf(configuration);
     const silent = voters.filter((voter) => voter !== id && !peers.isReplying(voter, nowMs));
@@ -96,7 +105,9 @@ export class Conditions {
     return [noLeader({ ...node, ofWitness })];
   }
 
-  /** True if only empty nodes run with the id of a voter, or only other nodes at its address. */
+  /**
+   * Returns true if a voter's ID is only in use by empty nodes, or its address only by other nodes.
+   */
   #isReplaced(voter: NodeId, nowMs: number): boolean {
     const { contacts, peers } = this.#dependencies;
     const address = peers.get(voter)?.route.address;
@@ -113,9 +124,9 @@ export class Conditions {
 
   #checkMemberLists(nowMs: number, leaderlessMs: number): readonly Condition[] {
     const { loop, identity, deployment, changes } = this.#dependencies;
-    // Without a leader, most voters may have lost their disks, and have new ids. Even a complete
-    // `peers` then seems too short, and the hint to restart with a longer list would not help.
-    // The same holds while one of a pair waits for the return of its vote.
+    // If there's no leader, most voters may have lost their disks and come back with new IDs. Even
+    // a complete `peers` list would then look too short, and the hint to restart with a longer one
+    // wouldn't help. The same applies while one node in a pair is waiting to get its vote back.
     const { records = [] } = loop.raft.latestConfiguration.configuration;
     const isPartnerAway = loop.raft.options.witness && records.some(({ promotes }) => promotes);
     const isAnyAway = leaderlessMs > 0 || isPartnerAway;
@@ -145,10 +156,11 @@ export class Conditions {
   }
 
   /**
-   * Returns the nodes whose majority decides whether this node is on the wrong disk.
+   * Returns the nodes to compare cluster IDs with. If a majority of them belong to another cluster,
+   * this node is on the wrong disk.
    *
-   * With `peers`, there are none if this node has met a node of its own cluster. Otherwise many new
-   * nodes that have bootstrapped a cluster by mistake could stop the cluster that has the data.
+   * With `peers`, the list is empty once we've seen a node from our own cluster. Otherwise a large
+   * group of new nodes that bootstrapped by mistake could shut down the cluster that has the data.
    */
   #referenceNodes(clusterId: string): readonly NodeId[] {
     const { identity, contacts, deployment } = this.#dependencies;
@@ -161,8 +173,8 @@ export class Conditions {
   }
 
   /**
-   * Publishes the new conditions. While messages get lost, the wording of one condition can change
-   * back and forth, so recent wordings are not published again.
+   * Publishes any new conditions. A condition's wording can flip back and forth while messages are
+   * being lost, so a recently used wording isn't published again.
    */
   #report(conditions: readonly Condition[]): void {
     const codes = new Set(conditions.map(({ code }) => code));

@@ -1,20 +1,23 @@
-// Finds two processes that run with one node id at the same time, for example after a machine was
-// cloned. Only one of them counts as the member, so an operator must stop the other.
+// Detects two processes running with the same node ID at the same time, for example after a VM was
+// cloned. Only one of them counts as the member, so an operator has to stop the other.
 //
-// `Contacts` cannot show a clone. It stores one accepted announcement for each store, but a clone
-// has the same store as the member, and its announcements are not accepted.
+// We can't use `Contacts` for this. It keeps one accepted announcement per store, but a clone has
+// the same store as the member and its announcements aren't accepted.
 
 import type { NodeId } from "@quorate/core";
 import { isRecent } from "../announcements/timer.ts";
 
-/** The times of the first and the latest announcement of one run. */
+/** When we first and last received an announcement from a run. */
 type SeenRun = { readonly run: number; readonly firstMs: number; lastMs: number };
 
-/** The announcements of a stopped process can arrive late, so a short overlap proves nothing. */
+/**
+ * A stopped process's announcements can arrive late, so a shorter overlap between two runs doesn't
+ * prove anything.
+ */
 const MIN_OVERLAP_MS = 3000;
 const MAX_RUNS_PER_ID = 4;
 
-/** The processes that were seen recently under each node id. */
+/** Tracks the processes that have recently used each node ID. */
 export class Duplicates {
   readonly #seenRuns = new Map<NodeId, SeenRun[]>();
 
@@ -26,7 +29,7 @@ export class Duplicates {
     this.#seenRuns.set(id, seenRuns.slice(-MAX_RUNS_PER_ID));
   }
 
-  /** Returns the ids that two processes claim now. */
+  /** Returns the node IDs that more than one process is currently using. */
   find(nowMs: number): readonly NodeId[] {
     const duplicated: NodeId[] = [];
     for (const [id, seenRuns] of this.#seenRuns) {

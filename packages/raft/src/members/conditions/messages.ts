@@ -1,4 +1,4 @@
-// The descriptions and remedies of the conditions of a node's membership.
+// Messages and hints for membership conditions.
 
 import { type Incident, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
@@ -29,7 +29,7 @@ export function otherCluster(
   };
 }
 
-/** The error of a node whose listed members belong to another cluster. */
+/** Creates the error for a node whose listed members mostly belong to another cluster. */
 export function wrongDisk(
   own: { readonly id: NodeId; readonly clusterId: string },
   majority: readonly Contact[],
@@ -85,7 +85,7 @@ export function cloneFound(
   };
 }
 
-/** The condition of a node that is suspended because of other clusters. */
+/** Creates the condition for a node that's `suspended` because of competing clusters. */
 export function splitBrain(id: NodeId, competingVoters: readonly Contact[]): Condition {
   const others = competingVoters.map(clusterOf).toSorted().join("; ");
   return {

@@ -1,8 +1,9 @@
-// Finds *foreign nodes*, which have this cluster's name, but the data of another cluster. Examples
-// are staging and production from one manifest, or a cluster and its restored backup.
+// Finds *foreign nodes*, which use the same cluster name as ours but hold another cluster's data.
+// This happens when staging and production are deployed from one manifest, for example, or when a
+// backup is restored alongside the original cluster.
 //
-// Their logs can match by index and term although the entries differ. Raft would not notice that,
-// so no message of Raft may pass between them.
+// The two clusters' logs can have matching indexes and terms but different entries. Raft wouldn't
+// notice the difference, so no Raft messages must ever pass between them.
 
 import type { NodeId } from "@quorate/core";
 import type { Contact, Contacts } from "../announcements/contacts.ts";
@@ -11,7 +12,7 @@ import { isRecent } from "../announcements/timer.ts";
 
 export type NodeWithData = {
   readonly clusterId: string;
-  /** The nodes in the option `members`, or the nodes that were found through `peers`. */
+  /** The nodes in the `members` option, or the ones discovered through `peers`. */
   readonly listed: readonly NodeId[];
   readonly contacts: Contacts;
   readonly nowMs: number;
@@ -21,7 +22,7 @@ export function isOfOtherCluster(announcement: Announcement, clusterId: string):
   return announcement.stage === "member" && announcement.clusterId !== clusterId;
 }
 
-/** Returns the running processes that have the data of another cluster. */
+/** Returns the running processes that hold another cluster's data. */
 export function foreignNodesOf({ clusterId, contacts, nowMs }: NodeWithData): readonly Contact[] {
   return contacts.filter(
     ({ announcement, receivedAtMs }) =>
@@ -30,10 +31,10 @@ export function foreignNodesOf({ clusterId, contacts, nowMs }: NodeWithData): re
 }
 
 /**
- * Returns the listed nodes of one other cluster, if they are a majority of the list. That means
- * that this node was started on the wrong disk, and must not serve clients from it.
+ * If a majority of the listed nodes belong to one other cluster, returns those nodes. It means that
+ * this node was started on the wrong disk and mustn't serve clients from it.
  *
- * Only replies count, so that a foreign node that dials this node by mistake cannot stop it.
+ * Only replies count, so a foreign node can't stop this one just by connecting to it by mistake.
  */
 export function majorityOfOtherCluster(node: NodeWithData): readonly Contact[] | undefined {
   const { clusterId, listed, contacts, nowMs } = node;

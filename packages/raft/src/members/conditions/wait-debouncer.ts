@@ -1,12 +1,15 @@
-// Decides when an empty node reports why it has no cluster. Even a normal first start waits for
-// several reasons in turn, so only a reason that lasts becomes a condition.
+// Decides when an empty node should report why it doesn't have a cluster. Even a normal bootstrap
+// goes through several wait reasons in turn, so a reason only becomes a condition if it persists.
 
 import type { Condition } from "../../api.ts";
 import type { EmptyNode, WaitReason } from "../bootstrap/bootstrap.ts";
 
-/** The usual delay of a report, because the initial voters do not all start at once. */
+/**
+ * The default delay before reporting, which allows for the initial voters starting at different
+ * times.
+ */
 const DELAY_MS = 3000;
-/** The delay for reasons that usually end by themselves, and for reasons that alternate. */
+/** The delay for reasons that usually resolve by themselves, or when the reason keeps changing. */
 const LONG_DELAY_MS = 10_000;
 
 export class WaitDebouncer {
@@ -16,12 +19,15 @@ export class WaitDebouncer {
   #typeSinceMs = 0;
   #waitingSinceMs: number | undefined;
 
-  /** The current reason, however new it is. */
+  /** The current wait reason, even if it has only just appeared. */
   get current(): Condition | undefined {
     return this.#current;
   }
 
-  /** The latest reason that has lasted. A brief reason in between causes no second report. */
+  /**
+   * The most recent reason that persisted. A short-lived reason doesn't replace it, which avoids
+   * reporting it twice.
+   */
   get conditions(): readonly Condition[] {
     return this.#reported === undefined ? [] : [this.#reported];
   }
@@ -47,7 +53,10 @@ export class WaitDebouncer {
   }
 }
 
-/** A single voter reports its archive at once. Any other node may be about to join its peers. */
+/**
+ * A sole voter reports archive problems immediately. Any other node waits, because it may be about
+ * to join its peers.
+ */
 function isUrgent({ type }: WaitReason, { discovered, initialVoters }: EmptyNode): boolean {
   const isSoleVoter = discovered === undefined && initialVoters.length === 1;
   return isSoleVoter && (type === "archiveUsed" || type === "archiveFailed");

@@ -1,38 +1,50 @@
-// The addresses of a member: for peers, for HTTP, and for clients. The log stores them as one JSON
-// string for each member.
+// Encodes and looks up a member's peer, HTTP and client addresses. The log stores them as one JSON
+// string per member.
 
 import { check, isLoopback, parseHostPort, schema } from "@quorate/contracts/adapter-kit";
 import { formatHost } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 
-/** The addresses of one member. */
+/** A member's addresses. */
 export type MemberAddress = {
   /**
-   * For the other nodes, as `HOST:PORT`, or `PROCESS@HOST` through a broker. Missing where the
-   * transport needs no addresses.
+   * The address that other nodes connect to, as `HOST:PORT`, or `PROCESS@HOST` when using a broker.
+   * Omitted if the transport doesn't need addresses.
    */
   readonly peer?: string;
-  /** The base address of the HTTP interface, such as `http://127.0.0.1:8101`. */
+  /** The base URL of the HTTP API, such as `http://127.0.0.1:8101`. */
   readonly http?: string;
-  /** For clients with the binary protocol, as `HOST:PORT`. */
+  /** The address for clients that use the binary protocol, as `HOST:PORT`. */
   readonly client?: string;
 };
 
-/** A member's addresses for clients. `{host}` stands for the host of its address for peers. */
+/**
+ * The addresses that a member advertises to clients. `{host}` is replaced with the host from its
+ * peer address.
+ */
 export type Advertised = Omit<MemberAddress, "peer"> & Label;
 
-/** Describes a node to people. The log stores it with the addresses, so it outlasts the node. */
+/**
+ * A human-readable description of a node. It's stored in the log with the addresses, so it's still
+ * available after the node has gone.
+ */
 export type Label = {
-  /** Up to 64 letters, digits, `.`, `_` and `-`, such as the host name. It need not be unique. */
+  /**
+   * A display name such as the hostname, made of up to 64 letters, digits, `.`, `_` and `-`. It
+   * doesn't have to be unique.
+   */
   readonly name?: string | undefined;
-  /** The release that the node runs: up to 64 visible ASCII characters. */
+  /** The release that the node is running, as up to 64 printable ASCII characters. */
   readonly version?: string | undefined;
 };
 
 const matching = (expected: string, form: RegExp): schema.Schema =>
   schema.optional(schema.is(expected, (value) => typeof value === "string" && form.test(value)));
 
-/** Clients use `http` and `client` unchanged to find the leader, so their form is checked. */
+/**
+ * Validate the format of `http` and `client`, because clients use them verbatim to reach the
+ * leader.
+ */
 const addressFields = {
   peer: schema.optional(schema.text),
   http: matching("a URL with http:// or https:// and no final slash", /^https?:\/\/\S*[^\s/]$/),
@@ -51,10 +63,13 @@ export const labelFields: Readonly<Record<keyof Label, schema.Schema>> = {
   version: matching("1 to 64 visible ASCII characters", /^[ -~]{1,64}$/),
 };
 export const addressSchema: schema.Schema = schema.object<MemberAddress>(addressFields);
-/** For addresses that a user writes. It rejects unknown keys, which are probably misspelled. */
+/** Validates user-supplied addresses. Unknown keys are rejected because they're probably typos. */
 export const exactAddressSchema: schema.Schema = schema.exactObject<MemberAddress>(addressFields);
 
-/** Returns the addresses as a string for the log. Throws `QUORATE_ARGUMENT_INVALID`. */
+/**
+ * Encodes a member's addresses as a string for the log. Throws `QUORATE_ARGUMENT_INVALID` if
+ * they're malformed.
+ */
 export function encodeAddress(address: MemberAddress): string {
   const hint =
     'pass some of { peer: "HOST:PORT", http: "http://localhost:8100", client: "HOST:PORT" }';
@@ -63,7 +78,7 @@ export function encodeAddress(address: MemberAddress): string {
   return JSON.stringify({ peer, http, client });
 }
 
-/** Decodes the addresses of a member in the log. Returns undefined if the string is malformed. */
+/** Decodes a member's addresses from the log. Returns undefined if the string is malformed. */
 export function decodeAddress(text: string): MemberAddress | undefined {
   try {
     const value: unknown = JSON.parse(text);
@@ -77,7 +92,7 @@ export function decodeAddress(text: string): MemberAddress | undefined {
   }
 }
 
-/** Returns the advertised addresses with `host` in place of `{host}`. */
+/** Returns the advertised addresses with `{host}` replaced by `host`. */
 export function advertisedAt(host: string, { http, client }: Advertised = {}): Advertised {
   const addresses: { http?: string; client?: string } = {};
   if (http !== undefined) addresses.http = http.replaceAll("{host}", host);
@@ -85,7 +100,7 @@ export function advertisedAt(host: string, { http, client }: Advertised = {}): A
   return addresses;
 }
 
-/** Returns this node's addresses for the log. `peer` is undefined for a node that runs alone. */
+/** Encodes this node's addresses for the log. `peer` is undefined if the node runs alone. */
 export function encodeOwnAddress(peer: string | undefined, advertise?: Advertised): string {
   const host = hostOf(peer ?? "") ?? "127.0.0.1";
   const advertised = advertisedAt(formatHost(host), advertise);
@@ -93,13 +108,18 @@ export function encodeOwnAddress(peer: string | undefined, advertise?: Advertise
   return JSON.stringify({ peer, ...advertised, name, version });
 }
 
-/** Returns a valid node name for a host name, in which some systems allow any character. */
+/**
+ * Converts a hostname to a valid node name, since some systems allow any character in hostnames.
+ */
 export function nameForHost(host: string): string | undefined {
   const words = host.match(/[a-z\d][\w.-]*/gi);
   return words?.join("-").slice(0, 64);
 }
 
-/** Returns the label in the addresses of a member. It is empty if the string is malformed. */
+/**
+ * Extracts the label from a member's encoded addresses. Returns an empty label if the string is
+ * malformed.
+ */
 export function labelIn(text: string): Label {
   if (decodeAddress(text) === undefined) return {};
   const { name, version } = JSON.parse(text);
@@ -107,27 +127,33 @@ export function labelIn(text: string): Label {
   return schema.object<Label>(labelFields)(label, "label") === undefined ? label : {};
 }
 
-/** Returns the host in `host:port`, or in the `process@host` of a broker. */
+/** Extracts the host from `host:port`, or from a broker's `process@host`. */
 function hostOf(peer: string): string | undefined {
   return parseHostPort(peer)?.host ?? peer.split("@")[1];
 }
 
-/** Returns the address for the transport. `changeMembership` also takes a plain `host:port`. */
+/**
+ * Extracts the peer address for the transport. The text isn't always JSON, because
+ * `changeMembership` also accepts a plain `host:port`.
+ */
 export function peerAddressIn(text: string): string | undefined {
   return text.startsWith("{") ? decodeAddress(text)?.peer : text;
 }
 
 type AddressSources = {
-  /** The id of this node. */
+  /** This node's ID. */
   readonly id: NodeId;
-  /** The members that the options of this node name. */
+  /** The members named in this node's options. */
   readonly members: ReadonlyMap<NodeId, MemberAddress>;
   readonly configuration: () => Configuration;
-  /** The addresses that this node has found for itself, in the form that the log stores. */
+  /**
+   * Returns the addresses that this node has discovered for itself, in the format stored in the
+   * log.
+   */
   readonly ownAddress?: () => string | undefined;
 };
 
-/** Looks up the addresses of members: in the log, and otherwise in the options of this node. */
+/** Looks up members' addresses in the log, falling back to this node's options. */
 export class AddressBook {
   readonly #known: AddressSources;
 
@@ -136,19 +162,26 @@ export class AddressBook {
     this.#known = known;
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /**
+   * Stops Vue from wrapping this object in a proxy, which would break access to its private fields.
+   */
   get [Symbol.toStringTag](): string {
     return "AddressBook";
   }
 
-  /** Returns the addresses of a member or of a node in the options; undefined if unknown. */
+  /**
+   * Returns the addresses of a member or a node listed in the options, or undefined if they aren't
+   * known.
+   */
   of(id: NodeId): MemberAddress | undefined {
     const given = this.#known.members.get(id);
-    // After this node has moved, the log has its old address until the leader updates it.
+    // Prefer what we know locally about this node, because after it moves, the log has its old
+    // address until the leader updates it.
     if (id === this.#known.id) return given ?? this.#own() ?? this.#inLog(id);
     const address = this.#inLog(id) ?? given;
     if (address?.http === undefined || !isLoopback(address.http)) return address;
-    // Each host has its own loopback interface, so that address would lead back to this node.
+    // Every host has its own loopback interface, so a loopback URL that matches ours would just
+    // lead back to this node.
     const { http, ...others } = address;
     return http === this.#own()?.http ? others : address;
   }
@@ -164,7 +197,7 @@ export class AddressBook {
   }
 }
 
-/** Returns the recorded address of a member. */
+/** Returns the address that a configuration records for a member. */
 export function addressOf({ records = [] }: Configuration, id: NodeId): string | undefined {
   return records.find((record) => record.id === id)?.address;
 }

@@ -1,8 +1,8 @@
-// How this node is deployed: with the option `members`, with `peers`, or alone. That decides its
-// own address, and whether it discovers other nodes.
+// Describes how this node is deployed: with the `members` option, with `peers`, or alone. This
+// determines its own address and whether it discovers other nodes.
 //
-// A broker takes the place of `peers`. It cannot report which nodes are missing, so all rules treat
-// it like a DNS name with partial responses.
+// A broker takes the place of `peers`. It can't tell us which nodes are missing, so all the rules
+// treat it like a DNS name that may return partial results.
 
 import { isRemoteAddress } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
@@ -24,23 +24,23 @@ type Dependencies = {
   readonly loop: Loop;
   readonly options: DeploymentOptions;
   readonly peers: PeerRegistry;
-  /** Called when the discovery has a new result. */
+  /** Called whenever discovery produces a new result. */
   readonly onChange: () => void;
 };
 
-/** A broker resolves every name to the nodes of the cluster. */
+/** A placeholder, since a broker resolves any name to the cluster's nodes. */
 const BROKER = "the broker";
 
 export class Deployment {
-  /** Undefined without `peers` or a broker. */
+  /** Only set when using `peers` or a broker. */
   readonly peerDiscovery: PeerDiscovery | undefined;
-  /** True if the options have neither `peers` nor named members. */
+  /** True if neither `peers` nor named members are configured. */
   readonly isAlone: boolean;
   readonly #options: DeploymentOptions;
   readonly #loop: Loop;
   readonly #usesBroker: boolean;
   readonly #listsRemotePeer: boolean;
-  /** True if a member without an address for peers serves HTTP beyond loopback. */
+  /** True if a member that has no peer address serves HTTP on a non-loopback address. */
   readonly #listsRemoteHttp: boolean;
   #ownAddress: string | undefined;
 
@@ -50,11 +50,12 @@ export class Deployment {
     const { advertise } = options;
     const placement = placementOf(options);
     const usesBroker = placement.type === "broker";
-    // A broker needs no addresses. They may stay in the options, for a return to TCP.
+    // A broker doesn't need addresses, so ignore them. They're allowed to stay in the options to
+    // make it easy to switch back to TCP.
     const names = usesBroker ? BROKER : options.peers;
     const address = usesBroker ? undefined : options.address;
     const onResult = (): void => {
-      // Keep the last known address. A node disappears from DNS some time before it stops.
+      // Keep the last known address, because a node disappears from DNS some time before it stops.
       const own = address ?? this.peerDiscovery?.ownAddress;
       if (own !== undefined) this.#ownAddress = encodeOwnAddress(own, advertise);
       onChange();
@@ -84,24 +85,24 @@ export class Deployment {
   }
 
   /**
-   * This node's addresses, in the form that the log stores. With `peers`, undefined until the
+   * This node's addresses, in the format stored in the log. With `peers`, this is undefined until
    * discovery has found them.
    */
   get ownAddress(): string | undefined {
     return this.#ownAddress;
   }
 
-  /** False only if all nodes run on this machine, where no volume can be missing by accident. */
+  /** False only if every node runs on this host, where a volume can't go missing by accident. */
   get isBeyondLoopback(): boolean {
     const { isRemote } = this.#loop.transport;
     const isDns = !this.#usesBroker && this.peerDiscovery?.result.isDns === true;
     if (isDns || this.#listsRemotePeer || isRemote === true) return true;
-    // `isRemote` is false for a broker on this machine, which may relay to other machines. It is
-    // undefined for a network in memory, which cannot.
+    // `isRemote` is false for a broker on this host, which could still relay to other hosts. It's
+    // undefined for an in-memory network, which can't.
     return isRemote === false && this.#listsRemoteHttp;
   }
 
-  /** The nodes found through `peers` or a broker; undefined without either. */
+  /** The nodes discovered through `peers` or a broker, or undefined if neither is in use. */
   get discovered(): DiscoveredNodes | undefined {
     if (this.peerDiscovery === undefined) return undefined;
     return {
@@ -112,11 +113,11 @@ export class Deployment {
   }
 
   /**
-   * The nodes at the addresses of a list in `peers`. If they all lost their disks, they would
-   * bootstrap a second cluster.
+   * The nodes found at the addresses in a static `peers` list. These are the nodes that would
+   * bootstrap a second cluster if they all lost their disks.
    *
-   * Undefined for DNS, which follows the cluster as it changes, and for a list that is too short to
-   * bootstrap any cluster.
+   * Undefined for DNS, which tracks the cluster as it changes, and for a list that's too short to
+   * bootstrap a cluster.
    */
   get listedNodes(): readonly NodeId[] | undefined {
     const { discovered } = this;

@@ -1,6 +1,6 @@
-// Finds the nodes behind the option `peers`. In each round, it resolves the names, and probes
-// each address for its node id. All other code identifies a peer by that id. So a new node at a
-// reused address is not mistaken for the old one.
+// Discovers the nodes that the `peers` option points to. Each round resolves the names and probes
+// every address for its node ID. All other code identifies peers by that ID, so a new node at a
+// reused address isn't mistaken for the old one.
 
 import { type Clock, codeOf, type Discovery, type FoundNode, messageOf } from "@quorate/contracts";
 import { parseHostPort } from "@quorate/contracts/adapter-kit";
@@ -8,25 +8,28 @@ import type { NodeId } from "@quorate/core";
 import { RETRY_MS } from "../announcements/timer.ts";
 import type { PeerRegistry } from "./peer-registry.ts";
 
-/** The reason why a node may exist that this node has not found. */
+/** Why discovery may have missed a node. */
 export type DiscoveryProblem =
-  /** A lookup or a probe has not ended yet. */
+  /** A lookup or probe is still in progress. */
   | { readonly type: "pending" }
-  /** A name has no addresses. */
+  /** A name didn't resolve to any addresses. */
   | { readonly type: "unresolved"; readonly name: string; readonly cause: string }
-  /** Nothing listens at these addresses. */
+  /** Nothing is listening at these addresses. */
   | { readonly type: "silent"; readonly addresses: readonly string[]; readonly cause: string }
-  /** The handshake with these addresses fails. */
+  /** The handshake with these addresses failed. */
   | { readonly type: "rejected"; readonly addresses: readonly string[]; readonly cause: string };
 
 export type DiscoveryResult = {
-  /** The ids of the nodes that were last found at the current addresses, ascending. */
+  /** The IDs of the nodes last found at the current addresses, in ascending order. */
   readonly ids: readonly NodeId[];
-  /** Undefined if every name has an address, and a node replies at every address. */
+  /** Undefined if every name resolves and a node responds at every address. */
   readonly problem: DiscoveryProblem | undefined;
-  /** True if nodes can be omitted, as by DNS or a broker. False for a list of single hosts. */
+  /**
+   * True if the results could be missing nodes, as with DNS or a broker. False for a list of
+   * individual hosts.
+   */
   readonly isDns: boolean;
-  /** How long the lookups have had the same result. */
+  /** How long the lookup results have been stable. */
   readonly unchangedMs: number;
 };
 
@@ -41,14 +44,14 @@ type Dependencies = {
 
 type Lookup = {
   readonly name: string;
-  /** After a failure, the addresses of the previous lookup. */
+  /** If the lookup failed, these are the addresses from the previous one. */
   readonly addresses: readonly string[];
   readonly failure?: string;
 };
 
-/** The result of probing one resolved address. */
+/** The result of probing a resolved address. */
 type Probe = {
-  /** The node that was last found here, even if the address is silent now. */
+  /** The node last found at this address, even if it's no longer responding. */
   found?: FoundNode;
   failure?: { readonly isSilent: boolean; readonly cause: string } | undefined;
   isProbing: boolean;
@@ -56,27 +59,31 @@ type Probe = {
 
 export type DiscoveryMode = "searching" | "preventingBootstrap" | "idle";
 
-/** The time between two rounds. */
+/** The interval between discovery rounds in each mode. */
 const intervalsMs: Readonly<Record<DiscoveryMode, number>> = {
-  /** The node has no leader, or has met another cluster or a copy of itself. */
+  /** The node has no leader, or has seen another cluster or a clone of itself. */
   searching: RETRY_MS,
   /**
-   * The node leads, and `bootstrapUntil` still lets new nodes bootstrap a cluster. If their DNS
-   * responses omit this cluster, the leader must reach them before those responses count as stable.
+   * The node is the leader, and `bootstrapUntil` still allows new nodes to bootstrap a cluster. If
+   * their DNS results are missing our nodes, the leader has to reach them before those results
+   * count as stable.
    */
   preventingBootstrap: 2000,
-  /** The node has a leader. New nodes announce themselves, so it only looks for a split brain. */
+  /**
+   * The node has a leader. New nodes announce themselves, so discovery is only needed to detect a
+   * split brain.
+   */
   idle: 30_000,
 };
 
-/** The pause before a round that the announcement of an unknown node has caused. */
+/** The minimum interval between rounds when an unknown node's announcement triggers one early. */
 const MIN_PAUSE_MS = 100;
 const MAX_ADDRESSES = 256;
 
 export class PeerDiscovery {
   readonly #dependencies: Dependencies;
   readonly #probes = new Map<string, Probe>();
-  /** The nodes whose address another node has taken, oldest first. */
+  /** The nodes whose addresses have been taken over by other nodes, oldest first. */
   #replaced: readonly NodeId[] = [];
   #lookups: readonly Lookup[] = [];
   #isListening = false;
@@ -85,7 +92,7 @@ export class PeerDiscovery {
   #startedAtMs = Number.NEGATIVE_INFINITY;
   #changedAtMs = 0;
   #resolvedAtMs = 0;
-  /** Cached, because an empty node reads the result in every turn. */
+  /** Cached because an empty node reads the result on every turn. */
   #result: DiscoveryResult | undefined;
 
   constructor(dependencies: Dependencies) {
@@ -102,18 +109,18 @@ export class PeerDiscovery {
     return this.#result;
   }
 
-  /** The address at which this node has found itself, or else the address that it connects from. */
+  /** The address at which this node found itself or, failing that, the address it connects from. */
   get ownAddress(): string | undefined {
     const own = [...this.#probes].find(([, { found }]) => this.#isSelf(found));
     return own?.[0] ?? this.#found()[0]?.ownAddress;
   }
 
-  /** The addresses at which another process runs with this node's store. */
+  /** The addresses of other processes that are running with this node's store. */
   get cloneAddresses(): readonly string[] {
     return [...this.#probes.keys()].filter((address) => this.#nodeAt(address)?.isCopy === true);
   }
 
-  /** True if two processes seem to run with this id. */
+  /** Returns true if two processes appear to be running with this node ID. */
   isFoundTwice(id: NodeId): boolean {
     if (id === this.#dependencies.id) return this.cloneAddresses.length > 0;
     const addresses = [...this.#probes.keys()];
@@ -126,7 +133,7 @@ export class PeerDiscovery {
     return this.#lookups.length > 0 && [...this.#probes.values()].every(hasEnded);
   }
 
-  /** True if another node has taken the address of the node with this id. */
+  /** Returns true if another node has taken over the given node's address. */
   isReplaced(id: NodeId): boolean {
     return this.#replaced.includes(id) && !this.result.ids.includes(id);
   }
@@ -135,13 +142,16 @@ export class PeerDiscovery {
     this.#isListening = true;
   }
 
-  /** If `peers` is a list, plans to probe all of it: the new process may have taken an address. */
+  /**
+   * If `peers` is a list, schedules a probe of every address, because the new process may have
+   * taken over one of them.
+   */
   onNewContact(id: NodeId): void {
     const { ids, isDns } = this.result;
     this.#mustProbeAll ||= !isDns && !ids.includes(id);
   }
 
-  /** Begins a round if one is due. Returns when it must be called next. */
+  /** Starts a discovery round if one is due, and returns the time at which to call this again. */
   reconcile(nowMs: number, mode: DiscoveryMode): number {
     if (!this.#isListening || this.#isResolving) return Number.POSITIVE_INFINITY;
     const dueAtMs = this.#startedAtMs + (this.#mustProbeAll ? MIN_PAUSE_MS : intervalsMs[mode]);
@@ -183,7 +193,10 @@ export class PeerDiscovery {
     }
   }
 
-  /** A probe costs a handshake, so it is skipped while the node at this address replies. */
+  /**
+   * Probes an address unless the node there is already replying, since every probe costs a
+   * handshake.
+   */
   #probeIfNeeded(address: string): void {
     const { peers, clock } = this.#dependencies;
     const probe = this.#probes.get(address) ?? { isProbing: false };
@@ -218,15 +231,15 @@ export class PeerDiscovery {
   }
 
   /**
-   * Prefers the address in use, if the node is found there too. Otherwise each round could redirect
-   * this node's messages from the original to a copy, which replies to no announcement.
+   * Prefers the address we're already using if the node was found there too. Otherwise any round
+   * could redirect our messages from the original to a clone, which never replies to announcements.
    */
   #addressToUse(id: NodeId, foundAt: string): string {
     const inUse = this.#dependencies.peers.get(id)?.route.address ?? foundAt;
     return this.#nodeAt(inUse)?.nodeId === id ? inUse : foundAt;
   }
 
-  /** Returns the node that has responded to the latest probe of an address. */
+  /** Returns the node that responded to the latest probe of an address. */
   #nodeAt(address: string): FoundNode | undefined {
     const probe = this.#probes.get(address);
     return probe?.failure === undefined ? probe?.found : undefined;
@@ -266,18 +279,19 @@ export class PeerDiscovery {
       const probe = this.#probes.get(address);
       return probe?.found === undefined || probe.failure !== undefined;
     });
-    // A listed host such as localhost has two addresses, and its node may listen on one of them.
+    // A listed host such as localhost can resolve to both an IPv4 and an IPv6 address, and its node
+    // may only be listening on one of them.
     const isListedHost = typeof this.#dependencies.names !== "string" && isOneHost(lookup);
     return isListedHost && missing.length < lookup.addresses.length ? [] : missing;
   }
 }
 
-/** True for `host:port` with at most one IPv4 address and one IPv6 address. */
+/** Returns true for a `host:port` name that resolves to at most one IPv4 and one IPv6 address. */
 function isOneHost({ name, addresses }: Lookup): boolean {
   return parseHostPort(name) !== undefined && fitOneHost(addresses);
 }
 
-/** True if there is at most one IPv4 address and at most one IPv6 address. */
+/** Returns true if there's at most one IPv4 address and at most one IPv6 address. */
 function fitOneHost(addresses: readonly string[]): boolean {
   const families = new Set(addresses.map((address) => address.startsWith("[")));
   return families.size === addresses.length;

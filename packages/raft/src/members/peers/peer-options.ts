@@ -1,5 +1,5 @@
-// The options that say who a node is and where its peers are, and the schema of each. placement.ts
-// decides what they mean together.
+// Defines and validates the options that identify a node and locate its peers. See placement.ts for
+// how they're combined.
 
 import { parseHostPort, schema } from "@quorate/contracts/adapter-kit";
 import { isWildcard, type OptionTable } from "@quorate/contracts/internal";
@@ -13,44 +13,47 @@ import {
   type MemberAddress,
 } from "./addresses.ts";
 
-/** The options of a node with a random id. They cannot be combined with named members. */
+/** Options for a node with a random ID. They can't be combined with named members. */
 export type PeersOptions = {
   /**
-   * Where the nodes of this cluster are, this one included:
+   * Where to find the cluster's nodes, including this one. This can be:
    *
-   * - a DNS name with a port, `"app.internal:7100"`, that has an address for each node;
-   * - the name of an SRV record, `"_quorate._tcp.app.internal"`;
-   * - a list with one `host:port` for each node.
+   * - a DNS name and port that resolves to one address per node, such as `"app.internal:7100"`
+   * - the name of an SRV record, such as `"_quorate._tcp.app.internal"`
+   * - a list with one `host:port` per node
    *
-   * Requires a transport with `discovery`. With DNS, empty nodes bootstrap a cluster
-   * only with `bootstrapUntil`. Without `peers` and named members, the node is a cluster of its
-   * own. A transport with a broker finds the nodes itself, and ignores this option.
+   * The transport must support `discovery`. With DNS, empty nodes only bootstrap a cluster if
+   * `bootstrapUntil` is set. If you set neither `peers` nor named members, the node runs as a
+   * single-node cluster. Broker-based transports find the nodes themselves and ignore this option.
    */
   readonly peers?: string | readonly string[] | undefined;
   /**
-   * The `host:port` at which the other nodes reach this node. Default: the address among `peers`
-   * at which this node responds, or else the address from which it connects.
+   * The `host:port` that other nodes use to reach this one. Defaults to the address in `peers` at
+   * which this node responds or, failing that, the address it connects from.
    */
   readonly address?: string | undefined;
   /**
-   * This node's addresses for clients, as in an entry of `members`. `{host}` stands for the host of
-   * its own address: `{ http: "http://{host}:8100", client: "{host}:8200" }`. Without `peers`, that
-   * host is 127.0.0.1.
+   * The addresses that clients use to reach this node, in the same format as a `members` entry.
+   * `{host}` is replaced with the host from the node's own address, or 127.0.0.1 if `peers` isn't
+   * set. For example: `{ http: "http://{host}:8100", client: "{host}:8200" }`.
    */
   readonly advertise?: Advertised | undefined;
 };
 
-/** The options of a node with a fixed name. Pass both, or neither. */
+/** Options for a node with a fixed name. Set both or neither. */
 export type MembersOptions = {
-  /** The name of this node in `members`. Default: a random id, which is stored with the data. */
+  /**
+   * This node's name in `members`. Defaults to a random ID, which is stored with the node's data.
+   */
   readonly id?: NodeId | undefined;
   /**
-   * This node and the others, with their addresses. A string is the address for other nodes. `{}`
-   * is sufficient if the transport needs no addresses.
+   * The addresses of every node, including this one. A plain string is the address that other nodes
+   * connect to. Use `{}` if the transport doesn't need addresses.
    *
-   * The listed nodes bootstrap a cluster if all of them are empty and list the same names. From
-   * then on the log decides who is a member, and the list may change at any start. A node that
-   * waits for `changeMembership` to add it lists itself and the members of the running cluster.
+   * The listed nodes bootstrap a cluster if they're all empty and all list the same names. After
+   * that, membership is determined by the log, so you can change the list on any restart. A node
+   * that's waiting to be added with `changeMembership` should list itself and the running cluster's
+   * members.
    */
   readonly members?: Readonly<Record<NodeId, string | MemberAddress>> | undefined;
 };
@@ -62,7 +65,7 @@ const { is, listOf, optional } = schema;
 const isAddress = (value: unknown) =>
   typeof value === "string" && parseHostPort(value) !== undefined;
 const isSrvName = (value: unknown) => typeof value === "string" && /^_[\w-]+\.[\w.-]+$/.test(value);
-/** A node may listen on all interfaces, but no other node can connect to such an address. */
+/** A node can listen on a wildcard address, but other nodes can't connect to one. */
 const isReachable = (value: unknown) =>
   isAddress(value) && !isWildcard(parseHostPort(String(value))?.host ?? "");
 const peerName = is(
@@ -98,7 +101,7 @@ export const placeOptions: OptionTable<keyof MembersOptions | keyof PeersOptions
   peers: { check: (value, path) => (Array.isArray(value) ? peerList : peerName)(value, path) },
   address: { check: is('host:port, such as "10.0.0.1:7100"', isAddress) },
   advertise: {
-    // The cast is safe, because `templates` has checked the type.
+    // The cast is safe because `templates` has already validated the value.
     check: (value, path) =>
       templates(value, path) ?? addressSchema(advertisedAt("host", value as Advertised), path),
   },

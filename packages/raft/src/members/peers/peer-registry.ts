@@ -1,8 +1,9 @@
-// The peers that a node sends to, and their addresses.
+// Tracks the peers that a node sends messages to, and their addresses.
 //
-// These are the members of the committed and all later configurations, the nodes in the options,
-// and for a while every node that sends an announcement. A lagging node needs those senders: its
-// log may lack the newest members, and one of them may be the leader (thesis 4.1).
+// That includes the members of the committed configuration and any later ones, the nodes listed in
+// the options and, for a limited time, any node that sends us an announcement. A lagging node needs
+// the last group because its log may be missing the newest members, and one of them could be the
+// leader (thesis 4.1).
 
 import type { PeerDirectory, PeerFailure, TransportEvent } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -16,25 +17,33 @@ export type Peer = {
   readonly id: NodeId;
   readonly route: Route;
   readonly announcementTimer: AnnouncementTimer;
-  /** When the node is removed from the registry, unless it is a member. */
+  /** When to remove the node from the registry if it isn't a member. */
   keptUntilMs: number;
-  /** Why the transport could not reach the node, if it has not connected since. */
+  /** Why the transport last failed to reach the node. Cleared when it connects. */
   failure?: PeerFailure | undefined;
 };
 
-/** How long a node that is not a member stays after the last reason to keep it. */
+/** How long a non-member stays in the registry after we last had a reason to keep it. */
 const KEEP_MS = 10_000;
-/** Remote hosts choose their own ids, so the registry needs a bound. */
+/**
+ * Remote hosts choose their own IDs, so the registry could grow without bound if it had no limit.
+ */
 const MAX_NON_MEMBERS = 64;
-/** How long a report of undecodable data counts. A peer with another codec causes new reports. */
+/**
+ * How long to remember a decoding failure. A peer that uses a different codec will keep causing new
+ * ones.
+ */
 const UNDECODABLE_MS = 30_000;
 
 export class PeerRegistry {
-  /** Why the broker cannot be used. While it is set, the silence of a peer means nothing. */
+  /**
+   * Why the broker is unusable, if it is. While this is set, a peer's silence tells us nothing
+   * about the peer.
+   */
   brokerFailure: string | undefined;
   /**
-   * The sender and the error of data that this node has recently failed to decode. While it is set,
-   * a silent peer may be running with another codec.
+   * The sender and error message for data that we recently failed to decode. While this is set, a
+   * silent peer may in fact be running with a different codec.
    */
   undecodable: string | undefined;
   #undecodableUntilMs = 0;
@@ -42,22 +51,25 @@ export class PeerRegistry {
   readonly #peers = new Map<NodeId, Peer>();
   #members: ReadonlySet<NodeId> = new Set();
   #oldestConfigurationIndex = 0;
-  /** When the members of the previous configuration stop counting; Infinity if there are none. */
+  /**
+   * When the previous configuration's members stop counting as members, or Infinity if there aren't
+   * any.
+   */
   #oldMembersUntilMs = Number.POSITIVE_INFINITY;
   #isChanging = false;
-  /** The directory that was last passed to the transport. */
+  /** The peer directory that we last gave to the transport. */
   #directory: PeerDirectory | undefined;
 
   constructor(loop: Loop) {
     this.#loop = loop;
   }
 
-  /** Extracts the address for the transport from a member's addresses in the log. */
+  /** Extracts the transport address from a member's encoded addresses. */
   peerAddressOf(address: string | undefined): string | undefined {
     return address === undefined ? undefined : peerAddressIn(address);
   }
 
-  /** The index of the oldest configuration whose members count. */
+  /** The index of the oldest configuration whose nodes still count as members. */
   get oldestConfigurationIndex(): number {
     return this.#oldestConfigurationIndex;
   }
@@ -74,7 +86,10 @@ export class PeerRegistry {
     return this.#peers.values();
   }
 
-  /** Adds a node, or delays its expiry. Returns undefined for this node, or without room. */
+  /**
+   * Adds a node or extends its expiry time. Returns undefined for our own ID, or if the registry is
+   * full.
+   */
   keep(id: NodeId, nowMs: number): Peer | undefined {
     if (id === this.#loop.raft.options.id) return undefined;
     const hasRoom = this.#peers.size < this.#members.size + MAX_NON_MEMBERS;
@@ -83,13 +98,18 @@ export class PeerRegistry {
     return peer;
   }
 
-  /** True if a node has replied at the address in use, and no reply is overdue. */
+  /**
+   * Returns true if a node has replied at its current address and doesn't owe us an overdue reply.
+   */
   isReplying(id: NodeId, nowMs: number): boolean {
     const peer = this.#peers.get(id);
     return peer !== undefined && peer.route.isConfirmed && !peer.announcementTimer.isOverdue(nowMs);
   }
 
-  /** Records that the discovery has found a node at an address. A working address stays in use. */
+  /**
+   * Records that discovery found a node at an address. If the node's current address works, we keep
+   * using it.
+   */
   onFound(id: NodeId, address: string, nowMs: number): void {
     const peer = this.keep(id, nowMs);
     if (peer === undefined || this.isReplying(id, nowMs)) return;
@@ -97,10 +117,11 @@ export class PeerRegistry {
     peer.announcementTimer.sendNow(nowMs);
   }
 
-  /** Records the cause of a failed connection, for the conditions. */
+  /** Records why a connection failed, so that conditions can report the cause. */
   noteFailure(event: TransportEvent, nowMs: number): void {
     if (event.type === "garbageReceived" && event.code === "QUORATE_DECODE_FAILED") {
-      // Keep the first text, because each new text would be logged as a new condition.
+      // Keep the first error message, because every different message would be logged as a new
+      // condition.
       if (nowMs >= this.#undecodableUntilMs) this.undecodable = `${event.from} (${event.detail})`;
       this.#undecodableUntilMs = nowMs + UNDECODABLE_MS;
     }
@@ -110,7 +131,7 @@ export class PeerRegistry {
     if (peer !== undefined) peer.failure = "detail" in event ? event : undefined;
   }
 
-  /** Keeps the nodes that the options of this node list, even if they are not members. */
+  /** Keeps the nodes listed in our options in the registry, even if they aren't members. */
   keepListed(nowMs: number): void {
     const { id: ownId, configuration } = this.#loop.raft.options;
     for (const id of membersOf(configuration)) {
@@ -120,7 +141,9 @@ export class PeerRegistry {
     }
   }
 
-  /** Takes the members and their addresses from the committed and all later configurations. */
+  /**
+   * Updates the members and their addresses from the committed configuration and any later ones.
+   */
   followConfiguration(nowMs: number): void {
     const { configurationsInUse, options } = this.#loop.raft;
     this.#isChanging = configurationsInUse.length > 1;
@@ -138,8 +161,9 @@ export class PeerRegistry {
   }
 
   /**
-   * Call it when the commit index advances. Returns true if a change of members has just committed.
-   * Removed members then count for one more election timeout, so that the last messages reach them.
+   * Call this when the commit index advances. Returns true if a membership change has just
+   * committed. Removed nodes still count as members for one more election timeout, so that our
+   * final messages reach them.
    */
   onCommit(nowMs: number): boolean {
     if (!this.#isChanging) return false;
@@ -151,7 +175,7 @@ export class PeerRegistry {
     return true;
   }
 
-  /** Returns when {@link expire} must be called next. */
+  /** Returns the time at which {@link expire} next needs to be called. */
   nextDeadline(): number {
     let deadlineMs = this.#oldMembersUntilMs;
     for (const { id, keptUntilMs } of this.#peers.values()) {
@@ -168,7 +192,7 @@ export class PeerRegistry {
     }
   }
 
-  /** Passes the addresses to the transport, if they have changed. */
+  /** Gives the transport the current peer addresses, if they've changed. */
   updateTransport(): void {
     const peers = [...this.#peers.values()];
     const known = this.#directory;

@@ -1,32 +1,38 @@
-// Chooses the address of one peer.
+// Chooses which address to use for a peer.
 //
-// Every source of an address can be outdated. So a node keeps the address that works, and tries the
-// others only while the peer does not reply. A second process with the same node id therefore
-// cannot take the place of a member that is still running.
+// Any source of addresses can be out of date, so we stick with an address that works and only try
+// the others while the peer isn't replying. This also stops a second process with the same node ID
+// from taking the place of a member that's still running.
 
 /**
- * The sources of an address, in the order in which they are tried:
+ * Where an address can come from, in the order they're tried:
  *
- * - `found`: the discovery of `peers`
+ * - `found`: discovery through the `peers` option
  * - `announced`: the peer's own announcement
- * - `configured`: the options of this node
+ * - `configured`: this node's options
  * - `logged`: the configuration in the log
- * - `reported`: the announcement of another peer
+ * - `reported`: another peer's announcement
  */
 const sources = ["found", "announced", "configured", "logged", "reported"] as const;
 
 export type AddressSource = (typeof sources)[number];
 
-/** How long to wait for a reply at one address. For slow links, it doubles with each change. */
+/**
+ * How long to wait for a reply before trying the next address. The timeout doubles on each switch
+ * to allow for slow links.
+ */
 const FIRST_TIMEOUT_MS = 2000;
 const MAX_TIMEOUT_MS = 32_000;
 
-/** The known addresses of one peer, and the address in use. */
+/** Tracks a peer's known addresses and which one is in use. */
 export class Route {
-  /** Undefined if no source has an address. The transport then uses its own options. */
+  /**
+   * Undefined if no source has provided an address, in which case the transport falls back to its
+   * own options.
+   */
   #address: string | undefined;
   readonly #known = new Map<AddressSource, string | undefined>();
-  /** The addresses at which the peer has not replied. */
+  /** The addresses we've tried without getting a reply. */
   readonly #tried = new Set<string | undefined>();
   #hasFailed = false;
   #hasReplied = false;
@@ -37,12 +43,15 @@ export class Route {
     return this.#address;
   }
 
-  /** True if the peer has replied at the address in use, and no connection has failed since. */
+  /** True if the peer has replied at the current address and no connection has failed since. */
   get isConfirmed(): boolean {
     return this.#hasReplied && !this.#hasFailed;
   }
 
-  /** Records the address from a source. The address in use changes only if no source has it now. */
+  /**
+   * Records an address from one source. The current address only changes if no source lists it any
+   * more.
+   */
   learn(source: AddressSource, address: string | undefined): void {
     this.#known.set(source, address);
     const candidates = this.#candidates();
@@ -51,13 +60,16 @@ export class Route {
     this.#address = candidates[0];
   }
 
-  /** Changes to an address at which the discovery has just found the peer. */
+  /** Switches to the address at which discovery has just found the peer. */
   onFound(address: string, nowMs: number): void {
     this.#known.set("found", address);
     if (address !== this.#address) this.#use(address, nowMs);
   }
 
-  /** Records the address of a newly started process. It replaces a failed address at once. */
+  /**
+   * Records a newly started process's address, and switches to it immediately if the current
+   * address has failed.
+   */
   onStarted(address: string | undefined, nowMs: number): void {
     if (address === undefined || address === this.#address) return;
     this.learn("announced", address);
@@ -66,7 +78,7 @@ export class Route {
     if (this.#hasFailed) this.#use(address, nowMs);
   }
 
-  /** Records that the transport cannot reach the address in use. */
+  /** Records that the transport can't reach the current address. */
   onFailure(): void {
     this.#hasFailed = true;
   }
@@ -78,7 +90,7 @@ export class Route {
     this.#timeoutMs = FIRST_TIMEOUT_MS;
   }
 
-  /** Changes to the next address if a reply has been missing for too long. */
+  /** Switches to the next address if we've waited too long for a reply. */
   onSilence(silentSinceMs: number, nowMs: number): void {
     if (nowMs - Math.max(silentSinceMs, this.#changedAtMs) < this.#timeoutMs) return;
     const others = this.#candidates().filter((candidate) => candidate !== this.#address);
