@@ -1,15 +1,19 @@
-// Tells an object that does not exist from one that this process cannot see. Both cause ENOENT, but
-// a node would take a share that is not mounted for an empty archive, and begin without its data.
+// Distinguishes an object that really doesn't exist from one that this process just can't see. Both
+// result in ENOENT, but if we confused them, a node would treat an unmounted network share as an
+// empty archive and start without its data.
 
 import { lstat, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { codeOf } from "@quorate/contracts";
 
-/** Returns a handler for a rejection, which throws unless the key or folder is really absent. */
+/**
+ * Returns a `catch` handler that swallows the error only if the key or folder really doesn't exist.
+ */
 export function ignoreAbsence(root: string, key: string): (error: unknown) => Promise<undefined> {
   return async (error) => {
     ignoreNoEntry(error);
-    // The directory itself was missing, even if its share has been mounted since.
+    // The archive root itself was missing. That's an error even if the share has been mounted
+    // since.
     if (key === "") throw error;
     for (let part = key.replace(/\/$/, ""); part !== "."; part = dirname(part)) {
       await rejectBrokenLink(join(root, part));
@@ -19,7 +23,7 @@ export function ignoreAbsence(root: string, key: string): (error: unknown) => Pr
   };
 }
 
-/** Rejects unless `path` is a directory, or a link to a directory. */
+/** Rejects unless `path` is a directory or a symlink to one. */
 export async function checkDirectory(path: string): Promise<void> {
   const stats = await stat(path);
   if (stats.isDirectory()) return;

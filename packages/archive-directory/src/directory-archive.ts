@@ -1,4 +1,5 @@
-// An archive in a directory. Each object is a file, and its key is the path of that file.
+// An archive backed by a directory. Each object is stored as a file, using its key as the relative
+// path.
 
 import { open, unlink } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -21,17 +22,20 @@ import { putFile } from "./put-file.ts";
 const FIRST_CHUNK_BYTES = 8 * 1024;
 const CHUNK_BYTES = 256 * 1024;
 
-/** A URL such as `s3://shop` would silently become a local folder with the name `s3:`. */
+/**
+ * Reject URLs, since `s3://shop` would otherwise be silently treated as a local directory named
+ * `s3:`.
+ */
 const pathSchema = schema.is(
   "the path of a directory",
   (value) => typeof value === "string" && value !== "" && !/^\w{2,}:\/\//.test(value),
 );
 
 /**
- * Returns an archive in the directory `path`, which must already exist. All nodes must see
- * the same directory, because each leader continues the uploads of the previous leader.
+ * Returns an archive stored in the directory at `path`, which must already exist. Every node must
+ * see the same directory, because each new leader picks up where the previous one left off.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `path` is empty, a URL, or not a string.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `path` is empty, is a URL, or isn't a string.
  * @example
  * await start({ state, archive: directoryArchive("/mnt/backups/shop") });
  */
@@ -82,10 +86,11 @@ export function directoryArchive(path: string): Archive {
 async function* readChunks(path: string, signal: AbortSignal | undefined) {
   const file = await inTurn(() => open(path), signal);
   try {
-    // Most objects are small, and a restore reads many thousands of them.
+    // Start with a small buffer, because most objects are small and a restore reads many thousands
+    // of them.
     for (let lengthBytes = FIRST_CHUNK_BYTES; ; ) {
       const chunk = Buffer.alloc(lengthBytes);
-      // Without a length, the file handles of Yarn's Plug'n'Play read nothing.
+      // Pass the length explicitly, or Yarn Plug'n'Play's file handles won't read anything.
       const { bytesRead } = await inTurn(() => file.read(chunk, 0, chunk.length, null), signal);
       if (bytesRead === 0) return;
       yield chunk.subarray(0, bytesRead);

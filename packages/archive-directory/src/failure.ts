@@ -1,4 +1,4 @@
-// Translates the errors of the file system into the errors of an archive.
+// Translates file system errors into archive errors.
 
 import { codeOf } from "@quorate/contracts";
 import { type ArchiveFailure, archiveFailed } from "@quorate/contracts/adapter-kit";
@@ -6,7 +6,7 @@ import { type ArchiveFailure, archiveFailed } from "@quorate/contracts/adapter-k
 const grantAccess = "give the user of this process access to the directory and all its files";
 const freeSpace = "free space on the disk of the archive, or shorten the retention";
 
-/** The remedies of the failures that only an operator can end. */
+/** Hints for errors that won't go away until an operator fixes them, keyed by error code. */
 const remedies: Readonly<Record<string, string>> = {
   ENOENT: "mount the archive's volume, or correct its path. If it is new, create its directory",
   BROKEN_LINK: "mount the target of the link, or correct the link",
@@ -20,7 +20,7 @@ const remedies: Readonly<Record<string, string>> = {
   ENOTDIR: "a file is in the place of a directory: move it, or correct the archive's path",
 };
 
-/** Returns a handler for a rejection, which throws `QUORATE_ARCHIVE_FAILED`. */
+/** Returns a `catch` handler that rethrows the error as `QUORATE_ARCHIVE_FAILED`. */
 export function failedTo(
   call: Pick<ArchiveFailure, "archive" | "action" | "key">,
 ): (cause: unknown) => never {

@@ -1,15 +1,19 @@
-// Runs one operation on the archive's files at a time.
+// Serializes the archive's file operations.
 //
-// Node has four threads for all file operations. An operation on a network share that is away
-// blocks its thread, and cannot be aborted. After four retries, no thread would be left for the
-// writes of the log, and the archive would have stopped the cluster.
+// Node.js runs all file I/O on a pool of four threads. An operation on an unreachable network share
+// blocks its thread and can't be cancelled, so four retries would exhaust the pool. Log writes
+// would then stall, and an archive outage would take down the cluster.
 //
-// A chain of promises would keep the order too, but an aborted call could not leave it.
+// We use an explicit queue rather than a promise chain so that aborted calls can be removed from
+// it.
 
 const waiting = new Set<() => void>();
 let isBusy = false;
 
-/** Calls `work` after all earlier operations. An abort ends only the wait for them. */
+/**
+ * Runs `work` once all earlier operations have finished. `signal` cancels the wait, but not `work`
+ * itself.
+ */
 export async function inTurn<Result>(
   work: () => Promise<Result>,
   signal?: AbortSignal,
@@ -26,7 +30,9 @@ export async function inTurn<Result>(
   }
 }
 
-/** An aborted call leaves the queue. Otherwise each retry would keep its object in memory. */
+/**
+ * Removes aborted calls from the queue, since each retry would otherwise keep its object in memory.
+ */
 function untilTurn(signal: AbortSignal | undefined): Promise<void> {
   const { promise, resolve, reject } = Promise.withResolvers<void>();
   const leave = (): void => {

@@ -1,7 +1,7 @@
-// Lists the files below a folder in the order of their keys.
+// Recursively lists the files in a folder, in key order.
 //
-// A week of uploads puts 600,000 files into one folder, and a leader needs only the last few. So
-// names are filtered first, and a file's size is read only shortly before the caller takes it.
+// A week of uploads can put 600,000 files in one folder, and the leader only needs the last few. To
+// keep this fast, we filter by name first and only stat each file just before yielding it.
 
 import { opendir, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -25,9 +25,10 @@ export async function* listFiles(listing: Listing, folder: string): AsyncIterabl
       continue;
     }
     const path = join(root, key);
-    // Another process may have deleted the file meanwhile.
+    // Another process may have deleted the file since we listed it.
     const file = await inTurn(() => stat(path).catch(ignoreAbsence(root, key)), signal);
-    // Skipping such a link could hide a cluster, and following it could lead in a circle.
+    // Reject symlinks to directories. Skipping one could hide a cluster, and following it could
+    // loop forever.
     if (file?.isDirectory() === true) {
       throw Object.assign(new Error(`${path} is a link to a folder`), { code: "LINKED_FOLDER" });
     }
@@ -35,14 +36,18 @@ export async function* listFiles(listing: Listing, folder: string): AsyncIterabl
   }
 }
 
-/** Yields the keys in one folder. A subfolder ends with `/`, and so sorts like its keys. */
+/**
+ * Yields the keys directly inside a folder. Subfolders get a trailing `/` so that they sort in the
+ * same position as the keys they contain.
+ */
 async function* keysIn(listing: Listing, folder: string): AsyncIterable<string> {
   const { after } = listing;
   for await (const entry of entriesOf(listing, folder)) {
     const key = folder + entry.name + (entry.isDirectory() ? "/" : "");
     const containsStart = entry.isDirectory() && after.startsWith(key);
     if (key <= after && !containsStart) continue;
-    // This skips unfinished uploads, and foreign names such as `lost+found`.
+    // Skip names that aren't valid keys, such as `lost+found` and the folder for unfinished
+    // uploads.
     const isKey = archiveKey(entry.name, "name") === undefined;
     if (isKey) yield key;
   }
@@ -56,7 +61,8 @@ async function* entriesOf({ root, signal }: Listing, folder: string) {
   try {
     const next = () => inTurn(() => directory.read(), signal);
     for (let entry = await next(); entry !== null; entry = await next()) yield entry;
-    // A directory that vanishes while it is open ends early, without an error.
+    // If a directory disappears while we're reading it, the listing just ends early without an
+    // error, so check that the archive is still there.
     await inTurn(() => checkDirectory(root), signal);
   } finally {
     await inTurn(() => directory.close());

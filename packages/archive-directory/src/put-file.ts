@@ -1,4 +1,5 @@
-// Stores an object atomically and durably: it is written to a hidden folder, synced, and renamed.
+// Stores an object atomically and durably by writing it to a hidden folder, fsyncing it, and
+// renaming it into place.
 
 import { randomUUID } from "node:crypto";
 import { fsync } from "node:fs";
@@ -16,21 +17,26 @@ type Upload = {
   readonly signal: AbortSignal | undefined;
 };
 
-/** No key begins with a dot, so no call reaches the files in this folder. */
+/** Keys can't start with a dot, so the files in this folder are invisible to archive calls. */
 const UNFINISHED_FOLDER = ".quorate-unfinished";
 const ABANDONED_AFTER_MS = 3_600_000;
-/** One sync of a whole snapshot would delay all other uploads. */
+/**
+ * Fsync periodically, because flushing a whole snapshot at once would hold up all other uploads.
+ */
 const SYNC_EVERY_BYTES = 16 * 2 ** 20;
 
-/** Other users of the machine must not read the data of a cluster. */
+/** Prevent other users on the host from reading the cluster's data. */
 const PRIVATE_FILE = 0o600;
 const PRIVATE_FOLDER = 0o700;
 
-/** Takes a descriptor, because the file handles of Yarn's Plug'n'Play cannot sync. */
+/**
+ * Use the descriptor-based fsync, because Yarn Plug'n'Play's file handles don't have a working
+ * `sync`.
+ */
 const sync = promisify(fsync);
 
 export async function putFile({ root, key, chunks, signal }: Upload): Promise<void> {
-  // Each step translates its own errors, so that an error of `chunks` stays as it is.
+  // Translate errors per step, so that errors thrown by `chunks` propagate unchanged.
   const fail = failedTo({ archive: root, action: "put", key });
   const temporary = join(root, UNFINISHED_FOLDER, randomUUID());
   const step = <Result>(work: () => Promise<Result>) => inTurn(() => work().catch(fail), signal);
@@ -46,7 +52,8 @@ export async function putFile({ root, key, chunks, signal }: Upload): Promise<vo
       await step(() => sync(file.fd));
       unsyncedBytes = 0;
     }
-    // Without this sync, a loss of power could leave the final name on an incomplete file.
+    // Fsync before renaming. Otherwise a power failure could leave an incomplete file under the
+    // final name.
     await step(() => sync(file.fd));
     await step(() => file.close());
     await step(() => publish({ root, temporary, path: join(root, key) }));
@@ -58,8 +65,9 @@ export async function putFile({ root, key, chunks, signal }: Upload): Promise<vo
 }
 
 /**
- * Creates a folder and its parents below `root`. A recursive `mkdir` would create `root` too. While
- * its share is not mounted, the archive would then look healthy, and be lost with this machine.
+ * Creates a folder and any missing parents, but never `root` itself. If the share weren't mounted,
+ * a recursive `mkdir` would recreate `root` on the local disk, and the archive would look healthy
+ * but be lost along with this host.
  */
 async function makeFolders({ root, folder }: { root: string; folder: string }): Promise<void> {
   if (folder.length <= root.length) return;
@@ -72,8 +80,8 @@ async function makeFolders({ root, folder }: { root: string; folder: string }): 
 }
 
 /**
- * Removes the files that crashed processes have left beside `newFile`. The time of that file is the
- * reference, because the clock of a file server may differ from this machine's clock.
+ * Deletes old temporary files that crashed processes left next to `newFile`. Ages are measured
+ * against that file's mtime, because the file server's clock may differ from ours.
  */
 async function removeAbandoned(newFile: string): Promise<void> {
   const folder = dirname(newFile);
@@ -88,19 +96,22 @@ async function publish(move: { root: string; temporary: string; path: string }):
   const folder = dirname(move.path);
   await makeFolders({ root: move.root, folder });
   await rename(move.temporary, move.path);
-  // This includes folders that existed, because their creator may have crashed before its sync.
+  // Fsync existing folders too, since the process that created them may have crashed before doing
+  // so.
   await syncFolders({ from: folder, upTo: move.root });
 }
 
-/** Makes the new names in a folder and in its parents durable, `upTo` included. */
+/**
+ * Fsyncs `from` and each of its parents up to and including `upTo`, so that new names are durable.
+ */
 async function syncFolders({ from, upTo }: { from: string; upTo: string }): Promise<void> {
-  // Windows rejects the sync of a folder with EPERM.
+  // Fsyncing a directory fails with EPERM on Windows.
   if (process.platform === "win32") return;
   const folder = await open(from, "r");
   try {
     await sync(folder.fd);
   } catch (error) {
-    // Some network file systems do not support it either.
+    // Some network file systems don't support fsync on directories.
     if (!["EINVAL", "ENOTSUP"].includes(codeOf(error) ?? "")) throw error;
   } finally {
     await folder.close();

@@ -1,14 +1,19 @@
-// Sorts the keys of a folder with memory in proportion to the keys that the caller takes.
+// Sorts a folder's keys lazily, using memory proportional to the number of keys the caller
+// consumes.
 //
-// A file system returns names in any order, so even the first key needs a scan of the whole folder.
-// Each scan keeps only the lowest keys. Their number grows, so that 600,000 keys need four scans.
+// File systems return names in arbitrary order, so finding even the first key takes a full scan.
+// Each scan keeps only the smallest keys not yet returned, and the number kept grows each time, so
+// 600,000 keys take just four scans.
 
 import { setImmediate } from "node:timers/promises";
 
-/** Enough for the segments between two snapshots of a small state. */
+/** Enough to cover the segments between two snapshots when the state is small. */
 const FIRST_COUNT = 2500;
 const GROWTH_FACTOR = 8;
-/** Sorting more keys in one step would block the event loop long enough for an election. */
+/**
+ * Sorting more keys than this at once could block the event loop long enough to trigger an
+ * election.
+ */
 const SORTED_AT_ONCE = 5000;
 
 type Scan = () => AsyncIterable<string>;
@@ -22,7 +27,7 @@ export async function* sortedKeys(scan: Scan): AsyncIterable<string> {
   }
 }
 
-/** Has the keys up to `limit`, inclusive and unsorted. The last page has no limit. */
+/** The unsorted keys up to and including `limit`, which is undefined on the last page. */
 type Page = { readonly keys: string[]; readonly limit: string | undefined };
 
 async function pageAfter(scan: Scan, after: string, count: number): Promise<Page> {
@@ -44,7 +49,10 @@ async function shorten(page: Page, count: number): Promise<Page> {
   return { keys, limit: keys.at(-1) };
 }
 
-/** A quicksort that lets other work run between its steps, and ends when its caller does. */
+/**
+ * A lazy quicksort that yields to the event loop between steps and stops when the caller stops
+ * iterating.
+ */
 async function* inOrder(keys: readonly string[]): AsyncIterable<string> {
   if (keys.length <= SORTED_AT_ONCE) {
     yield* keys.toSorted();

@@ -1,11 +1,13 @@
-// Loads the SDK and creates its client. That happens at the first call, so an application whose
-// node runs in a worker does not load the SDK in its own thread too.
+// Loads the AWS SDK and creates the S3 client. This is deferred until the first call, so that an
+// application running its node in a worker doesn't load the SDK on the main thread as well.
 
 import type { S3 } from "@aws-sdk/client-s3";
 import { addListingCheck } from "./listing-check.ts";
 import type { S3ArchiveOptions } from "./options.ts";
 
-/** The SDK would remember a failed read of its credentials file until the process ends. */
+/**
+ * Without this, the SDK caches a failure to read the credentials file for the life of the process.
+ */
 const credentialFileOptions = { ignoreCache: true };
 
 export async function createClient(options: S3ArchiveOptions): Promise<S3> {
@@ -13,20 +15,23 @@ export async function createClient(options: S3ArchiveOptions): Promise<S3> {
   const { env } = process;
   const { endpoint, credentials } = options;
   const hasEndpoint = Boolean(endpoint || env["AWS_ENDPOINT_URL_S3"] || env["AWS_ENDPOINT_URL"]);
-  // The SDK fails without a region, although most compatible servers have none.
+  // The SDK insists on a region, even though most S3-compatible servers don't use one.
   const defaultRegion = (): string => env["AWS_DEFAULT_REGION"] || "us-east-1";
   const region = options.region ?? (await new sdk.S3().config.region().catch(defaultRegion));
   const client = new sdk.S3({
     ...credentialFileOptions,
     region,
     ...(endpoint !== undefined && { endpoint }),
-    // The SDK changes this object, so it gets a copy. It treats an empty token as none.
+    // Pass a copy because the SDK mutates this object. An empty session token is treated as no
+    // token.
     ...(credentials !== undefined && {
       credentials: { ...credentials, sessionToken: credentials.sessionToken ?? "" },
     }),
-    // Few private servers have a DNS name for each bucket.
+    // Default to path-style URLs for custom endpoints, since they rarely have a DNS name per
+    // bucket.
     forcePathStyle: options.forcePathStyle ?? hasEndpoint,
-    // Many compatible servers reject the SDK's default checksums. Uploads carry Content-MD5.
+    // Many S3-compatible servers reject the SDK's default checksums, so we send Content-MD5
+    // instead.
     requestChecksumCalculation: "WHEN_REQUIRED",
     responseChecksumValidation: "WHEN_REQUIRED",
   });

@@ -1,4 +1,4 @@
-// Translates the errors of the SDK into the errors of an archive, each with its remedy.
+// Translates AWS SDK errors into archive errors, with a hint on how to fix each one.
 
 import type { S3ServiceException } from "@aws-sdk/client-s3";
 import { codeOf, messageOf } from "@quorate/contracts";
@@ -8,14 +8,14 @@ type Call = Pick<ArchiveFailure, "archive" | "action" | "key"> & {
   readonly signal: AbortSignal | undefined;
 };
 
-/** `Region` is a field of some responses. Errors of the network have only a name and a message. */
+/** Only some responses include `Region`. Network errors only have a name and a message. */
 type SdkError = Partial<S3ServiceException> & { readonly Region?: string };
 
 const correctKeys =
   "correct AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the option credentials";
 const renewToken = "renew AWS_SESSION_TOKEN, or use a role, whose credentials the SDK renews";
 
-/** The remedies of failures that only an operator can end, by the name of the error. */
+/** Hints for errors that won't go away until an operator fixes them, keyed by error name. */
 const remedies: Readonly<Record<string, string>> = {
   CredentialsProviderError:
     "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE, or give the machine a role",
@@ -31,11 +31,14 @@ const remedies: Readonly<Record<string, string>> = {
 
 const WRONG_REGION = /Redirect$|^AuthorizationHeaderMalformed$|Region|LocationConstraint/;
 
-/** These errors have a status from 400 to 499, but another attempt can succeed. */
+/** These errors are worth retrying even though they have a 4xx status. */
 const TRANSIENT_NAMES = new Set(["RequestTimeout", "BadDigest", "IncompleteBody", "NoSuchUpload"]);
 const TRANSIENT_STATUSES = new Set([408, 409, 429, 499]);
 
-/** Returns a handler for a rejection, which throws `QUORATE_ARCHIVE_FAILED` or the abort. */
+/**
+ * Returns a `catch` handler that throws `QUORATE_ARCHIVE_FAILED`, or the abort reason if the call
+ * was aborted.
+ */
 export function failedTo({ signal, ...call }: Call): (error: unknown) => never {
   return (error) => {
     signal?.throwIfAborted();
@@ -46,7 +49,8 @@ export function failedTo({ signal, ...call }: Call): (error: unknown) => never {
     throw archiveFailed({
       ...call,
       reason: remedy === undefined ? "unreachable" : "denied",
-      // The error itself may contain the signed request with its session token, and logs print it.
+      // Don't attach the original error. It may contain the signed request and its session token,
+      // which would end up in logs.
       cause: describeError(Object(error)),
       hint: remedy ?? "check the endpoint, the network and the status of the S3 service",
     });
@@ -57,7 +61,7 @@ export function isMissing(error: unknown): boolean {
   return Object(error).name === "NoSuchKey";
 }
 
-/** Returns undefined for a failure that may end by itself. */
+/** Returns a hint for fixing the error, or undefined if the error may be transient. */
 function remedyOf(error: SdkError): string | undefined {
   const { name = "" } = error;
   const status = error.$metadata?.httpStatusCode ?? 0;
@@ -84,7 +88,7 @@ function remedyOf(error: SdkError): string | undefined {
 
 function describeError(error: SdkError): string {
   const status = error.$metadata?.httpStatusCode;
-  // A connection that fails at several addresses has a code, but no message.
+  // When connecting fails for several addresses, the error has a code but no message.
   const message = messageOf(error).split("\n")[0] || (codeOf(error) ?? "no response");
   return status === undefined ? message : `${message} (${error.name}, HTTP ${status})`;
 }

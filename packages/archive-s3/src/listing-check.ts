@@ -1,5 +1,6 @@
-// Rejects a successful response that is not a complete listing. The SDK reads any such response,
-// even the login page of a proxy, as a listing without objects. A node would then begin anew.
+// Rejects successful responses that aren't complete bucket listings. The SDK parses any such
+// response, even a proxy's login page, as an empty listing, which would make a node start from
+// scratch.
 
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
@@ -9,13 +10,16 @@ type HttpResponse = { readonly statusCode: number; body: Readable };
 
 const END_OF_LISTING = /<\/ListBucketResult>\s*$/;
 
-/** Makes the client check each listing before the SDK parses it, which drops the root element. */
+/**
+ * Adds middleware to check each raw listing. This has to run before the SDK parses the XML, because
+ * parsing discards the root element.
+ */
 export function addListingCheck(client: S3): void {
   client.middlewareStack.add(
     (next, context) => async (request) => {
       const result = await next(request);
       if (context.commandName === "ListObjectsV2Command") {
-        // In Node, the body is a stream.
+        // In Node.js, the response body is always a stream.
         await checkResponse(result.response as HttpResponse);
       }
       return result;
@@ -24,7 +28,7 @@ export function addListingCheck(client: S3): void {
   );
 }
 
-/** Returns an error whose remedy is in failure.ts. */
+/** Builds an `InvalidListing` error. failure.ts looks up the hint using that name. */
 export function invalidListing(cause: string): Error {
   const error = new Error(`the response is not a complete listing: ${cause}`);
   return Object.assign(error, { name: "InvalidListing" });
@@ -32,7 +36,7 @@ export function invalidListing(cause: string): Error {
 
 async function checkResponse(response: HttpResponse): Promise<void> {
   const { statusCode } = response;
-  // The SDK rejects these, with the error code of the server.
+  // Leave error responses to the SDK, which reports them with the server's error code.
   if (statusCode >= 300) return;
   const bytes = await buffer(response.body);
   response.body = Readable.from([bytes]);

@@ -1,5 +1,6 @@
-// Lists objects in the order of their keys. Amazon S3 returns that order, but some compatible
-// servers do not: rclone sorts by time. A leader would then mistake the end of its archive.
+// Lists objects in key order. Amazon S3 already guarantees this, but some S3-compatible servers
+// don't (rclone sorts by time, for example), which would make the leader misjudge where the archive
+// ends.
 
 import type { ListObjectsV2Output, S3 } from "@aws-sdk/client-s3";
 import type { ArchiveObject } from "@quorate/contracts";
@@ -7,14 +8,17 @@ import { archiveKey } from "@quorate/contracts/adapter-kit";
 import { invalidListing } from "./listing-check.ts";
 
 type Listing = {
-  /** `Key` is the folder, with the prefix. */
+  /** `Key` is the folder to list, including the archive's prefix. */
   readonly object: { readonly Bucket: string; readonly Key: string };
   readonly prefix: string;
   readonly after: string;
   readonly sending: { readonly abortSignal?: AbortSignal };
 };
 
-/** Yields each page at once. From the first page that is out of order, it sorts all the rest. */
+/**
+ * Streams pages as long as they arrive in order. After the first unsorted page, buffers and sorts
+ * the remaining objects.
+ */
 export async function* listObjects(client: S3, listing: Listing): AsyncIterable<ArchiveObject> {
   const unsorted: ArchiveObject[] = [];
   let lastYielded = "";
@@ -34,7 +38,8 @@ export async function* listObjects(client: S3, listing: Listing): AsyncIterable<
 }
 
 async function* pagesOf(client: S3, { object, prefix, after, sending }: Listing) {
-  // The start is slightly early. Given an existing key, rclone would skip all older objects.
+  // Start just before `after`, because if `StartAfter` is an existing key, rclone skips all older
+  // objects.
   const StartAfter = after.length > 1 ? prefix + after.slice(0, -1) : undefined;
   let ContinuationToken: string | undefined;
   for (;;) {
@@ -46,7 +51,8 @@ async function* pagesOf(client: S3, { object, prefix, after, sending }: Listing)
       key: Key.slice(prefix.length),
       sizeBytes: Size,
     }));
-    // This skips foreign names, such as the empty object that a console creates for a folder.
+    // Skip names that aren't valid keys, such as the empty objects that web consoles create for
+    // folders.
     yield objects.filter(({ key }) => key > after && archiveKey(key, "key") === undefined);
     if (page.IsTruncated !== true) return;
     if (page.NextContinuationToken === ContinuationToken) throw invalidListing("a page repeats");
@@ -54,7 +60,10 @@ async function* pagesOf(client: S3, { object, prefix, after, sending }: Listing)
   }
 }
 
-/** Throws if the page may omit objects. A restore would take its end for that of the archive. */
+/**
+ * Throws if the page might be missing objects. Otherwise a restore could mistake the end of an
+ * incomplete listing for the end of the archive.
+ */
 function checkPage(page: ListObjectsV2Output, folder: string): void {
   const { Contents = [], CommonPrefixes = [], IsTruncated, NextContinuationToken } = page;
   if (IsTruncated === undefined) throw invalidListing("it lacks IsTruncated");

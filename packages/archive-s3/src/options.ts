@@ -1,4 +1,4 @@
-// The options of an archive in S3, and their form as a URL.
+// Defines the S3 archive options and parses their `s3://` URL form.
 
 import { QuorateError } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
@@ -10,21 +10,32 @@ export type S3Credentials = {
 };
 
 export type S3ArchiveOptions = {
-  /** The name of a bucket that exists. */
+  /** The bucket name. The bucket must already exist. */
   readonly bucket: string;
-  /** The folder in the bucket, such as `production`. Default: the whole bucket. */
+  /** A folder within the bucket, such as `production`. Defaults to the root of the bucket. */
   readonly prefix?: string | undefined;
-  /** Default: `AWS_REGION`, the AWS profile, `AWS_DEFAULT_REGION`, or else `us-east-1`. */
+  /**
+   * Defaults to `AWS_REGION`, then the AWS profile, then `AWS_DEFAULT_REGION`, and finally
+   * `us-east-1`.
+   */
   readonly region?: string | undefined;
-  /** The URL of a compatible server. Default: `AWS_ENDPOINT_URL_S3` or `AWS_ENDPOINT_URL`. */
+  /**
+   * The URL of an S3-compatible server. Defaults to `AWS_ENDPOINT_URL_S3` or `AWS_ENDPOINT_URL`.
+   */
   readonly endpoint?: string | undefined;
-  /** Puts the bucket into the path instead of the host name. Default: true with an endpoint. */
+  /**
+   * Puts the bucket name in the URL path instead of the hostname. Defaults to true if an endpoint
+   * is set.
+   */
   readonly forcePathStyle?: boolean | undefined;
-  /** Default: the chain of the SDK, which tries variables, profiles and the machine's role. */
+  /**
+   * Defaults to the SDK's credential chain: environment variables, profiles, then the host's IAM
+   * role.
+   */
   readonly credentials?: S3Credentials | undefined;
-  /** Default: `aws:kms` with `kmsKeyId`, and otherwise the setting of the bucket. */
+  /** Defaults to `aws:kms` if `kmsKeyId` is set, and to the bucket's own setting otherwise. */
   readonly serverSideEncryption?: "AES256" | "aws:kms" | "aws:kms:dsse" | undefined;
-  /** The id, alias or ARN of the key in KMS that encrypts the objects. */
+  /** The ID, alias or ARN of the KMS key to encrypt objects with. */
   readonly kmsKeyId?: string | undefined;
 };
 
@@ -50,10 +61,10 @@ const optionsSchema = exactObject<S3ArchiveOptions>({
   kmsKeyId: optional(text),
 });
 
-/** Returns checked options. Throws `QUORATE_OPTIONS_INVALID`. */
+/** Parses and validates the options. Throws `QUORATE_OPTIONS_INVALID` if they're invalid. */
 export function parseOptions(given: S3ArchiveOptions | string): S3ArchiveOptions {
   const options = typeof given === "string" ? parseUrl(given) : given;
-  // The message of the schema would quote the string.
+  // Handle this case separately, because the schema's error message would leak the secret string.
   if (typeof options?.credentials === "string") {
     throw invalid("credentials must be an object with accessKeyId and secretAccessKey.");
   }
@@ -64,13 +75,19 @@ export function parseOptions(given: S3ArchiveOptions | string): S3ArchiveOptions
   return options;
 }
 
-/** Returns the start of all keys. Its slash keeps `production` from matching `production-2`. */
+/**
+ * Returns the prefix for all keys. The trailing slash stops `production` from matching
+ * `production-2`.
+ */
 export function keyPrefixOf({ prefix = "" }: S3ArchiveOptions): string {
   const names = prefix.split("/").filter((name) => name !== "");
   return names.map((name) => `${name}/`).join("");
 }
 
-/** The prefix is taken literally, as in `aws s3`. No error quotes the URL: it may have a secret. */
+/**
+ * Parses an `s3://` URL. As with `aws s3`, the prefix isn't percent-decoded. Errors never include
+ * the URL, in case it contains a secret.
+ */
 function parseUrl(url: string): S3ArchiveOptions {
   const [, bucket, prefix, query] = /^s3:\/\/([\w.-]+)(\/[^?]*)?(\?.*)?$/.exec(url) ?? [];
   const hint = "correct the URL; credentials belong in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
@@ -88,7 +105,10 @@ function isName(value: unknown): boolean {
   return typeof value === "string" && /^\w[\w.-]*$/.test(value);
 }
 
-/** Servers and proxies resolve `..` in a path, so the objects would land in another folder. */
+/**
+ * Rejects `.` and `..` segments. Servers and proxies normalize them, so objects could end up in the
+ * wrong folder.
+ */
 function isPrefix(value: unknown): boolean {
   return typeof value === "string" && !/(^|\/)\.\.?(\/|$)/.test(value);
 }

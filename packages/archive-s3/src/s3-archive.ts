@@ -1,4 +1,4 @@
-// An archive in a bucket of Amazon S3, or of a server with the same interface.
+// An archive backed by a bucket on Amazon S3 or an S3-compatible server.
 
 import type { S3 } from "@aws-sdk/client-s3";
 import type {
@@ -22,10 +22,10 @@ import { keyPrefixOf, parseOptions, type S3ArchiveOptions } from "./options.ts";
 import { uploadObject } from "./upload.ts";
 
 /**
- * Returns an archive in a bucket that exists. It connects at its first call.
+ * Returns an archive stored in an existing S3 bucket. It doesn't connect until it's first used.
  *
- * @param options The options, or a URL such as `s3://shop/production?region=eu-west-1`.
- * @throws QuorateError `QUORATE_OPTIONS_INVALID`.
+ * @param options An options object, or a URL such as `s3://shop/production?region=eu-west-1`.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option or the URL is invalid.
  * @example
  * await start({ state, archive: s3Archive({ bucket: "shop", prefix: "production" }) });
  */
@@ -58,7 +58,8 @@ class S3Archive implements Archive {
     const { client, object, sending, fail } = await this.#begin("get", key, options);
     try {
       const { Body } = await client.getObject(object, sending);
-      // In Node, the body is a stream. An early end of the iteration closes its connection.
+      // In Node.js the body is a stream, and its connection is closed if the caller stops iterating
+      // early.
       yield* Body as AsyncIterable<Uint8Array>;
     } catch (error) {
       fail(error);
@@ -80,12 +81,15 @@ class S3Archive implements Archive {
     checkArgument(archiveKey, "key", key);
     const { client, object, sending, fail } = await this.#begin("delete", key, options);
     await client.deleteObject(object, sending).catch((error: unknown) => {
-      // Unlike S3, some compatible servers report a missing object here.
+      // Amazon S3 ignores deletes of missing objects, but some compatible servers return an error.
       if (!isMissing(error)) fail(error);
     });
   }
 
-  /** Returns the client, and the values that all requests of one call share. */
+  /**
+   * Creates the client if necessary, and returns it with the parameters shared by this call's
+   * requests.
+   */
   async #begin(action: ArchiveFailure["action"], key: string, { signal }: ArchiveCallOptions) {
     signal?.throwIfAborted();
     const fail = failedTo({ archive: this.name, action, key, signal });

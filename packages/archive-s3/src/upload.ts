@@ -1,5 +1,6 @@
-// Uploads an object: a small object in one request, and a large object in parts. Only one part is
-// in memory at a time. It is a buffer, because the SDK cannot retry a request with a stream.
+// Uploads small objects in a single request and large ones as multipart uploads, holding only one
+// part in memory at a time. Parts are buffered rather than streamed because the SDK can't retry a
+// request with a stream body.
 
 import { createHash } from "node:crypto";
 import type { CompletedPart, S3 } from "@aws-sdk/client-s3";
@@ -11,12 +12,12 @@ type Upload = {
   readonly chunks: AsyncIterable<Uint8Array>;
   readonly sizeBytes: number;
   readonly sending: { readonly abortSignal?: AbortSignal };
-  /** Translates the error of a request. An error of `chunks` stays as it is. */
+  /** Translates request errors. Errors thrown by `chunks` propagate unchanged. */
   readonly fail: (error: unknown) => never;
 };
 
 const MIN_PART_BYTES = 8 * 2 ** 20;
-/** The limit of S3. */
+/** The most parts that S3 allows in a multipart upload. */
 const MAX_PARTS = 10_000;
 const ABORT_WITHIN_MS = 3_000;
 
@@ -45,15 +46,18 @@ async function uploadInParts(client: S3, upload: Upload): Promise<void> {
     const completion = { ...object, UploadId, MultipartUpload: { Parts } };
     await client.completeMultipartUpload(completion, sending).catch(fail);
   } catch (error) {
-    // S3 keeps the parts of an unfinished upload, and charges for them. This request has a signal
-    // of its own, because the caller's signal may be the cause of the failure.
+    // Abort the upload, since S3 would otherwise keep the parts and charge for them. Use a separate
+    // signal, because the caller's signal may be what caused the failure.
     const abortSignal = AbortSignal.timeout(ABORT_WITHIN_MS);
     await client.abortMultipartUpload({ ...object, UploadId }, { abortSignal }).catch(() => {});
     throw error;
   }
 }
 
-/** All parts but the last have one size, as some servers require. They share one buffer. */
+/**
+ * Splits the input into equal-sized parts (except the last), as some servers require. All parts
+ * share one buffer, so each is only valid until the next is requested.
+ */
 async function* partsOf(chunks: AsyncIterable<Uint8Array>, partBytes: number) {
   const part = Buffer.alloc(partBytes);
   let filledBytes = 0;
@@ -72,7 +76,9 @@ async function* partsOf(chunks: AsyncIterable<Uint8Array>, partBytes: number) {
   if (filledBytes > 0) yield part.subarray(0, filledBytes);
 }
 
-/** With the digest, a server rejects a corrupt body. A bucket with Object Lock requires it. */
+/**
+ * Content-MD5 lets the server reject a corrupted body, and is required by buckets with Object Lock.
+ */
 function bodyOf(bytes: Uint8Array) {
   return { Body: bytes, ContentMD5: createHash("md5").update(bytes).digest("base64") };
 }

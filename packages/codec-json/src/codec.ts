@@ -1,4 +1,4 @@
-// The format: one JSON object in UTF-8 for each envelope. Bytes are written as base64.
+// Encodes each envelope as a UTF-8 JSON object, using base64 for binary data.
 
 import type { Codec, Envelope } from "@quorate/contracts";
 import {
@@ -13,29 +13,30 @@ import {
   visitFields,
 } from "@quorate/contracts/adapter-kit";
 
-/** Options of {@link jsonCodec}. As base64, the bytes of entries are a third larger. */
+/**
+ * Options for {@link jsonCodec}. When choosing a size limit, remember that base64 makes entry data
+ * a third larger.
+ */
 export type JsonCodecOptions = CodecOptions;
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** The field `v` of every envelope. `decode` rejects other versions. */
+/** The format version, stored in each envelope's `v` field. `decode` rejects any other version. */
 const version = 1;
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 const tables: Readonly<Record<string, Fields>> = messageFields;
 
 /**
- * Creates a codec that writes each message as one line of JSON, with the bytes of entries as
- * base64.
+ * Creates a codec that encodes each message as a single line of JSON, with entry data in base64.
  *
- * `encode` throws `QUORATE_TOO_LARGE` for an envelope over `maxBytes`, and
- * `QUORATE_ARGUMENT_INVALID/notEncodable` for an id that cannot be written.
+ * `encode` throws `QUORATE_TOO_LARGE` if an envelope exceeds `maxBytes`, or
+ * `QUORATE_ARGUMENT_INVALID/notEncodable` if an ID can't be encoded.
  *
- * `decode` throws `QUORATE_DECODE_FAILED` for any input that is not a well-formed envelope.
- * `details.field` names the wrong field, if there is one. The entries of a decoded message are
- * copies.
+ * `decode` throws `QUORATE_DECODE_FAILED` if the input isn't a well-formed envelope. When a
+ * specific field is at fault, its name is in `details.field`. Decoded entries are copies, so they
+ * don't share memory with the input.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` is not a whole number of at least 1
- *   KiB.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` isn't an integer of at least 1 KiB.
  */
 export function jsonCodec(options: JsonCodecOptions = {}): Codec {
   const origin = { meta: import.meta, file: "codec", export: "jsonCodec", options };
@@ -57,7 +58,8 @@ function write(envelope: Envelope): Uint8Array {
 }
 
 function read(bytes: Uint8Array): unknown {
-  // JSON allows space around a value. This format does not, so that additional bytes are rejected.
+  // Unlike `JSON.parse`, don't allow leading or trailing whitespace, so that any stray bytes around
+  // an envelope are rejected.
   if (bytes.at(0) !== 0x7b || bytes.at(-1) !== 0x7d) {
     throw decodeFailed("does not begin with { and end with }");
   }
@@ -84,15 +86,15 @@ function readMessage(message: unknown): unknown {
 }
 
 /**
- * Copies the known fields, and converts their bytes. Unknown fields are skipped, because a later
- * minor version may add some.
+ * Copies the known fields, passing binary data through `convertBytes`. Unknown fields are ignored
+ * so that a later minor version can add more.
  */
 function convert(
   source: object,
   fields: Fields,
   convertBytes: (value: unknown) => unknown,
 ): Values {
-  // Any object can be read as a record of unknown values.
+  // The cast is safe because any object can be read as a record of unknown values.
   const values = source as Values;
   const converted: Record<string, unknown> = {};
   visitFields(fields, (field, kind) => {
@@ -120,7 +122,9 @@ function toBase64(value: unknown): unknown {
   return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString("base64");
 }
 
-/** Decodes canonical base64. Returns any other value unchanged, so that validation rejects it. */
+/**
+ * Decodes canonical base64. Anything else is returned unchanged, so that it fails validation later.
+ */
 function fromBase64(value: unknown): unknown {
   if (typeof value !== "string") return value;
   const bytes = Buffer.from(value, "base64");

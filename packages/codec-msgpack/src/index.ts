@@ -1,4 +1,5 @@
-// Raft messages to MessagePack bytes and back, for any transport that takes a codec.
+// A codec that encodes Raft messages as MessagePack. It works with any transport that accepts a
+// codec.
 
 export { msgpackCodec } from "./codec.ts";
 export type { MsgpackCodecOptions } from "./codec.ts";

@@ -1,8 +1,8 @@
-// The harness of all suites: test declarations for any framework, assertions, deadlines and seeded
-// randomness. They are implemented here so that the suites depend on no test framework.
+// The test harness shared by all suites. It provides test registration, assertions, deadlines and
+// seeded randomness, so that the suites don't depend on any particular test framework.
 //
-// A law is one test of a suite, which every implementation of the port must pass. A session is the
-// fixture of one law, such as an open store.
+// In this package, a *law* is a test that every implementation of an interface must pass, and a
+// *session* is the fixture for one test, such as an open store.
 
 import { codeOf, fullCodeOf, messageOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -13,47 +13,50 @@ const { object, port, text } = schema;
 
 export type { TestFramework };
 
-/** The body of a test. It receives its fixture, and may return a promise. */
+/** A test body, which receives its fixture and may be async. */
 export type Check<Subject> = (subject: Subject) => unknown;
 
-/** Declares a test. */
+/** Registers a test. */
 export type Law<Subject> = (title: string, check: Check<Subject>) => void;
 
-/** The functions that declare the tests of one adapter. */
+/** The functions that a suite uses to register its tests for one adapter. */
 export type Suite<Options, Session> = {
   readonly options: Options;
-  /** Puts the tests that `declare` declares under a common title. */
+  /** Groups the tests registered by `declare` under a shared title. */
   readonly group: (title: string, declare: () => void) => void;
-  /** Declares a test that receives a new session. */
+  /** Registers a test that runs with a new session. */
   readonly law: Law<Session>;
-  /** Declares a test without a session. */
+  /** Registers a test that doesn't need a session. */
   readonly test: Law<void>;
-  /** Like `law`, but the case does not apply if `reason` is defined. */
+  /** Like `law`, but if `reason` is defined, the test is omitted and listed as not checked. */
   readonly lawUnless: (reason: string | undefined) => Law<Session>;
-  /** Like `test`, but the case does not apply if `reason` is defined. */
+  /** Like `test`, but if `reason` is defined, the test is omitted and listed as not checked. */
   readonly testUnless: (reason: string | undefined) => Law<void>;
   /**
-   * Declares a test that receives an optional part of the setup instead of a session. If the part
-   * is undefined, the case does not apply, for the reason `missing`.
+   * Registers a test that depends on an optional setting, which it receives in place of a session.
+   * If `part` is undefined, the test is omitted and `missing` is given as the reason.
    */
   readonly lawWith: <Part>(part: Part | undefined, missing: string) => Law<Part>;
-  /** Reports a guarantee that a test could not check. The text completes "Not checked: ". */
+  /**
+   * Reports a guarantee that the suite couldn't verify. The text is printed after "Not checked for
+   * NAME: ".
+   */
   readonly notChecked: (text: string) => void;
 };
 
 /**
- * Declares the suite of a port.
+ * Registers the conformance suite for an interface.
  *
- * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the framework or the options are not valid.
+ * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the framework or options are invalid.
  */
 export function declareSuite<Options extends { readonly name: string }, Session>(
   framework: TestFramework,
   contract: {
     port: string;
     options: Options;
-    /** Creates a session, runs `check` with it, and closes the session. */
+    /** Creates a session, passes it to `check`, and closes it afterwards. */
     inSession(check: Check<Session>, title: string): unknown;
-    /** Called after each test, even after a failure, unless another test is still running. */
+    /** Runs after each test, whether or not it passed, unless another test is still running. */
     cleanUp?: () => Promise<void>;
   },
   declare: (suite: Suite<Options, Session>) => void,
@@ -95,26 +98,24 @@ export function declareSuite<Options extends { readonly name: string }, Session>
   plan.listOmitted(`Not checked for ${options.name}, of the ${contract.port} contract:`);
 }
 
-/** The failure of an assertion, as opposed to an error of the adapter. */
+/** An assertion failure, as opposed to an error thrown by the adapter. */
 export class BrokenRule extends Error {}
 
 /**
- * Fails unless the condition holds. `expectation` is a sentence such as "the write resolves after
- * the one before it".
+ * Asserts that `condition` is true. `expectation` should state the correct behaviour, for example
+ * "writes resolve in order".
  */
 export function assertThat(condition: boolean, expectation: string): asserts condition {
   if (!condition) throw new BrokenRule(`Expected: ${expectation}`);
 }
 
-/**
- * Fails unless the values are deeply equal. A property whose value is undefined counts as absent.
- */
+/** Asserts that two values are deeply equal. Properties set to undefined are treated as absent. */
 export function assertEqual(actual: unknown, expected: unknown, what: string): void {
   const difference = findDifference(actual, expected, what);
   if (difference !== undefined) throw new BrokenRule(difference);
 }
 
-/** Fails unless the promise rejects with an error with this code. Returns the error. */
+/** Asserts that the promise rejects with the given error code, and returns the error. */
 export async function assertRejects(
   promise: Promise<unknown>,
   code: string,
@@ -126,7 +127,7 @@ export async function assertRejects(
   return failure.reason;
 }
 
-/** Fails unless the call throws an error with this code. */
+/** Asserts that `call` throws an error with the given code. */
 export function assertThrows(call: () => unknown, code: string, what: string): void {
   try {
     call();
@@ -137,19 +138,22 @@ export function assertThrows(call: () => unknown, code: string, what: string): v
   throw new Error(`Expected: ${what} throws ${code}, but it returned`);
 }
 
-/** Accepts any reason, unless `code` has the form `CODE/reason`. */
+/**
+ * Returns true if the error has the given code. The reason is only compared if `code` has the form
+ * `CODE/reason`.
+ */
 export function hasCode(error: unknown, code: string): boolean {
   return codeOf(error) === code || fullCodeOf(error) === code;
 }
 
-/** Fails unless the error has this code. */
+/** Asserts that the error has the given code. */
 export function assertCode(cause: unknown, code: string, what: string): void {
   if (hasCode(cause, code)) return;
   const actual = fullCodeOf(cause) || `without a code: ${String(cause)}`;
   throw new Error(`Expected: ${what} fails with ${code}, but the failure was ${actual}`, { cause });
 }
 
-/** Returns the reason if the promise rejects, and undefined if it resolves. */
+/** Waits for the promise, and returns its rejection reason or undefined if it resolved. */
 export async function failureOf(
   promise: Promise<unknown>,
 ): Promise<{ readonly reason: unknown } | undefined> {
@@ -157,7 +161,10 @@ export async function failureOf(
   return result.status === "rejected" ? result : undefined;
 }
 
-/** Closes the store if `load` fails, because it may hold a lock or a thread even then. */
+/**
+ * Calls `load`, closing the store if it fails, because even a failed load can leave a lock held or
+ * a thread running.
+ */
 export async function loadOrClose<Loaded>(
   store: { close(): Promise<void> },
   load: () => Promise<Loaded>,
@@ -171,8 +178,8 @@ export async function loadOrClose<Loaded>(
 }
 
 /**
- * Marks a promise that the test awaits later. If the test fails before that, a rejection of the
- * promise is not reported as unhandled.
+ * Marks a promise that the test will await later, so that it won't cause an unhandled rejection if
+ * the test fails first.
  */
 export function inFlight<Value>(promise: Promise<Value>): Promise<Value> {
   promise.catch(() => undefined);
@@ -180,7 +187,8 @@ export function inFlight<Value>(promise: Promise<Value>): Promise<Value> {
 }
 
 /**
- * Returns the value of the promise. Fails after the deadline, which is measured as in `eventually`.
+ * Awaits the promise, but throws if it doesn't settle before the deadline. Time is measured the
+ * same way as in `eventually`.
  */
 export async function withDeadline<Value>(
   promise: Promise<Value>,
@@ -196,8 +204,9 @@ export async function withDeadline<Value>(
 }
 
 /**
- * Polls until the condition holds, and fails after the deadline. Only the intended pauses count
- * towards the deadline, so a test gets more time on a busy machine.
+ * Polls until `condition` is true, and throws if the deadline passes first. The deadline counts
+ * nominal polling intervals rather than wall-clock time, so tests are given more time on a heavily
+ * loaded host.
  */
 export async function eventually(
   condition: () => boolean,
@@ -210,19 +219,21 @@ export async function eventually(
   }
 }
 
-/** Returns the whole numbers from `first` to `last`, both inclusive. */
+/** Returns the integers from `first` to `last` inclusive. */
 export function range(first: number, last: number): number[] {
   return Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
 }
 
-/** Returns a copy with one bit flipped. */
+/** Returns a copy of `bytes` with the given bit flipped. */
 export function withFlippedBit(bytes: Uint8Array, bit: number): Uint8Array {
   const flipped = new Uint8Array(bytes);
   flipped[bit >>> 3] = (flipped[bit >>> 3] ?? 0) ^ (1 << (bit & 7));
   return flipped;
 }
 
-/** A seeded pseudo-random number generator. */
+/**
+ * A deterministic pseudo-random number generator, so that failures can be reproduced from a seed.
+ */
 export class SeededRandom {
   #state: number;
 
@@ -230,7 +241,7 @@ export class SeededRandom {
     this.#state = seed >>> 0;
   }
 
-  /** Returns a number from 0 (inclusive) to 1 (exclusive). The algorithm is mulberry32. */
+  /** Returns a number in the range [0, 1), using the mulberry32 algorithm. */
   next(): number {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let mixed = this.#state;
@@ -239,12 +250,12 @@ export class SeededRandom {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 
-  /** Returns a whole number from `minimum` to `maximum`, both inclusive. */
+  /** Returns an integer between `minimum` and `maximum` inclusive. */
   integer(minimum: number, maximum: number): number {
     return minimum + Math.floor(this.next() * (maximum - minimum + 1));
   }
 
-  /** Returns true with this probability. */
+  /** Returns true with the given probability. */
   chance(probability: number): boolean {
     return this.next() < probability;
   }
@@ -261,8 +272,8 @@ export class SeededRandom {
 }
 
 /**
- * Runs a randomised test body for `runs` seeds, beginning with `seed`. A failure names the seed
- * that reproduces it.
+ * Runs a randomized test `runs` times with consecutive seeds, starting from `seed`. If a run fails,
+ * the error includes the seed needed to reproduce it.
  */
 export async function forEachSeed(
   { seed: firstSeed, runs }: { readonly seed: number; readonly runs: number },
@@ -301,7 +312,10 @@ function findDifference(actual: unknown, expected: unknown, path: string): strin
   return undefined;
 }
 
-/** The suites compare hundreds of megabytes, and `every` takes several times as long. */
+/**
+ * Uses a plain loop because the suites compare hundreds of megabytes, and `every` is several times
+ * slower.
+ */
 function areSameBytes(actual: Uint8Array, expected: Uint8Array): boolean {
   if (actual.length !== expected.length) return false;
   for (let index = 0; index < actual.length; index += 1) {

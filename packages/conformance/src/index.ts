@@ -1,4 +1,5 @@
-// The conformance suites of the ports. Run them against your adapter, in your own test framework.
+// Conformance suites for Quorate's interfaces. Run them against your adapter using your own test
+// framework.
 
 export type { ArchiveConformance } from "./archive/session.ts";
 export { archiveConformance } from "./archive/suite.ts";

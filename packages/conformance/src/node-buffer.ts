@@ -1,6 +1,10 @@
-// A `Buffer` is a valid `Uint8Array` for every port, but its `toJSON` and its `slice` differ.
+// Adapters must accept a `Buffer` anywhere they accept a `Uint8Array`. That needs testing because a
+// Buffer's `toJSON` and `slice` methods behave differently.
 
-/** Returns the bytes as a socket of Node passes them. Other runtimes have no `Buffer`. */
+/**
+ * Copies the bytes into a `Buffer`, which is what a Node.js socket would deliver. Returns them
+ * unchanged in runtimes that don't have `Buffer`.
+ */
 export function asBuffer(bytes: Uint8Array): Uint8Array {
   const runtime: { Buffer?: { from(bytes: Uint8Array): Uint8Array } } = Object(globalThis);
   return runtime.Buffer?.from(bytes) ?? bytes;

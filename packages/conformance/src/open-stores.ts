@@ -1,5 +1,5 @@
-// Closes every store that a test has opened, even if the test fails. A store that stayed open would
-// keep its lock or its thread, so later tests would fail or the test runner would hang.
+// Closes every store that a test opened, even if the test fails. A store left open would hold on to
+// its lock or thread, which could break later tests or hang the test runner.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { failureOf, withDeadline } from "./harness.ts";
@@ -10,9 +10,9 @@ const { port } = schema;
 type Closable = { close(): Promise<void> };
 
 export type TrackedSetup<Setup> = {
-  /** A proxy of the setup that records every store that it opens. */
+  /** A proxy for the suite's options that records every store opened through it. */
   readonly options: Setup;
-  /** Closes the recorded stores. */
+  /** Closes all of the recorded stores. */
   readonly cleanUp: () => Promise<void>;
 };
 
@@ -27,14 +27,15 @@ export function trackStores<Setup extends StoreSetup<unknown, Closable>>(
       stores.push(store);
       return store;
     };
-    // A child process finds the function by its name.
+    // Preserve the function's name, because the child process uses it to look up the export.
     return Object.defineProperty(openAndRecord, "name", { value: open.name });
   };
-  // The setup may be an instance of a class. Unlike a copy, a proxy keeps its inherited methods and
-  // can call them with the right `this`.
+  // Use a proxy rather than a copy in case the options are a class instance. This preserves
+  // inherited methods and calls them with the correct `this`.
   const options = new Proxy(setup, {
     get(target, name) {
-      // The cast matters only for the two methods that open a store.
+      // This type is only accurate for the two methods that open a store, but those are the only
+      // ones that rely on it.
       const member = Reflect.get(target, name) as Setup["open"];
       if (typeof member !== "function") return member;
       return name === "open" || name === "openOnSmallDisk" ? tracked(member) : member.bind(target);
@@ -44,8 +45,8 @@ export function trackStores<Setup extends StoreSetup<unknown, Closable>>(
 }
 
 /**
- * Closes the resources within a deadline, and ignores errors. Other tests check `close`, and an
- * error here would hide the original failure of the test.
+ * Closes the resources, giving up after a deadline. Errors are ignored because `close` is tested
+ * elsewhere, and throwing here would mask the test's original failure.
  */
 export async function closeAll(resources: readonly Closable[]): Promise<void> {
   const closings = resources.map(async (resource) => resource.close());

@@ -1,5 +1,5 @@
-// The parts that the suites for log storages and snapshot stores share: the setup, the session, and
-// the tests of closing, corrupted files, read-only disks and a second process.
+// Code shared by the log storage and snapshot store suites: their options and fixtures, and the
+// tests for closing, file corruption, read-only disks and locking.
 
 import { messageOf } from "@quorate/contracts";
 import type { KillSetup } from "./child/protocol.ts";
@@ -18,56 +18,56 @@ import {
   withFlippedBit,
 } from "./harness.ts";
 
-/** Access to the files of a closed store. */
+/** Gives the suite access to a closed store's files, so that it can corrupt them. */
 export type StoreFiles<Location> = {
   list(location: Location): readonly string[] | Promise<readonly string[]>;
   read(location: Location, name: string): Uint8Array | Promise<Uint8Array>;
-  /** Creates the file if it does not exist. */
+  /** Overwrites the file, or creates it if it doesn't exist. */
   write(location: Location, name: string, bytes: Uint8Array): void | Promise<void>;
-  /** Copies all files to a new location. */
+  /** Copies all of the store's files to a new location and returns it. */
   copy(location: Location): Location | Promise<Location>;
 };
 
 /**
- * The setup of a suite for stores. `Location` identifies the stored data, for example by a path.
+ * Options shared by the log storage and snapshot store suites. `Location` identifies where the data
+ * is stored, such as a path.
  *
- * The optional properties inject faults. A case whose fault is missing is listed as not applicable.
+ * The optional properties enable fault injection. If you omit one, the tests that need it are
+ * listed as not checked.
  */
 export type StoreSetup<Location, Store> = KillSetup & {
-  /** Shown in the titles of the tests. */
+  /** The name shown in test titles. */
   readonly name: string;
-  /** Creates an empty location. The caller deletes it after the tests. */
+  /** Creates an empty location. You're responsible for deleting it after the tests. */
   newLocation(): Location | Promise<Location>;
   /**
-   * Creates a store at the location, without loading it. Called again for the same location after
-   * `close`.
+   * Creates a store for the location without loading it. The suite may reopen the same location
+   * after calling `close`.
    */
   open(location: Location): Store | Promise<Store>;
-  /** The number of bits that are flipped in each file, one at a time. Default 100. */
+  /** How many single-bit corruptions to try in each file. Defaults to 100. */
   readonly flipsPerFile?: number;
-  /** Enables the tests with flipped bits, truncated files and unrelated files. */
+  /** Enables the tests that flip bits, truncate files and add unrelated files. */
   readonly files?: StoreFiles<Location>;
-  /** Opens the store on a disk with a capacity of a few mebibytes. */
+  /** Opens the store on a disk with only a few MiB of space. */
   openOnSmallDisk?(location: Location): Store | Promise<Store>;
-  /** Creates a location that no user can write to. */
+  /** Creates a location that isn't writable by any user. */
   readOnlyLocation?(): Location | Promise<Location>;
   /**
-   * The reason why a durable store cannot reject a second process. If it is set, that case is
-   * listed as not applicable. Stores in memory need not set it.
+   * Explains why a durable store can't stop a second process from opening it. If set, the locking
+   * tests are listed as not checked. In-memory stores don't need this.
    */
   readonly cannotLock?: string;
 };
 
-/** The location after a crash, and the progress of the calls. */
+/** A location as it was left by a simulated crash, along with how far the calls had progressed. */
 export type StorageCrash<Location> = {
   readonly location: Location;
-  /** The number of calls that had resolved before the crash. */
+  /** The number of calls that resolved before the crash. */
   readonly acknowledged: number;
-  /** The number of calls that had begun before the crash. */
+  /** The number of calls that started before the crash. */
   readonly begun: number;
-  /**
-   * Describes the crash in failure messages, for example `after the second write, half of it lost`.
-   */
+  /** Describes the crash in failure messages, for example `halfway through the second write`. */
   readonly moment: string;
 };
 
@@ -75,12 +75,14 @@ type AnyStore = { load(): Promise<unknown>; close(): Promise<void> };
 type Loaded<Store extends AnyStore> = Awaited<ReturnType<Store["load"]>>;
 type StoreSuite<Session> = Suite<StoreSetup<unknown, AnyStore>, Session>;
 
-/** An open store, with the result of its latest `load`. */
+/** An open store, along with the result of its most recent `load`. */
 export type StoreSession<Store extends AnyStore> = {
   readonly location: unknown;
   store: Store;
   loaded: Loaded<Store>;
-  /** Closes the store, opens its location again and loads it, as a restarted node does. */
+  /**
+   * Simulates a node restart by closing the store, then reopening and loading the same location.
+   */
   reopen(): Promise<Loaded<Store>>;
 };
 
@@ -88,14 +90,15 @@ export const noCrashes = "the test setup cannot simulate a loss of power (crashe
 export const noFiles = "the test setup has no access to the files (files)";
 export const noSmallDisk = "the test setup has no small disk (openOnSmallDisk)";
 
-/** Opens and loads the location, runs the check, and closes the store in any case. */
+/** Opens and loads a store, then runs `check`. The store is always closed afterwards. */
 export async function withStore<Store extends AnyStore>(
   setup: Pick<StoreSetup<unknown, Store>, "open">,
   location: unknown,
   check: Check<StoreSession<Store>>,
 ): Promise<void> {
   let store: Store = await setup.open(location);
-  // The compiler does not carry the result type through a generic method call.
+  // The cast is needed because TypeScript loses the return type when calling a method on a generic
+  // type.
   const load = async () => (await store.load()) as Loaded<Store>;
   const reopen = async (): Promise<Loaded<Store>> => {
     await store.close();
@@ -113,7 +116,7 @@ export async function withStore<Store extends AnyStore>(
   }
 }
 
-/** Adds a deadline to a test of a store, so that a call that never settles fails it. */
+/** Adds a deadline to a test, so that it fails instead of hanging if a store call never settles. */
 export function inTime<Session>(check: Check<Session>, title: string): Check<Session> {
   return (session) => withDeadline(Promise.resolve(check(session)), title, 60_000);
 }
@@ -132,27 +135,30 @@ export function declareCloseLaws({ law, options }: StoreSuite<{ readonly store: 
 }
 
 type StoredContent = {
-  /** The error code for corrupted data. */
+  /** The error code that the store should use to report corruption. */
   readonly corrupt: string;
-  /** Selects the flipped bits. */
+  /** The seed used to choose which bits to flip. */
   readonly seed: number;
-  /** Opens a store at the location, writes to it and closes it. */
+  /** Opens a store at the location, writes test data to it, and closes it. */
   fill(location: unknown): Promise<void>;
   /**
-   * Opens the location and compares its content with the data of `fill`. Rejects with the store's
-   * error, or with the difference.
+   * Opens the store and checks that it contains the data written by `fill`. Rejects with either the
+   * store's own error or a description of the mismatch.
    */
   verify(location: unknown): Promise<void>;
 };
 
-/** Yields corrupted versions of a file, each with its description. */
+/** Yields corrupted versions of a file, each paired with a description. */
 type Corruptions = (name: string, bytes: Uint8Array) => Iterable<readonly [string, Uint8Array]>;
 
 const SILENT_CORRUPTION =
   "A node that takes corrupted data for right may vote twice, and lose writes. Add checksums, " +
   "and keep a count of your records apart from them. Or remove `files`, and tell your users.";
 
-/** A corrupted number of a format looks like a file of another version. */
+/**
+ * Returns the acceptable error codes for corrupted data. A version mismatch counts, because a
+ * corrupted format version is indistinguishable from a file written by another release.
+ */
 export function corruptionCodes(corrupt: string): readonly string[] {
   return [corrupt, "QUORATE_VERSION_MISMATCH/files"];
 }
@@ -165,8 +171,8 @@ export function declareFileLaws(
   const codes = corruptionCodes(content.corrupt);
 
   /**
-   * Corrupts one file at a time, in a copy of the store. Fails unless each corruption is rejected
-   * or harmless. Returns the number of rejections.
+   * Corrupts one file at a time in a copy of the store, and asserts that each corruption is either
+   * detected or harmless. Returns the number that were detected.
    */
   const countRejected = async (
     files: StoreFiles<unknown>,
@@ -226,11 +232,14 @@ export function declareFileLaws(
 }
 
 type LockedUse<Session> = {
-  /** The reason why this store needs no lock. Undefined if it needs a lock. */
+  /** Explains why the store doesn't need a lock. Undefined if it does. */
   readonly needsNoLock: string | undefined;
-  /** Writes before a second process tries to open the store. */
+  /** Writes some data before a second process tries to open the store. */
   before(session: Session): Promise<unknown>;
-  /** Writes after the attempt of the second process, and checks the content after a restart. */
+  /**
+   * Writes more data after the second process has been turned away, then restarts the store and
+   * verifies its contents.
+   */
   after(session: Session): Promise<unknown>;
 };
 
@@ -270,7 +279,10 @@ export function declareAccessLaws<Session extends { readonly location: unknown }
   );
 }
 
-/** A lock in a variable of the process, or in a file that outlives it, passes the test above. */
+/**
+ * Tests locking against a real child process. The in-process test above can't catch a lock that's
+ * only held in memory, or a lock file that's left behind after a crash.
+ */
 export function declareLockLaw(
   suite: StoreSuite<unknown>,
   subject: Pick<KillSubject<unknown>, "port" | "setup" | "isNotDurable">,
@@ -293,7 +305,7 @@ export function declareLockLaw(
   });
 }
 
-/** Fails unless the error has a hint. */
+/** Asserts that the error includes a hint. */
 export function assertRemedy(error: unknown): void {
   const hint: unknown = error instanceof Error && "hint" in error ? error.hint : undefined;
   assertThat(typeof hint === "string" && hint.length > 10, "the error has a hint with a remedy");

@@ -1,9 +1,10 @@
-// Collects the cases of a suite, and passes those that apply to the test framework.
+// Collects a suite's test cases and registers the applicable ones with the test framework.
 //
-// A case that cannot run is listed with the reason, and does not become a test. As a passed
-// test it would look verified. As a skipped test it would hide the tests that should have run.
+// Cases that can't run are listed in a summary, with a reason, instead of being registered.
+// Reporting them as passed would suggest that they had been verified, and reporting them as skipped
+// would bury any skipped tests that really should have run.
 
-/** Declares a test, which fails if its body throws or rejects. */
+/** Registers a test, which fails if its body throws or rejects. */
 type TestFunction = (
   title: string,
   body: () => Promise<void> | void,
@@ -11,32 +12,37 @@ type TestFunction = (
 ) => unknown;
 
 /**
- * Replaces the five seconds of vitest and jest, which a test with child processes exceeds. A test
- * that hangs has a shorter deadline of its own. node:test ignores this argument, and has no limit.
+ * Overrides the five-second default in Vitest and Jest, which is too short for tests that spawn
+ * child processes. Hangs are caught by each test's own, shorter deadline. `node:test` ignores this
+ * argument and has no timeout by default.
  */
 const TIMEOUT_MS = 3_600_000;
 
-/** The functions that declare a suite, from node:test, vitest or jest. */
+/** The test registration functions from `node:test`, Vitest or Jest. */
 export type TestFramework = {
   readonly describe: (title: string, body: () => void) => unknown;
   readonly test: TestFunction;
   /**
-   * `after` of node:test, or `afterAll` of vitest or jest. With it, the suite reports what it has
-   * not checked in the last lines of the run, instead of among the results.
+   * Pass `after` from `node:test`, or `afterAll` from Vitest or Jest. If set, the list of things
+   * that the suite couldn't check is printed at the end of the run instead of among the test
+   * results.
    */
   readonly after?: (hook: () => void) => unknown;
-  /** Prints what the suite has not checked. Default: `console.log`. */
+  /** Prints the list of things that the suite couldn't check. Defaults to `console.log`. */
   readonly log?: (text: string) => void;
 };
 
-/** The cases of one suite. The framework receives nothing before `register`. */
+/** Buffers a suite's test cases. Nothing is passed to the framework until `register` is called. */
 export class TestPlan {
   readonly #framework: TestFramework;
   readonly #omitted: string[] = [];
-  /** Each function passes one test or one group to the framework. */
+  /** Each function registers one test or group with the framework. */
   readonly #registrations: (() => unknown)[] = [];
 
-  /** The texts that wait for the end of the run. Undefined if the framework has no `after`. */
+  /**
+   * Messages to print at the end of the run. Undefined if they should be printed immediately, for
+   * example because there's no `after` hook.
+   */
   #closingTexts: string[] | undefined;
 
   constructor(framework: TestFramework) {
@@ -56,7 +62,7 @@ export class TestPlan {
     const start = this.#registrations.length;
     declare();
     const members = this.#registrations.splice(start);
-    // vitest fails a group without tests.
+    // Drop empty groups, because Vitest reports them as failures.
     if (members.length === 0) return;
     const registerMembers = () => members.forEach((register) => register());
     this.#registrations.push(() => this.#framework.describe(title, registerMembers));

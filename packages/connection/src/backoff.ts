@@ -1,10 +1,10 @@
-// Exponential backoff with jitter. The pauses are random, so that clients that failed together do
-// not retry together.
+// Implements exponential backoff. The delays include random jitter so that clients that failed at
+// the same time don't all retry at once.
 
 import type { Random } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
-/** The bounds of pauses, in ms. */
+/** The minimum and maximum backoff in milliseconds, and the source of jitter. */
 type PauseBounds = {
   readonly minMs: number;
   readonly maxMs: number;
@@ -18,9 +18,9 @@ const boundsSchema = schema.object<PauseBounds>({
 });
 
 /**
- * Returns the pause after this many earlier consecutive failures. Its limit is
- * `minMs * 2^failures`, at most `maxMs`. The pause is a random value between half the limit and the
- * limit.
+ * Returns the delay before the next retry, given the number of earlier consecutive failures. The
+ * base delay is `minMs * 2^failures`, capped at `maxMs`, and the result is a random value between
+ * 50% and 100% of that.
  */
 export function backoffMs(failures: number, bounds: PauseBounds): number {
   checkArgument(schema.number, "failures", failures);

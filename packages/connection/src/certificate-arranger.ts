@@ -1,20 +1,30 @@
-// Orders the certificates of `ca` and `cert` for TLS, so that their order in the files does not
-// matter. A renewal often leaves the old certificate in the file, before or after the new one.
+// Sorts the certificates in `ca` and `cert` before they're passed to TLS, so that their order in
+// the files doesn't matter. Renewing a certificate often leaves the old one in the file, either
+// before or after the new one.
 //
-// OpenSSL depends on the order. It presents the first certificate of `cert`. It also prefers an
-// expired authority in `ca` to a valid certificate of the same name that the peer presents.
+// This is necessary because OpenSSL is sensitive to the order. It always presents the first
+// certificate in `cert`, and it prefers an expired CA in `ca` over a valid certificate with the
+// same name presented by the peer.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { certificatesIn, privateKeyIn, unusable } from "./pem.ts";
 
-/** PEM strings, or their names in errors. */
+/** Holds either the PEM strings themselves or the names used for them in error messages. */
 type PemStrings = { readonly ca?: string; readonly cert?: string; readonly key?: string };
 
-/** The options `ca`, `cert` and `key` of `node:tls`. Each is present if its string was given. */
+/**
+ * The `ca`, `cert` and `key` options for `node:tls`. Each one is only present if the corresponding
+ * PEM string was provided.
+ */
 export type ArrangedCertificates = {
-  /** The valid authorities. If none is valid, all authorities, so that TLS reports their expiry. */
+  /**
+   * The CAs that are currently valid. If there aren't any, all of them are included so that TLS
+   * reports that they've expired.
+   */
   readonly ca?: string[];
-  /** The best certificate of the key, followed by the intermediate certificates. */
+  /**
+   * The best certificate that matches the private key, followed by the intermediate certificates.
+   */
   readonly cert?: string;
   readonly key?: string;
 };
@@ -23,13 +33,16 @@ type Certificate = {
   readonly pem: string;
   readonly fromMs: number;
   readonly untilMs: number;
-  /** True if it certifies the private key. */
+  /** True if this certificate matches our private key. */
   readonly isOwn: boolean;
 };
 
 const defaultSources = { ca: "tls.ca", cert: "tls.cert", key: "tls.key" };
 
-/** The certificates and the key of one node or client. */
+/**
+ * Holds a node's or client's certificates and private key, and selects which certificates to use at
+ * a given time.
+ */
 export class CertificateArranger {
   readonly #authorities: readonly Certificate[] | undefined;
   readonly #chain: readonly Certificate[] | undefined;
@@ -37,8 +50,8 @@ export class CertificateArranger {
   #latest: { readonly validity: string; readonly arranged: ArrangedCertificates } | undefined;
 
   /**
-   * `sources` names the strings in errors. Throws `QUORATE_TLS_FAILED/unusable` if a string is
-   * unreadable.
+   * Parses the PEM strings, throwing `QUORATE_TLS_FAILED/unusable` if any of them is invalid.
+   * `sources` gives the name to use for each string in error messages.
    */
   constructor(texts: PemStrings, sources: PemStrings = {}) {
     checkArgument(schema.anyObject, "texts", texts);
@@ -53,8 +66,9 @@ export class CertificateArranger {
   }
 
   /**
-   * Returns the TLS options for a time, in ms since 1970. The result is the same object until a
-   * certificate expires or becomes valid. The result for a single certificate never changes.
+   * Returns the TLS options to use at the given Unix time in milliseconds. The same object is
+   * returned until one of the certificates expires or becomes valid. If there's only one
+   * certificate to choose from, the result never changes.
    */
   at(nowMs: number): ArrangedCertificates {
     const all = [...(this.#authorities ?? []), ...(this.#chain ?? [])];
@@ -76,16 +90,16 @@ function arrangeAuthorities(all: readonly Certificate[], nowMs: number): string[
 }
 
 function arrangeChain(all: readonly Certificate[], nowMs: number): string {
-  // If no certificate matches the key, `own` is empty, and TLS reports the mismatch.
+  // `own` is empty if no certificate matches the key, in which case we let TLS report the mismatch.
   const own = bestFirst(all, nowMs).filter(({ isOwn }) => isOwn);
   const others = all.filter(({ isOwn }) => !isOwn);
-  // Valid issuers come first, because some peers use the first issuer that they find.
+  // Put valid issuers first, because some peers just use the first matching issuer they find.
   const valid = others.filter((each) => isValid(each, nowMs));
   const invalid = others.filter((each) => !isValid(each, nowMs));
   return [...own.slice(0, 1), ...valid, ...invalid].map(({ pem }) => `${pem}\n`).join("");
 }
 
-/** Sorts valid certificates first, and then by expiry, the latest first. */
+/** Sorts certificates by preference: valid ones first, and then those that expire latest. */
 function bestFirst(all: readonly Certificate[], nowMs: number): readonly Certificate[] {
   return all.toSorted(
     (a, b) =>
@@ -99,14 +113,15 @@ function isValid({ fromMs, untilMs }: Certificate, nowMs: number): boolean {
   return fromMs <= nowMs && nowMs <= untilMs;
 }
 
-/** Parses the certificates of a PEM string, and removes duplicates. */
+/** Parses the certificates in a PEM string and removes any duplicates. */
 function parseCertificates(
   text: string,
   { source, key }: { readonly source: string; readonly key?: string | undefined },
 ): readonly Certificate[] {
   const pems = certificatesIn(text, source);
   const crypto = globalThis.process?.getBuiltinModule?.("node:crypto");
-  // A single certificate leaves no choice, and browsers have no TLS options.
+  // Skip parsing if there's only one certificate to choose from, or if we're running in a browser,
+  // where TLS options don't apply.
   if (pems.length === 1 || crypto === undefined) {
     return pems.map((pem) => ({ pem, fromMs: -Infinity, untilMs: Infinity, isOwn: false }));
   }
@@ -123,7 +138,7 @@ function parseCertificates(
     try {
       isOwn = key !== undefined && certificate.checkPrivateKey(crypto.createPrivateKey(key));
     } catch {
-      // TLS reports a key that cannot be read.
+      // Ignore an invalid key here, since TLS will report it later.
     }
     const { validFrom, validTo } = certificate;
     return { pem, fromMs: Date.parse(validFrom), untilMs: Date.parse(validTo), isOwn };

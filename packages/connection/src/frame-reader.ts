@@ -1,8 +1,8 @@
-// Splits a byte stream into frames. A frame that lies within one chunk is not copied. Other frames
-// are collected in a buffer.
+// Splits a byte stream into frames. Frames that fit within a single chunk are delivered without
+// copying, while those that span chunks are reassembled in a buffer.
 //
-// That buffer grows with the received bytes, and not with the length that the header declares.
-// Otherwise a peer could reserve megabytes by sending 20 bytes.
+// The buffer grows as data arrives instead of being allocated at the size declared in the header.
+// Otherwise a peer could make us allocate megabytes by sending just 20 bytes.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import {
@@ -16,26 +16,30 @@ import {
 
 const smallestBufferBytes = 1024;
 /**
- * Pieces of at least this size stay in their chunks for now, so that a large frame is not copied
- * each time the buffer grows.
+ * Pieces of at least this size aren't copied into the buffer straight away, which avoids recopying
+ * a large frame every time the buffer grows.
  */
 const largePieceBytes = 32 * 1024;
 
-/** Reads the stream of one connection. */
+/** Parses frames from a single connection's byte stream. */
 export class FrameReader {
-  /** The frame types and sizes that are acceptable now. Replace them when the handshake ends. */
+  /**
+   * The frame types and sizes that are currently allowed. Update this when the handshake completes.
+   */
   limits: FrameLimits;
   readonly #onFrame: (type: FrameType, payload: Uint8Array) => void;
   #partial = new Uint8Array(0);
   #copiedBytes = 0;
-  /** The received bytes of the frame that are not yet copied to `#partial`. */
+  /** Parts of the current frame that have been received but not yet copied into `#partial`. */
   #pieces: Uint8Array[] = [];
   #filledBytes = 0;
   #header: FrameHeader | undefined;
   #isStopped = false;
   #framesRead = 0;
 
-  /** `onFrame` may keep the payload, because the reader never writes to it again. */
+  /**
+   * It's safe for `onFrame` to hold on to the payload, because the reader never reuses that memory.
+   */
   constructor(limits: FrameLimits, onFrame: (type: FrameType, payload: Uint8Array) => void) {
     checkArgument(schema.anyObject, "limits", limits);
     checkArgument(schema.callback, "onFrame", onFrame);
@@ -43,27 +47,29 @@ export class FrameReader {
     this.#onFrame = onFrame;
   }
 
-  /** True between the first and the last byte of a frame. */
+  /** True while a frame has been partially received. */
   get isInsideFrame(): boolean {
     return this.#filledBytes > 0;
   }
 
-  /** The number of frames that were passed to `onFrame`. */
+  /** The number of frames delivered to `onFrame` so far. */
   get framesRead(): number {
     return this.#framesRead;
   }
 
-  /** Ignores all further bytes, including the rest of the current chunk. */
+  /**
+   * Stops delivering frames and ignores all further input, including the rest of the current chunk.
+   */
   stop(): void {
     this.#isStopped = true;
     this.#clear();
   }
 
   /**
-   * Reads a chunk, and calls `onFrame` for each frame that it completes.
+   * Processes a chunk of input and calls `onFrame` for each complete frame.
    *
-   * @throws QuorateError `QUORATE_DECODE_FAILED` or `QUORATE_VERSION_MISMATCH`. Close the
-   *   connection then, because the rest of the stream cannot be read.
+   * @throws QuorateError `QUORATE_DECODE_FAILED` or `QUORATE_VERSION_MISMATCH`. The stream can't be
+   *   recovered after either error, so the caller must close the connection.
    */
   push(chunk: Uint8Array): void {
     let offset = 0;
@@ -74,8 +80,8 @@ export class FrameReader {
   }
 
   /**
-   * Delivers a frame that is complete in the chunk, or begins to collect an incomplete frame.
-   * Returns the new offset.
+   * Delivers the next frame without copying if the chunk contains all of it, and otherwise starts
+   * buffering it. Returns the new offset.
    */
   #readWhole(chunk: Uint8Array, offset: number): number {
     const restBytes = chunk.length - offset;
@@ -83,8 +89,8 @@ export class FrameReader {
     const header = readHeader(chunk.subarray(offset, offset + headerBytes), this.limits);
     const frameBytes = headerBytes + header.payloadBytes;
     if (restBytes < frameBytes) return this.#readPart(chunk, offset);
-    // `subarray` would return a Buffer. Decoders pass parts of the payload to users, who expect a
-    // plain Uint8Array.
+    // Avoid `subarray`, which would return a Buffer. Decoders pass slices of the payload on to the
+    // application, which expects a plain Uint8Array.
     this.#deliver(
       header,
       new Uint8Array(chunk.buffer, chunk.byteOffset + offset + headerBytes, header.payloadBytes),
@@ -93,7 +99,8 @@ export class FrameReader {
   }
 
   /**
-   * Adds bytes to the incomplete frame: first its header, then its payload. Returns the new offset.
+   * Appends bytes to a partially received frame, filling in the header first and then the payload.
+   * Returns the new offset.
    */
   #readPart(chunk: Uint8Array, offset: number): number {
     const wantedBytes = headerBytes + (this.#header?.payloadBytes ?? 0);
@@ -107,7 +114,7 @@ export class FrameReader {
     const header = this.#header;
     if (header !== undefined && this.#filledBytes === headerBytes + header.payloadBytes) {
       const payload = this.#partial.subarray(headerBytes, this.#filledBytes);
-      // The receiver keeps this buffer, so the next frame needs a new buffer.
+      // Start a new buffer for the next frame, since the receiver may hold on to this one.
       this.#clear();
       this.#deliver(header, payload);
     }

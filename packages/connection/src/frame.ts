@@ -1,4 +1,5 @@
-// Everything on a connection is sent in frames. The header has 20 bytes, with big-endian numbers:
+// Defines the frame format used for everything sent on a connection. Each frame starts with a
+// 20-byte header whose numbers are big-endian:
 //
 //   0  "QRFT"                      8  payload length, 4 bytes
 //   4  version, 1 byte            12  CRC-32 of the payload
@@ -9,12 +10,12 @@ import { QuorateError } from "@quorate/contracts";
 import { BytePool, checkArgument, crc32, schema } from "@quorate/contracts/adapter-kit";
 
 /**
- * The type of a frame. Nodes send `message` frames to each other. Clients send `requests`, and
- * receive `responses`.
+ * Identifies what a frame contains. Nodes send each other `message` frames, while clients send
+ * `requests` and receive `responses`.
  */
 export type FrameType = (typeof frameTypes)[number];
 
-/** The number of a type is its position plus one. */
+/** The order matters, because each frame type is encoded as its index in this list plus one. */
 const frameTypes = [
   "hello",
   "welcome",
@@ -26,16 +27,19 @@ const frameTypes = [
   "responses",
 ] as const;
 
-/** The version of the frame format and of the handshake. */
+/** The version of the frame format and handshake protocol. */
 export const protocolVersion = 1;
-/** The size of the header that precedes the payload of every frame. */
+/** The size of a frame header in bytes. */
 export const headerBytes = 20;
 
 const magic = 0x51_52_46_54;
 const empty = new Uint8Array(0);
 const pool = new BytePool();
 
-/** Returns the header for a payload that is sent separately. */
+/**
+ * Builds just the header for a frame, so that the payload can be written separately without being
+ * copied.
+ */
 export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
   checkArgument(schema.text, "type", type);
   checkArgument(schema.bytes, "payload", payload);
@@ -44,7 +48,7 @@ export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
   return header;
 }
 
-/** Returns a complete frame: the header, and a copy of the payload. */
+/** Builds a complete frame, consisting of the header followed by a copy of the payload. */
 export function encodeFrame(type: FrameType, payload: Uint8Array = empty): Uint8Array {
   checkArgument(schema.text, "type", type);
   checkArgument(schema.bytes, "payload", payload);
@@ -54,14 +58,17 @@ export function encodeFrame(type: FrameType, payload: Uint8Array = empty): Uint8
   return frame;
 }
 
-/** Writes the header into the first bytes of `frame`. The payload must already follow them. */
+/**
+ * Writes a header in place at the start of `frame`. The rest of the buffer must already contain the
+ * payload.
+ */
 export function writeHeader(frame: Uint8Array, type: FrameType): void {
   checkArgument(schema.bytes, "frame", frame);
   checkArgument(schema.text, "type", type);
   fillHeader(frame, type, frame.subarray(headerBytes));
 }
 
-/** The largest acceptable payload of each frame type, in bytes. Absent types are rejected. */
+/** The maximum payload size in bytes for each frame type. Types that aren't listed are rejected. */
 export type FrameLimits = Readonly<Partial<Record<FrameType, number>>>;
 
 export type FrameHeader = {
@@ -71,7 +78,8 @@ export type FrameHeader = {
 };
 
 /**
- * Reads a header and checks it against the limits, before any memory is allocated for the payload.
+ * Parses a frame header and checks it against the limits, so that oversized frames are rejected
+ * before any memory is allocated for them.
  *
  * @throws QuorateError `QUORATE_VERSION_MISMATCH` or `QUORATE_DECODE_FAILED`.
  */
@@ -102,7 +110,8 @@ export function readHeader(bytes: Uint8Array, limits: FrameLimits): FrameHeader 
 }
 
 /**
- * @throws QuorateError `QUORATE_DECODE_FAILED` unless the payload has the checksum in its header.
+ * @throws QuorateError `QUORATE_DECODE_FAILED` if the payload doesn't match the checksum in the
+ *   header.
  */
 export function checkPayload(header: FrameHeader, payload: Uint8Array): void {
   if (crc32(payload) !== header.payloadCrc) {

@@ -1,34 +1,39 @@
-// The first frames of a connection. The dialling side sends a hello. The other side responds with a
-// welcome, or sends a rejection and closes the connection.
+// Implements the handshake that starts every connection. The dialling side sends a hello, and the
+// other side either replies with a welcome or sends a rejection and closes the connection.
 //
-// All three are JSON of at most 1 KiB, so that a packet capture is readable. Each protocol defines
-// its own fields. Unknown fields are ignored, so later versions can add some.
+// All three messages are JSON of at most 1 KiB, which makes them easy to read in a packet capture.
+// Each protocol defines its own fields, and unknown fields are ignored so that later versions can
+// add more.
 
 import { QuorateError, reasonOf } from "@quorate/contracts";
 import { checkArgument, printable, schema } from "@quorate/contracts/adapter-kit";
 import { encodeFrame } from "./frame.ts";
 
-/** The largest payload of a hello, welcome or rejection. */
+/** The maximum payload size of a hello, welcome or rejection frame. */
 export const maxHandshakeBytes = 1024;
 const maxDetailLength = 150;
 
 type HandshakeType = "hello" | "welcome" | "rejection";
 
-/** The last frame before a node closes a connection. It may also be sent after the handshake. */
+/**
+ * The frame that a node sends to explain why it's closing a connection. It can be sent during or
+ * after the handshake.
+ */
 export type Rejection = {
   readonly code: string;
   readonly reason?: string | undefined;
-  /** The cause, as a sentence. */
+  /** A human-readable explanation of the rejection. */
   readonly detail: string;
-  /** The node that rejects the connection. */
+  /** The cluster name and ID of the node that rejected the connection. */
   readonly clusterName: string;
   readonly nodeId: string;
 };
 
 /**
- * Returns a hello, welcome or rejection as a frame.
+ * Encodes a hello, welcome or rejection frame.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if the names in it are too long.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if the cluster name and node IDs are too long to
+ *   fit.
  */
 export function handshakeFrame(type: HandshakeType, content: object): Uint8Array {
   checkArgument(schema.anyObject, "content", content);
@@ -43,7 +48,7 @@ export function handshakeFrame(type: HandshakeType, content: object): Uint8Array
   });
 }
 
-/** Returns a rejection as a frame. A long `detail` is truncated. */
+/** Encodes a rejection frame, truncating `detail` if it's too long. */
 export function rejectionFrame(rejection: Rejection): Uint8Array {
   checkArgument(
     schema.object({ code: schema.string, detail: schema.string }),
@@ -57,9 +62,10 @@ export function rejectionFrame(rejection: Rejection): Uint8Array {
 }
 
 /**
- * Reads the payload of a hello, welcome or rejection that must have these fields.
+ * Parses the payload of a hello, welcome or rejection frame and validates it against `fields`.
  *
- * @throws QuorateError `QUORATE_DECODE_FAILED` naming the field that is wrong.
+ * @throws QuorateError `QUORATE_DECODE_FAILED` if a field is missing or invalid. The error says
+ *   which one.
  */
 export function readHandshake<Content>(
   type: HandshakeType,
@@ -70,7 +76,7 @@ export function readHandshake<Content>(
   checkArgument(schema.anyObject, "fields", fields);
   const content = parse(payload);
   const mismatch = schema.object<Content>(fields)(content, "");
-  if (mismatch === undefined) return content as Content; // Just validated.
+  if (mismatch === undefined) return content as Content; // Validated above.
   const field = mismatch.path || "JSON";
   throw new QuorateError({
     code: "QUORATE_DECODE_FAILED",
@@ -82,7 +88,10 @@ export function readHandshake<Content>(
   });
 }
 
-/** Reads a rejection, and makes its strings safe to log. Throws `QUORATE_DECODE_FAILED`. */
+/**
+ * Parses a rejection frame and sanitizes its strings so that they're safe to log. Throws
+ * `QUORATE_DECODE_FAILED` if it's malformed.
+ */
 export function readRejection(payload: Uint8Array): Rejection {
   const { code, reason, detail, clusterName, nodeId } = readHandshake<Rejection>(
     "rejection",

@@ -1,4 +1,4 @@
-// The frames, the handshake and the timeouts of a connection. Browsers can load this entry point.
+// Framing, handshake and timeout handling for connections. This entry point also works in browsers.
 
 export { backoffMs } from "./backoff.ts";
 export { CertificateArranger } from "./certificate-arranger.ts";

@@ -1,4 +1,4 @@
-// Describes why a node cannot listen on an address, with a remedy.
+// Turns a failure to listen on an address into an error that explains how to fix it.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import {
@@ -9,8 +9,9 @@ import {
 } from "@quorate/contracts/adapter-kit";
 
 /**
- * Converts a system error of `listen` into `QUORATE_ADDRESS_IN_USE` or
- * `QUORATE_OPTIONS_INVALID/address`. `option` names the setting that contains the address.
+ * Converts a system error from `listen` into `QUORATE_ADDRESS_IN_USE` or
+ * `QUORATE_OPTIONS_INVALID/address`. `option` is the name of the setting that the address came
+ * from.
  */
 export function listenError(cause: unknown, address: HostPort, option: string): QuorateError {
   checkArgument(schema.text, "option", option);

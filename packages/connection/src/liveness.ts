@@ -1,26 +1,26 @@
-// Detects a connection whose handshake or frame takes too long, or that has become silent. Each
-// connection has one timer.
+// Detects connections that have gone idle or stalled partway through a handshake or frame, using a
+// single timer per connection.
 
 import type { Clock } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { FrameReader } from "./frame-reader.ts";
 
-/** How long the other end may take, in ms. */
+/** Connection timeouts, in milliseconds. */
 type LivenessTimeouts = {
-  /** From the creation of the connection until `opened`. */
+  /** The time allowed between creating the connection and calling `opened`. */
   readonly handshakeMs: number;
   /**
-   * The interval between checks of an open connection. It is the precision of `frameMs` and
-   * `idleMs`.
+   * How often an open connection is checked, which determines how precisely `frameMs` and `idleMs`
+   * are enforced.
    */
   readonly keepAliveMs: number;
-  /** From the first byte of a frame to its last. */
+  /** How long to wait for the rest of a frame after its first byte arrives. */
   readonly frameMs: number;
-  /** From the last received byte until the connection counts as silent. */
+  /** How long a connection can go without receiving any data before it's considered dead. */
   readonly idleMs: number;
 };
 
-/** The limit that was exceeded. */
+/** Identifies which timeout expired. */
 export type Overdue = "handshake" | "frame" | "silence";
 
 type LivenessParts = {
@@ -28,14 +28,14 @@ type LivenessParts = {
   readonly timeouts: LivenessTimeouts;
   readonly reader: FrameReader;
   /**
-   * Checks at multiples of `keepAliveMs`, so that an idle process wakes once for all connections.
-   * Do not use it for thousands of connections, whose checks together would block the process.
-   * Default false.
+   * Aligns checks to multiples of `keepAliveMs`, so that an idle process only wakes up once to
+   * check all its connections. Don't enable this for thousands of connections, because checking
+   * them all at once would block the event loop. Defaults to false.
    */
   readonly isAligned?: boolean;
-  /** Called after each check that the connection passes. The owner can send a ping here. */
+  /** Called after each successful check, which gives the owner a chance to send a ping. */
   readonly onCheck: () => void;
-  /** Called once, when a limit is exceeded. The owner must close the connection. */
+  /** Called once when a timeout expires. The owner is responsible for closing the connection. */
   readonly onOverdue: (what: Overdue) => void;
 };
 
@@ -46,7 +46,10 @@ const partsSchema = schema.object({
   onOverdue: schema.callback,
 });
 
-/** Watches one connection. Create it together with the connection. */
+/**
+ * Enforces the timeouts for one connection. Create it at the same time as the connection, since the
+ * handshake timer starts immediately.
+ */
 export class Liveness {
   readonly #parts: LivenessParts;
   #cancel: () => void;
@@ -65,8 +68,8 @@ export class Liveness {
   }
 
   /**
-   * Reports that the handshake is complete. If the other end has stated the interval of its pings
-   * in ms, it may be silent for three such intervals, even if that exceeds `idleMs`.
+   * Marks the handshake as complete. If the peer advertised its ping interval (in milliseconds),
+   * it's allowed to stay silent for three intervals, even if that's longer than `idleMs`.
    */
   opened(pingIntervalMs = 0): void {
     this.#minIdleMs = 3 * pingIntervalMs;
@@ -75,7 +78,7 @@ export class Liveness {
     if (!this.#isStopped) this.#checkLater();
   }
 
-  /** Call this after each chunk that the reader has read. */
+  /** Records incoming data. Call this after passing each chunk to the reader. */
   onData(): void {
     const { isInsideFrame, framesRead } = this.#parts.reader;
     this.#lastDataMs = this.#parts.clock.now();
@@ -85,7 +88,7 @@ export class Liveness {
     }
   }
 
-  /** Stops the timer. Idempotent. */
+  /** Stops the timer. It's safe to call this more than once. */
   stop(): void {
     this.#isStopped = true;
     this.#cancel();
@@ -103,8 +106,8 @@ export class Liveness {
   #check(dueMs: number): void {
     const { keepAliveMs, idleMs, frameMs } = this.#parts.timeouts;
     const nowMs = this.#parts.clock.now();
-    // A late timer means that this process was paused. Bytes may have arrived that are not read
-    // yet, so the silence does not count.
+    // If the timer fired late, this process was paused and there may be unread data waiting on the
+    // socket. Restart the idle timeout so that we don't blame the peer for our own stall.
     if (nowMs - dueMs > keepAliveMs) this.#lastDataMs = nowMs;
     if (nowMs - this.#lastDataMs >= Math.max(idleMs, this.#minIdleMs)) {
       this.#parts.onOverdue("silence");

@@ -1,26 +1,28 @@
-// Splits PEM strings into their blocks. Every part must be readable, because skipping a corrupted
-// part could silently omit a certificate.
+// Splits PEM strings into blocks. Malformed input is always an error, because skipping a corrupt
+// block could silently drop a certificate.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 const blockPattern =
   /-----BEGIN (?<label>[A-Z0-9 ]+)-----[^-]*(?:-(?!----)[^-]*)*-----END \k<label>-----/g;
-/** Text between the blocks is a comment, unless it looks like a part of a block. */
+/**
+ * Matches what looks like part of a broken PEM block. Any other text between blocks is treated as a
+ * comment.
+ */
 const fragmentPattern = /-{4,}|^[A-Za-z0-9+/=]{60,}\s*$/m;
 const keyPattern = /PRIVATE KEY$/;
-/** Blocks that are permitted in a file with certificates. */
+/** Other block types that are allowed to appear in a certificate file. */
 const companionPattern = /(?:PRIVATE KEY|PARAMETERS)$/;
 
 type Block = { readonly label: string; readonly pem: string };
 
 /**
- * Returns each certificate of a PEM string as a string of its own. `source` names the input in
- * errors.
+ * Splits a PEM string into individual certificates. `source` is the name to use for the input in
+ * error messages.
  *
- * @throws QuorateError `QUORATE_TLS_FAILED/unusable` if the input has no certificate, or a part of
- * it
- *   cannot be read.
+ * @throws QuorateError `QUORATE_TLS_FAILED/unusable` if the input doesn't contain a certificate or
+ *   any part of it is malformed.
  */
 export function certificatesIn(text: string, source: string): readonly string[] {
   checkArgument(schema.string, "text", text);
@@ -37,11 +39,10 @@ export function certificatesIn(text: string, source: string): readonly string[] 
 }
 
 /**
- * Returns the private key of a PEM string, which may also contain certificates.
+ * Extracts the private key from a PEM string, ignoring any certificates.
  *
- * @throws QuorateError `QUORATE_TLS_FAILED/unusable` if there is no key, the key is encrypted, or a
- * part
- *   of the input cannot be read.
+ * @throws QuorateError `QUORATE_TLS_FAILED/unusable` if the key is missing or encrypted, or any
+ *   part of the input is malformed.
  */
 export function privateKeyIn(text: string, source: string): string {
   const key = blocksIn(text, source).find(({ label }) => keyPattern.test(label));
@@ -52,7 +53,7 @@ export function privateKeyIn(text: string, source: string): string {
   return key.pem;
 }
 
-/** Returns the error for a PEM file or string that cannot be used. */
+/** Creates the error for an unusable PEM file or string. */
 export function unusable(source: string, reason: string, cause?: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_TLS_FAILED",
@@ -66,7 +67,8 @@ export function unusable(source: string, reason: string, cause?: unknown): Quora
 
 function blocksIn(text: string, source: string): readonly Block[] {
   const blocks: Block[] = [];
-  // Each block is replaced by its line breaks, so that the remaining text keeps its line numbers.
+  // Strip out each block but keep its newlines, so that errors in the remaining text report the
+  // right line number.
   const rest = text.replace(blockPattern, (pem: string, label: string) => {
     blocks.push({ label, pem });
     return pem.replaceAll(/[^\n]/g, "");

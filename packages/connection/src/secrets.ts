@@ -1,16 +1,17 @@
-// The syntax of a list of secrets. The command line and the TCP transport must agree on it, because
-// operators pass the same file to both.
+// Parses lists of secrets. The CLI and the TCP transport share this parser because operators pass
+// the same file to both.
 
 import { QuorateError } from "@quorate/contracts";
 
 const hexOrBase64 = /^(?:[\da-f]{64}|[\w+/-]{43}=?)$/i;
 
 /**
- * Returns the secrets in the value of the option `name`, each as 64 hexadecimal digits or as
- * base64. Throws `QUORATE_OPTIONS_INVALID`, which never contains the value.
+ * Parses the secrets in an option's value, each of which must be 32 bytes in hex or base64. Throws
+ * `QUORATE_OPTIONS_INVALID` if any are invalid. The error refers to the option by `name` and never
+ * includes its value.
  *
- * Passwords are rejected, because anyone who connects receives the certificate that is derived from
- * the secret, and could test guesses against it offline.
+ * Passwords aren't allowed, because anyone who connects receives a certificate derived from the
+ * secret and could use it for an offline brute-force attack.
  */
 export function readSecrets(option: unknown, name = "secret"): readonly [string, ...string[]] {
   const invalid = (problem: string) =>
@@ -30,8 +31,9 @@ export function readSecrets(option: unknown, name = "secret"): readonly [string,
 }
 
 /**
- * A variable or a file holds only a string, so commas and white space separate its secrets. A value
- * without any secret is kept, so that it is reported.
+ * Splits a string on commas and whitespace, so that an environment variable or file can hold
+ * several secrets. Any other value, including a blank string, is passed through so that validation
+ * can report it.
  */
 function partsOf(value: unknown): readonly unknown[] {
   return (typeof value === "string" && value.match(/[^\s,]+/g)) || [value];

@@ -1,4 +1,4 @@
-// An archive in memory, for tests. It is also a short example of a correct adapter.
+// An in-memory archive for tests. It also serves as a minimal example of an archive adapter.
 
 import type { Archive } from "@quorate/contracts";
 import {
@@ -10,7 +10,10 @@ import {
   schema,
 } from "@quorate/contracts/adapter-kit";
 
-/** Creates an archive that keeps its objects in `objects`, where a test can change them. */
+/**
+ * Creates an in-memory archive. Pass your own `objects` map to inspect or tamper with its contents
+ * in a test.
+ */
 export function memoryArchive(objects: Map<string, Uint8Array> = new Map()): Archive {
   checkArgument(schema.port("a Map", "get", "set", "delete"), "objects", objects);
   const name = "memory:";

@@ -1,25 +1,29 @@
-// Discovery in memory: a DNS table that tests can change, and the nodes that listen at addresses.
+// In-memory discovery, based on a fake DNS table that tests can modify and the addresses that nodes
+// are listening on.
 
 import { type Discovery, QuorateError, type TransportIdentity } from "@quorate/contracts";
 
 /**
- * The addresses (`host:port`) of a name.
+ * The `host:port` addresses that a name resolves to.
  *
- * A function receives the address of the node that looks up the name, so it can give stale or
- * partial results to some nodes. If the function throws, the lookup fails.
+ * Use a function to give stale or partial results to particular nodes. It's called with the address
+ * of the node doing the lookup, and can throw to make the lookup fail.
  */
 export type MemoryDnsRecord = readonly string[] | ((askedBy: string) => readonly string[]);
 
-/** The parts of the network that the discovery of one node uses. */
+/** One node's view of the network, limited to what discovery needs. */
 type View = {
   readonly ownAddress: string;
   readonly dns: ReadonlyMap<string, MemoryDnsRecord>;
-  /** Resolves after the delay of one delivery. */
+  /** Simulates network latency by waiting as long as a message delivery would take. */
   travel(): Promise<void>;
-  /** Undefined before `start` and after `close`. */
+  /** Returns this node's identity, or undefined if its transport isn't running. */
   ownIdentity(): TransportIdentity | undefined;
   isListening(address: string): boolean;
-  /** Undefined if no node listens at the address, or a link to or from it is cut. */
+  /**
+   * Returns the identity of the node at `address`, or undefined if nothing is listening there or
+   * the link is cut in either direction.
+   */
   reach(address: string): TransportIdentity | undefined;
 };
 
@@ -64,7 +68,7 @@ export function memoryDiscovery(view: View): Discovery {
   };
 }
 
-/** Creates the error of `identify` for an address that cannot be reached. */
+/** Creates the error that `identify` throws when an address is unreachable. */
 export function noResponse(address: string): QuorateError {
   const message = `no node responds at ${address}`;
   return new QuorateError({ code: "QUORATE_PEER_UNREACHABLE", message });

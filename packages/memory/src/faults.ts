@@ -1,5 +1,6 @@
-// Injects network faults into any transport: it drops, duplicates, delays and reorders messages,
-// and cuts links. Until a fault is set, a wrapped transport behaves like the original.
+// Injects network faults into any transport by dropping, duplicating, delaying or reordering
+// messages, or by cutting links. A wrapped transport behaves just like the original until you
+// configure a fault.
 
 import type {
   Clock,
@@ -14,72 +15,77 @@ import { check, schema } from "@quorate/contracts/adapter-kit";
 import { noResponse } from "./discovery.ts";
 import { queueFull } from "./transport.ts";
 
-/** The faults in one direction of a link. Probabilities range from 0 to 1. */
+/** The faults to inject in one direction of a link. Probabilities range from 0 to 1. */
 export type LinkFaults = {
   /** The probability that a message is lost. */
   readonly drop?: number;
-  /** The probability that a message is sent twice. Each copy has its own delay. */
+  /** The probability that a message is sent twice. The two copies are delayed independently. */
   readonly duplicate?: number;
-  /** The minimum and the maximum of the random delay of each message. */
+  /** Delays each message by a random time within this `[min, max]` range. */
   readonly delayMs?: readonly [number, number];
   /**
-   * The probability that a message is held back until the next message in this direction has been
-   * sent, or until `holdMs` have passed.
+   * The probability that a message is held back so that the next one in the same direction
+   * overtakes it. If no other message is sent, it's released after `holdMs`.
    */
   readonly reorder?: number;
 };
 
-/** One direction between two node ids. An omitted end matches every node. */
+/** A one-way link between two node IDs. Omit either end to match any node. */
 export type FaultyLink = { readonly from?: string; readonly to?: string };
 
 export type FaultyNetworkOptions = {
   readonly clock: Clock;
-  /** Chooses faults and delays. Default `Math.random`. Pass a seeded generator to repeat a run. */
+  /**
+   * The source of randomness for faults and delays. Defaults to `Math.random`. Pass a seeded
+   * generator to make runs reproducible.
+   */
   readonly random?: Random;
   /**
-   * The longest time for which a reordered message waits for the next message. Default 50, at
-   * least 0.
+   * The maximum time to hold a reordered message while waiting for the next one. Defaults to 50 ms,
+   * and must be at least 0.
    */
   readonly holdMs?: number;
   /**
-   * The maximum number of delayed and held messages in all wrapped transports together. Further
-   * messages are dropped. Default 10,000, at least 1.
+   * The maximum number of delayed or held messages across all wrapped transports. Messages beyond
+   * this limit are dropped. Defaults to 10,000, and must be at least 1.
    */
   readonly maxWaiting?: number;
 };
 
-/** How often each fault has happened. */
+/** Counts how many times each kind of fault has been injected. */
 export type FaultCounts = {
   readonly dropped: number;
   readonly duplicated: number;
   readonly delayed: number;
   readonly reordered: number;
-  /** Messages that a cut or a partition stopped, at the sender or at the receiver. */
+  /** Messages blocked by a cut link or partition, at either the sender or the receiver. */
   readonly cut: number;
-  /** Messages that were dropped because of `maxWaiting`. */
+  /** Messages dropped because the `maxWaiting` limit was reached. */
   readonly overflowed: number;
 };
 
 /**
- * Controls the faults of the transports in one process. In a cluster of several processes, each
- * process has its own `FaultyNetwork`.
+ * Controls fault injection for the transports in one process. If a cluster spans multiple
+ * processes, each needs its own `FaultyNetwork`.
  */
 export type FaultyNetwork = {
-  /** Returns a transport that adds the faults of this network to `transport`. */
+  /** Wraps `transport` so that it's affected by this network's faults. */
   wrap(transport: Transport): Transport;
   /**
-   * Sets the faults of a direction; `{}` removes them. If several calls match a message, the latest
-   * call applies.
+   * Sets the faults for a one-way link. Pass `{}` to clear them. If more than one rule matches a
+   * message, the most recently set rule wins.
    */
   set(link: FaultyLink, faults: LinkFaults): void;
-  /** Drops every message in this direction, including delayed ones. */
+  /** Drops all messages on a one-way link, including those that are currently delayed. */
   cut(link: FaultyLink): void;
   /**
-   * Cuts the links between the groups, and replaces any earlier partition. A node that is in no
-   * group keeps all its links.
+   * Partitions the network into the given groups, replacing any previous partition. Nodes that
+   * aren't in any group can still reach everyone.
    */
   partition(...groups: readonly (readonly string[])[]): void;
-  /** Ends all cuts, the partition and all faults. Delayed messages are still sent. */
+  /**
+   * Removes all cuts, partitions and faults. Messages that are already delayed will still be sent.
+   */
   heal(): void;
   readonly counts: FaultCounts;
 };
@@ -94,10 +100,10 @@ const networkOptions = exactObject<FaultyNetworkOptions>({
 });
 
 /**
- * Creates a network that has no faults yet.
+ * Creates a fault-injecting network, initially with no faults.
  *
- * Random faults are applied once, at the sender. Cuts and partitions also apply at the receiver, so
- * they stop messages from processes whose transports are not wrapped.
+ * Random faults are only applied at the sender. Cuts and partitions are also enforced at the
+ * receiver, so they block messages even from processes whose transports aren't wrapped.
  */
 export function faultyNetwork(options: FaultyNetworkOptions): FaultyNetwork {
   check(networkOptions, {
@@ -151,14 +157,15 @@ export function faultyNetwork(options: FaultyNetworkOptions): FaultyNetwork {
 
 type Direction = Required<FaultyLink>;
 
-/** The state that the transports of one faulty network share. */
+/** State shared by all the transports wrapped by the same faulty network. */
 type Shared = Required<FaultyNetworkOptions> & {
   readonly counts: Record<keyof FaultCounts, number>;
-  /** The number of messages that are delayed or held back. */
+  /** The number of messages currently being delayed or held back. */
   waiting: number;
   readonly faultsOf: (message: Message) => LinkFaults;
   /**
-   * Returns true, and counts the message, if a cut or a partition separates sender and receiver.
+   * Returns true if a cut or partition separates the sender from the receiver, and if so increments
+   * `counts.cut`.
    */
   readonly isCut: (message: Direction) => boolean;
 };
@@ -168,9 +175,12 @@ class FaultyTransport implements Transport {
   readonly #inner: Transport;
   readonly #network: Shared;
   #receiver: TransportReceiver | undefined;
-  /** For each delayed or held message, a function that cancels its timer. */
+  /**
+   * Functions that cancel the timers for delayed and held messages, so that `close` can clean them
+   * up.
+   */
   readonly #waiting = new Set<() => void>();
-  /** For each peer, a function that sends the message that is held back for reordering. */
+  /** Maps each peer to a function that releases the message being held back for reordering. */
   readonly #held = new Map<string, () => void>();
   #isOpen = false;
 
@@ -180,7 +190,10 @@ class FaultyTransport implements Transport {
     this.discovery = inner.discovery && this.#withCuts(inner.discovery);
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /**
+   * Stops Vue from wrapping this object in a reactive proxy, which would break access to private
+   * fields.
+   */
   get [Symbol.toStringTag](): string {
     return "FaultyTransport";
   }
@@ -234,7 +247,7 @@ class FaultyTransport implements Transport {
       this.#delay(message);
       return;
     }
-    // Hold the message back, so that the next message in this direction overtakes it.
+    // Hold this message back so that the next message to the same peer overtakes it.
     counts.reordered += 1;
     const sendNow = this.#later(message, holdMs);
     if (sendNow !== undefined) this.#held.set(message.to, sendNow);
@@ -247,7 +260,7 @@ class FaultyTransport implements Transport {
     return this.#inner.close();
   }
 
-  /** Wraps a discovery so that nodes behind a cut or a partition are unreachable. */
+  /** Wraps `discovery` so that it can't reach nodes on the other side of a cut or partition. */
   #withCuts(discovery: Discovery): Discovery {
     const { isCut } = this.#network;
     return {
@@ -274,8 +287,8 @@ class FaultyTransport implements Transport {
   }
 
   /**
-   * Sends the message after a delay. Returns a function that sends it at once instead, or undefined
-   * if the message was dropped because of `maxWaiting`.
+   * Schedules a message to be sent after a delay. Returns a function that sends it immediately
+   * instead, or undefined if the message was dropped because `maxWaiting` was reached.
    */
   #later(message: Message, delayMs: number): (() => void) | undefined {
     const network = this.#network;
@@ -293,7 +306,7 @@ class FaultyTransport implements Transport {
     const sendNow = (): void => {
       end();
       if (this.#held.get(message.to) === sendNow) this.#held.delete(message.to);
-      // A link may have been cut while the message was waiting.
+      // Check again, because the link may have been cut while the message was waiting.
       if (!network.isCut(message)) this.#forward(message);
     };
     const cancelTimer = network.clock.schedule(network.clock.now() + delayMs, sendNow);
@@ -303,7 +316,8 @@ class FaultyTransport implements Transport {
 
   #forward(message: Message): void {
     this.#inner.send(message);
-    // Sending the message that was held back also removes it from the map.
+    // Release any held message now that it's been overtaken. The callback also removes itself from
+    // the map.
     this.#held.get(message.to)?.();
   }
 }

@@ -1,4 +1,4 @@
-// The public interface of @quorate/memory.
+// The public API of @quorate/memory.
 
 export { memoryArchive } from "./archive.ts";
 export type { MemoryDnsRecord } from "./discovery.ts";

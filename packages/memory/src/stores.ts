@@ -1,7 +1,7 @@
-// A log storage and a snapshot store in memory. They are also short examples of correct adapters.
+// In-memory log and snapshot stores, which also serve as minimal examples of storage adapters.
 //
-// All data is lost with the process, so a node that uses them must not restart under the same id.
-// To simulate a restart, a test passes the same `MemoryDisk` to new stores.
+// All data is lost when the process exits, so a node that uses these stores must not restart with
+// the same ID. Tests can simulate a restart by passing the same `MemoryDisk` to new stores.
 
 import {
   type ChecksummedSnapshot,
@@ -25,23 +25,26 @@ import {
 } from "@quorate/contracts/adapter-kit";
 
 /**
- * The content of a log storage and a snapshot store. Pass the same object to new stores to simulate
- * a restart.
+ * Holds the data for an in-memory log store and snapshot store. To simulate a restart, pass the
+ * same object to new stores.
  */
 export type MemoryDisk = LogContent & {
-  /** The latest snapshot. */
+  /** The latest snapshot, or undefined if there isn't one yet. */
   snapshot: MemorySnapshot | undefined;
 };
 
-/** A snapshot and its content. */
+/** A snapshot's metadata and content. */
 export type MemorySnapshot = { readonly stored: ChecksummedSnapshot; readonly content: Uint8Array };
 
-/** Creates an empty disk. */
+/** Creates an empty in-memory disk. */
 export function memoryDisk(): MemoryDisk {
   return { ...emptyLog(), snapshot: undefined };
 }
 
-/** Creates a log storage that keeps its data in `shared`, or on a disk of its own. */
+/**
+ * Creates an in-memory log store that keeps its data in `shared`, or in a private `MemoryDisk` if
+ * that's omitted.
+ */
 export function memoryLogStorage(shared?: MemoryDisk): LogStorage {
   const disk = shared === undefined ? memoryDisk() : shared;
   checkDisk(disk);
@@ -56,8 +59,8 @@ export function memoryLogStorage(shared?: MemoryDisk): LogStorage {
     }
     return disk;
   };
-  // No method awaits anything, so calls take effect in call order and promises resolve in that
-  // order.
+  // None of these methods await anything, so calls take effect and resolve in the order they were
+  // made.
   const storage: LogStorage = {
     supports: { durable: false },
     load: async () => storedStateOf(opened()),
@@ -70,12 +73,16 @@ export function memoryLogStorage(shared?: MemoryDisk): LogStorage {
       isClosed = true;
     },
   };
-  // A worker would get a copy of a shared disk, and its writes would not reach the original.
+  // A store with a shared disk can't be portable, because a worker would get a copy of the disk and
+  // its writes would never reach the original.
   if (shared !== undefined) return storage;
   return portable(storage, { meta: import.meta, file: "stores", export: "memoryLogStorage" });
 }
 
-/** Creates a snapshot store that keeps the latest snapshot in `disk`. */
+/**
+ * Creates an in-memory snapshot store that keeps the latest snapshot in `shared`, or in a private
+ * `MemoryDisk` if that's omitted.
+ */
 export function memorySnapshotStore(shared?: MemoryDisk): SnapshotStore {
   const disk = shared === undefined ? memoryDisk() : shared;
   checkDisk(disk);
@@ -95,7 +102,7 @@ function draftOn(disk: MemoryDisk): SnapshotDraft {
       blocks.push(block);
     },
     async install(stored) {
-      // One assignment replaces the latest snapshot, so no reader sees an incomplete snapshot.
+      // Swap in the new snapshot with a single assignment, so that readers never see a partial one.
       disk.snapshot = { stored, content: concatBytes(blocks.splice(0)) };
     },
     async discard() {
@@ -118,7 +125,10 @@ const anyDisk = schema.object({
   base: schema.object({}),
 });
 
-/** Throws `QUORATE_OPTIONS_INVALID` for anything but a disk, such as the path of a directory. */
+/**
+ * Throws `QUORATE_OPTIONS_INVALID` if the argument isn't a `MemoryDisk`, for example because a
+ * directory path was passed by mistake.
+ */
 function checkDisk(disk: MemoryDisk): void {
   check(anyDisk, {
     name: "disk",

@@ -1,5 +1,5 @@
-// A transport between the nodes of one process. It delivers messages by reference, over links
-// that tests can cut.
+// An in-memory transport for nodes in the same process. Messages are passed by reference, and tests
+// can cut the links between nodes.
 
 import {
   type Discovery,
@@ -15,61 +15,73 @@ import { memoryDiscovery, type MemoryDnsRecord } from "./discovery.ts";
 
 export type MemoryNetworkOptions = {
   /**
-   * Runs a delivery later, never during the call. Default `queueMicrotask`. A test may pass a
-   * function that collects and reorders deliveries.
+   * Schedules a message delivery. It must not call `deliver` synchronously. Defaults to
+   * `queueMicrotask`, but tests can pass a function that collects and reorders deliveries.
    */
   readonly defer?: (deliver: () => void) => void;
   /**
-   * The maximum number of messages in flight to one node from its peers. Further messages are
-   * dropped. All other senders share a second limit of this size. Default 100,000, at least 1.
+   * The maximum number of messages that can be in flight to a node from its peers. Any more are
+   * dropped. Senders that aren't peers share a separate limit of the same size. Defaults to
+   * 100,000, and must be at least 1.
    */
   readonly maxInFlight?: number;
 };
 
-/** One direction of a connection between two nodes. Each end is a node id or an address. */
+/** A one-way link between two nodes. Each end can be a node ID or an address. */
 export type MemoryLink = { readonly from: string; readonly to: string };
 
-/** The nodes of one process that can reach each other. */
+/** An in-memory network that connects nodes in the same process. */
 export type MemoryNetwork = {
   /**
-   * Creates the transport of a node. It joins the network at `start`, and replaces any earlier
-   * transport of that node. `start` rejects with `QUORATE_NODE_MISMATCH` for another node id.
+   * Creates a transport for the given node. When started, it joins the network and replaces any
+   * previous transport for that node. `start` rejects with `QUORATE_NODE_MISMATCH` if it's called
+   * by a node with a different ID.
    */
   transport(nodeId: string): Transport;
   /**
-   * A transport with `discovery` for a node with any id. It listens at `address`
-   * (`host:port`) from `start` on, and replaces an earlier node at that address.
+   * Creates a transport that supports `discovery` and can be used with any node ID. When started,
+   * it listens at `address` (`host:port`), replacing any node that was there before.
    */
   listen(address: string): Transport & { readonly discovery: Discovery };
   /**
-   * The results of `discovery.resolve` for each name, such as `app.internal:7100`. Tests may change
-   * them at any time. IP addresses, and addresses at which a node listens, resolve to themselves.
+   * The DNS table used by `discovery.resolve`, keyed by names such as `app.internal:7100`. Tests
+   * can modify it at any time. IP addresses and addresses that a node is listening on resolve to
+   * themselves.
    */
   readonly dns: Map<string, MemoryDnsRecord>;
-  /** Drops all messages in this direction, including messages in flight. */
+  /** Drops all messages on a one-way link, including those already in flight. */
   cut(link: MemoryLink): void;
-  /** Restores all links. */
+  /** Restores all links that have been cut. */
   heal(): void;
 };
 
-/** The state that the members of one network share. */
+/** State shared by all members of a network. */
 type NetworkState = Required<MemoryNetworkOptions> & {
-  /** By address, or else by node id. So copies of one store can run at different addresses. */
+  /**
+   * Keyed by address, or by node ID for members without one. This allows copies of the same store
+   * to run at different addresses.
+   */
   readonly members: Map<string, Member>;
   readonly cutLinks: Set<string>;
   readonly dns: Map<string, MemoryDnsRecord>;
 };
 
-/** A started transport. */
+/** A transport that has been started and has joined the network. */
 type Member = {
   readonly receiver: TransportReceiver;
-  /** Undefined if the node is reached by its node id alone. */
+  /** The address that the node listens on, or undefined if it's only reachable by node ID. */
   readonly address: string | undefined;
-  /** The argument of the latest `setPeers`. Before the first call, every node is a peer. */
+  /**
+   * The address book from the last `setPeers` call. Until that's called, every node counts as a
+   * peer.
+   */
   peers: PeerDirectory | undefined;
-  /** For each peer, the link for which `peerConnected` was last reported. */
+  /**
+   * The last link reported with `peerConnected` for each peer, so that each link is only reported
+   * once.
+   */
   links: Map<string, { readonly target: Member; readonly address: string | undefined }>;
-  /** Two counts, so that other senders cannot use up the limit of the peers. */
+  /** Peers are counted separately so that other senders can't use up their in-flight limit. */
   readonly inFlight: { fromPeers: number; fromOthers: number };
 };
 
@@ -79,10 +91,10 @@ const networkOptions = schema.exactObject<MemoryNetworkOptions>({
 });
 
 /**
- * Creates a network without members.
+ * Creates an empty in-memory network.
  *
- * Messages are neither copied nor measured, so their size is unlimited. Between two nodes they
- * arrive in order, provided that `defer` keeps the order of its callbacks.
+ * Messages aren't copied or measured, so there's no size limit. Messages between any two nodes
+ * arrive in order, as long as `defer` runs its callbacks in order.
  */
 export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork {
   check(networkOptions, {
@@ -90,7 +102,8 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
     value: options,
     hint: "Correct this option of memoryNetwork.",
   });
-  // Each follower may forward 10,000 proposals at once. A dropped one has an unknown outcome.
+  // The default limit is high because each follower can forward 10,000 proposals at once, and
+  // dropping one would leave its outcome unknown.
   const { defer = queueMicrotask, maxInFlight = 100_000 } = options;
   const dns = new Map<string, MemoryDnsRecord>();
   const network: NetworkState = {
@@ -123,7 +136,9 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
   };
 }
 
-/** Returns a transport, and a function that returns its member while it runs. */
+/**
+ * Creates a transport, along with a function that returns its `Member` for as long as it's running.
+ */
 function memoryTransport(
   place: { readonly nodeId?: string; readonly address?: string },
   network: NetworkState,
@@ -205,7 +220,7 @@ function memberAt(address: string, { members }: NetworkState): Member | undefine
   return [...members.values()].find((member) => member.address === address);
 }
 
-/** Removes a member, unless another member has replaced it. */
+/** Removes a member from the network, unless it has already been replaced by another one. */
 function leave(member: Member | undefined, { members }: NetworkState): void {
   if (member === undefined) return;
   if (members.get(keyOf(member)) === member) members.delete(keyOf(member));
@@ -215,7 +230,10 @@ function keyOf({ address, receiver }: Member): string {
   return address ?? receiver.identity.nodeId;
 }
 
-/** Returns the node with this id. Among several, the sender's address for it decides. */
+/**
+ * Finds the member with the given node ID. If there's more than one, prefers the one at the address
+ * in the sender's address book.
+ */
 function targetOf(sender: Member, to: string, { members }: NetworkState): Member | undefined {
   const hasId = (member: Member | undefined) => member?.receiver.identity.nodeId === to;
   const dialled = members.get(sender.peers?.get(to) ?? to) ?? members.get(to);
@@ -247,7 +265,10 @@ function namesOf({ receiver, address }: Member): readonly string[] {
   return address === undefined ? [nodeId] : [nodeId, address];
 }
 
-/** Reports `peerConnected` for each link that is new, was cut, or has another target or address. */
+/**
+ * Emits `peerConnected` for every link that's new, has been restored, or now has a different target
+ * or address.
+ */
 function updateLinks(network: NetworkState): void {
   const { members, defer } = network;
   for (const [from, member] of members) {
@@ -281,7 +302,9 @@ function otherNode(ownId: string, nodeId: string): QuorateError {
   });
 }
 
-/** Creates the event for a message that was dropped because too many messages are waiting. */
+/**
+ * Creates the `messagesDropped` event for a message that was dropped because the queue was full.
+ */
 export function queueFull(message: Message): TransportEvent {
   return {
     type: "messagesDropped",

@@ -1,14 +1,15 @@
-// A clock for tests. Its time stands still until the test moves it, so a test of a long timeout
-// takes no real time and gives the same result on every machine.
+// A fake clock for tests. Time only moves when the test advances it, so tests that involve long
+// timeouts finish instantly and give the same result on every host.
 
 import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
 import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 export type VirtualClockOptions = {
   /**
-   * The turns of the real event loop that must pass without a deferred callback before time moves
-   * on. One turn completes all promise callbacks. Raise the number if the code under test needs
-   * several turns, for example to read the body of a `Response`. Default 1, at least 1.
+   * The number of real event loop turns that must pass without a deferred callback before time
+   * advances. One turn is enough to run all pending promise callbacks. Increase this if the code
+   * under test needs more, for example to read a `Response` body. Defaults to 1, which is also the
+   * minimum.
    */
   readonly idleTurns?: number;
 };
@@ -20,17 +21,17 @@ const optionsSchema = schema.exactObject<VirtualClockOptions>({
 });
 
 /**
- * A `Clock` that starts at 0 and moves only when one of its methods moves it.
+ * A `Clock` that starts at 0 and only advances when you tell it to.
  *
- * Timers fire on whole milliseconds, in the order of their times. Timers with the same time fire in
- * the order in which they were scheduled. Deferred callbacks run before time moves, or else at the
- * end of the current turn of the real event loop.
+ * Timers fire in time order, on whole milliseconds. Timers that are due at the same time fire in
+ * the order they were scheduled. Deferred callbacks run before time advances or at the end of the
+ * current real event loop turn, whichever comes first.
  */
 export class VirtualClock implements Clock {
   readonly #idleTurns: number;
   #nowMs = 0;
   #wallOffsetMs = 0;
-  /** Sorted: the timer that fires next comes first. */
+  /** Pending timers, sorted by due time with the earliest first. */
   readonly #timers: Timer[] = [];
   readonly #deferred: (() => void)[] = [];
   #deferredTotal = 0;
@@ -44,7 +45,7 @@ export class VirtualClock implements Clock {
     this.#idleTurns = options.idleTurns ?? 1;
   }
 
-  /** The times of all timers that have neither fired nor been cancelled, in ascending order. */
+  /** The due times of all pending timers, in ascending order. */
   get dueTimesMs(): readonly number[] {
     return this.#timers.map(({ atMs }) => atMs);
   }
@@ -73,8 +74,8 @@ export class VirtualClock implements Clock {
   }
 
   /**
-   * Moves time forward by `ms` and fires the timers that become due. Promise callbacks and deferred
-   * callbacks complete before each step in time, and before this method resolves.
+   * Advances time by `ms`, firing timers as they become due. Promise callbacks and deferred
+   * callbacks are allowed to finish before each step, and again before this method resolves.
    */
   async run(ms: number): Promise<void> {
     checkArgument(schema.duration, "ms", ms);
@@ -85,7 +86,10 @@ export class VirtualClock implements Clock {
     this.#nowMs = Math.max(this.#nowMs, endMs);
   }
 
-  /** Like `run`, for code without promises: no promise callback runs until this method returns. */
+  /**
+   * A synchronous version of `run`, for code that doesn't use promises. Promise callbacks won't run
+   * until after it returns.
+   */
   runSync(ms: number): void {
     checkArgument(schema.duration, "ms", ms);
     const endMs = this.#nowMs + ms;
@@ -96,9 +100,10 @@ export class VirtualClock implements Clock {
   }
 
   /**
-   * Moves time forward until the promise settles, and passes on its value or its rejection.
+   * Advances time until `promise` settles, then resolves or rejects with the same result.
    *
-   * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the promise is pending and no timer is left.
+   * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the promise is still pending when there are
+   *   no timers left.
    */
   async settle<Value>(promise: Promise<Value>): Promise<Value> {
     const state = { isSettled: false };
@@ -117,29 +122,35 @@ export class VirtualClock implements Clock {
   }
 
   /**
-   * Moves time forward without firing a timer, as if the process were paused or busy. The timers
-   * that became due fire late, when the clock runs again.
+   * Advances time without firing any timers, as if the process were paused or busy. Overdue timers
+   * fire the next time the clock runs.
    */
   skip(ms: number): void {
     checkArgument(schema.duration, "ms", ms);
     this.#nowMs += ms;
   }
 
-  /** Like `skip`, but then fires the timers that became due, as at the end of a pause. */
+  /**
+   * Like `skip`, but fires the overdue timers afterwards, as if the process had resumed from a
+   * pause.
+   */
   async jump(ms: number): Promise<void> {
     this.skip(ms);
     await this.run(0);
   }
 
-  /** Moves only the wall clock, forward or back, as if the machine were suspended or adjusted. */
+  /**
+   * Moves the wall clock forwards or backwards without affecting monotonic time, as if the host had
+   * been suspended or its clock adjusted.
+   */
   moveWallTime(ms: number): void {
     checkArgument(schema.number, "ms", ms);
     this.#wallOffsetMs += ms;
   }
 
   /**
-   * Moves to the time of the earliest timer, and fires all timers that are due then. Returns false
-   * and does nothing if no timer is due by `endMs`.
+   * Advances to the earliest timer and fires every timer that's due by then. Returns false without
+   * doing anything if no timer is due by `endMs`.
    */
   #fireNext(endMs: number): boolean {
     const [first] = this.#timers;
@@ -153,7 +164,7 @@ export class VirtualClock implements Clock {
     return true;
   }
 
-  /** Returns false if the timer has already fired or been cancelled. */
+  /** Removes a pending timer. Returns false if it has already fired or been cancelled. */
   #remove(timer: Timer): boolean {
     const position = this.#timers.indexOf(timer);
     if (position >= 0) this.#timers.splice(position, 1);
@@ -164,7 +175,7 @@ export class VirtualClock implements Clock {
     for (const callback of this.#deferred.splice(0)) callback();
   }
 
-  /** Resolves when only a timer can make the code under test continue. */
+  /** Resolves once the code under test is idle and can't make progress until a timer fires. */
   async #idle(): Promise<void> {
     let quietTurns = 0;
     while (quietTurns < this.#idleTurns) {

@@ -1,6 +1,5 @@
-// Reads and writes the values that the formats of the log and of the snapshots have in common.
+// Byte-level helpers shared by the log and snapshot file formats.
 
-/** The size of a CRC-32. */
 export const CRC_BYTES = 4;
 
 export function beginsWith(bytes: Uint8Array, magic: Buffer): boolean {
@@ -15,7 +14,7 @@ export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-/** Writes a safe integer as eight little-endian bytes, without allocating a BigInt. */
+/** Writes a safe integer as eight little-endian bytes without allocating a BigInt. */
 export function setUint53(view: DataView, at: number, value: number): void {
   view.setUint32(at, value % 2 ** 32, true);
   view.setUint32(at + 4, Math.floor(value / 2 ** 32), true);

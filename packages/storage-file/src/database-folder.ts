@@ -1,5 +1,6 @@
-// The place of a database of `@quorate/sqlite` in a data directory, and its mark. A node without
-// that package would find the database only in the log, after it has voted and written.
+// Locates the `@quorate/sqlite` database inside a data directory and manages its marker file. The
+// marker lets a node that's started without `@quorate/sqlite` fail early. Otherwise the node would
+// only notice the database when it read the log, by which time it may have voted and written.
 
 import { existsSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
@@ -10,10 +11,10 @@ const MARK_TEXT =
   "These files belong to a node of a cluster. Start it with openDatabase of @quorate/sqlite.\n" +
   "They lack the latest writes. Do not open, copy or delete them: use db.backup instead.\n";
 
-/** The folder of the database's files in a data directory. It need not exist. */
+/** The subdirectory that holds the database files. It may not exist yet. */
 export class DatabaseFolder {
   readonly path: string;
-  /** The path at which `quorate restore` leaves a SQLite file, until it is imported. */
+  /** Where `quorate restore` leaves a SQLite file that's waiting to be imported. */
   readonly restoredFile: string;
   readonly #data: string;
   readonly #markFile: string;
@@ -26,15 +27,16 @@ export class DatabaseFolder {
   }
 
   /**
-   * Never rejects, because a node must also start on a full disk. Without the mark, a node without
-   * a database stops later, when it reads the snapshot or the log.
+   * Writes the marker file. Errors are ignored so that a node can still start on a full disk. If
+   * the marker is missing, a node started without the database will still stop once it reads the
+   * snapshot or the log.
    */
   async mark(): Promise<void> {
     try {
       await mkdir(this.path, { recursive: true, mode: 0o700 });
       await writeFile(this.#markFile, MARK_TEXT, { flag: "wx", mode: 0o600 });
     } catch {
-      // Usually the mark exists already.
+      // The usual cause is that the marker already exists.
     }
   }
 
@@ -42,7 +44,7 @@ export class DatabaseFolder {
     return existsSync(this.#markFile);
   }
 
-  /** Throws `QUORATE_STORAGE_MISMATCH/database` if the folder has the mark. */
+  /** Throws `QUORATE_STORAGE_MISMATCH/database` if the marker file exists. */
   checkUnmarked(): void {
     if (!this.isMarked()) return;
     throw new QuorateError({

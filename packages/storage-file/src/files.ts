@@ -1,19 +1,19 @@
-// `files(directory)` opens the log and the snapshots of one node in one directory.
+// `files(directory)` sets up a node's log and snapshots in a single directory.
 
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
 import { fileLogStorage } from "./log/file-log-storage.ts";
 import type { FileLogStorageOptions } from "./options.ts";
 import { fileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
 
-/** The options `storage` and `snapshots` of a node. */
+/** Values for a node's `storage` and `snapshots` options. */
 export type Files = {
   readonly storage: LogStorage;
   readonly snapshots: { readonly store: SnapshotStore };
 };
 
 /**
- * Returns the log storage and the snapshot store of one node. They share a directory, which is
- * created if it does not exist. `options` are those of `fileLogStorage`.
+ * Returns a log storage and a snapshot store for one node. Both use `directory`, which is created
+ * if it doesn't exist. Takes the same options as `fileLogStorage`.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` or an option is invalid.
  * @example

@@ -1,6 +1,6 @@
-// Reads the log and the snapshots of a stopped node and reports their contents and corruption,
-// for `quorate log verify` and `quorate log show`. It runs the checks of `load`, but changes
-// nothing.
+// Reports on the contents and integrity of a stopped node's log and snapshots, for `quorate log
+// verify` and `quorate log show`. This runs the same checks as `load`, but never modifies the
+// directory.
 
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
@@ -37,90 +37,93 @@ import {
   verifySnapshotFile,
 } from "./snapshots/snapshot-file.ts";
 
-/** Data in a directory that differs from what was written. */
+/** Describes corrupt data found in a data directory. */
 export type Corruption = {
   /** `QUORATE_LOG_CORRUPT`, `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_MISMATCH`. */
   readonly code: string;
   readonly file: string;
-  /** Offset in the file, in bytes. */
+  /** The byte offset within `file`. */
   readonly offset: number;
   readonly expected: string;
   readonly found: string;
-  /** Explains the consequence of the corruption of an operator. */
+  /** An explanation, for operators, of what the corruption means. */
   readonly means: string;
   readonly remedy: string;
 };
 
-/** One segment file. */
 export type SegmentReport = {
   readonly file: string;
   readonly sizeBytes: number;
-  /** Number of valid bytes from the beginning of the file. */
+  /** The length of the valid prefix of the file. */
   readonly usedBytes: number;
-  /** `spare`: created ahead of time and not used yet. `unread`: after corruption, not read. */
+  /**
+   * A `spare` segment is preallocated but unused. An `unread` one was skipped due to earlier
+   * corruption.
+   */
   readonly state: "used" | "spare" | "unread";
-  /** The entries in this segment; undefined if it has none. */
+  /** The range of entries in this segment, or undefined if it doesn't contain any. */
   readonly entries: IndexRange | undefined;
 };
 
-/** The contents of a log. If the log is corrupted, the contents before the corruption. */
+/** Summarizes a log. If the log is corrupt, this only covers the part before the corruption. */
 export type LogReport = {
   readonly directory: string;
   readonly identity: StoreIdentity | undefined;
-  /** See `LogStorage.writeMetadata`. Undefined if there is none, or if it is corrupted. */
+  /** The value saved by `LogStorage.writeMetadata`, or undefined if it's missing or corrupt. */
   readonly metadata: string | undefined;
   readonly hardState: HardState;
   /**
-   * The entry before the first one of the log, or before the first readable one if the log is
-   * corrupted.
+   * The entry just before the start of the log. If the log is corrupt, this is the entry just
+   * before the first readable one.
    */
   readonly base: EntryId;
-  /** The last entry, or the last one before the corruption. Equals `base` if the log is empty. */
+  /**
+   * The last entry before the end of the log or any corruption. Equals `base` if the log is empty.
+   */
   readonly last: EntryId;
   readonly configurations: readonly Entry[];
   readonly segments: readonly SegmentReport[];
   /**
-   * The remains of a write that was torn by a crash and never acknowledged. The next start removes
-   * them.
+   * Leftover bytes from a write that was interrupted by a crash. The write was never acknowledged,
+   * so the node will discard them the next time it starts.
    */
   readonly torn:
     | { readonly file: string; readonly offset: number; readonly bytes: number }
     | undefined;
   /**
-   * Whether the log ends with a seal. Corruption of the last write is then not mistaken for a torn
-   * write.
+   * True if the log ends with a seal, which prevents corruption in the last write from being
+   * mistaken for a torn write.
    */
   readonly isSealed: boolean;
   /** Undefined if the log is intact. */
   readonly corruption: Corruption | undefined;
 };
 
-/** An entry and its location. */
+/** A log entry, along with where it's stored on disk. */
 export type ReportedEntry = Entry & { readonly file: string; readonly offset: number };
 
-/** The result of `inspectFileLog`: the report, and access to the entries. */
+/** The result of `inspectFileLog`. */
 export type LogInspection = {
   readonly report: LogReport;
-  /** Yields the entries in this range that the log contains, in order. */
+  /** Yields the log's entries within `range` in order, skipping indexes that aren't in the log. */
   entries(range: IndexRange): AsyncIterable<ReportedEntry>;
 };
 
-/** One snapshot file. */
 export type SnapshotReport = {
   readonly file: string;
   readonly index: number;
-  /** The description in the file's header; undefined if the header cannot be read. */
+  /** The snapshot metadata from the file header, or undefined if the header is unreadable. */
   readonly stored: ChecksummedSnapshot | undefined;
   /** Undefined if the file is intact. */
   readonly corruption: Corruption | undefined;
 };
 
-/** The snapshots of a directory. */
+/** The result of `inspectFileSnapshots`. */
 export type SnapshotsReport = {
   readonly directory: string;
-  /** Ascending by index; a node starts from the last one. */
+  /** Sorted by ascending index. On startup, the node restores the last one. */
   readonly snapshots: readonly SnapshotReport[];
-  /** Files of unfinished snapshots. The next start deletes them. */
+  /** Partially written snapshot files, which the node will delete the next time it starts. */
   readonly unfinished: readonly string[];
 };
 
@@ -145,10 +148,11 @@ const meanings: Readonly<Record<string, string>> = {
 };
 
 /**
- * Reads and verifies the whole log of a stopped node. Corruption is reported in the result.
+ * Reads and verifies a stopped node's entire log. Corruption is reported in the result rather than
+ * thrown.
  *
- * @throws QuorateError `QUORATE_DATA_LOCKED` if a running node uses the directory, and
- * `QUORATE_STORAGE_FAILED` if a file cannot be read.
+ * @throws QuorateError `QUORATE_DATA_LOCKED` if a running node is using the directory, or
+ *   `QUORATE_STORAGE_FAILED` if a file can't be read.
  */
 export async function inspectFileLog(directory: string): Promise<LogInspection> {
   checkArgument(existingPath, "directory", directory);
@@ -156,10 +160,11 @@ export async function inspectFileLog(directory: string): Promise<LogInspection> 
 }
 
 /**
- * Reads and verifies all snapshots of a stopped node. Corruption is reported in the result.
+ * Reads and verifies all of a stopped node's snapshots. Corruption is reported in the result rather
+ * than thrown.
  *
- * @throws QuorateError `QUORATE_DATA_LOCKED` if a running node uses the directory, and
- * `QUORATE_STORAGE_FAILED` if a file cannot be read.
+ * @throws QuorateError `QUORATE_DATA_LOCKED` if a running node is using the directory, or
+ *   `QUORATE_STORAGE_FAILED` if a file can't be read.
  */
 export async function inspectFileSnapshots(directory: string): Promise<SnapshotsReport> {
   checkArgument(existingPath, "directory", directory);
@@ -192,8 +197,8 @@ async function inspectSnapshots(place: Place, names: readonly string[]): Promise
 }
 
 /**
- * Runs `look` on the files of a directory. Throws `QUORATE_DATA_LOCKED` if the directory is locked
- * before or after the run, because the writes of a running node would look like corruption.
+ * Calls `look` with the directory listing. Throws `QUORATE_DATA_LOCKED` if the directory is locked
+ * either before or after the call, because a running node's writes could look like corruption.
  */
 async function whileUnlocked<Result>(
   { fileSystem, directory }: Place,
@@ -225,7 +230,7 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
     checkLogAgainstSlot(place, slot, log);
   });
   const { index, hardState, configurations } = recovery.replay;
-  // The log may lack the record of an early compaction.
+  // An early compaction may be recorded only in the hard state slots, so apply it here.
   if (slot !== undefined && betweenFiles === undefined && index.has(slot.base)) {
     index.compactTo(slot.base);
   }
@@ -272,9 +277,7 @@ async function* entriesOf(
   }
 }
 
-/**
- * Returns the result of `read`, or the corruption that `read` has found. Throws all other errors.
- */
+/** Calls `read`, and converts a corruption error into a `Corruption`. Other errors are rethrown. */
 async function orCorruption<Value>(
   read: () => Promise<Value>,
 ): Promise<[value?: Value | undefined, corruption?: Corruption]> {

@@ -1,5 +1,5 @@
-// File operations, for the command line, `@quorate/sqlite` and `@quorate/better-sqlite3`.
-// These functions do not check their arguments, and follow semantic versioning.
+// File helpers for the CLI, `@quorate/sqlite` and `@quorate/better-sqlite3`. They follow semantic
+// versioning, but don't validate their arguments.
 
 export { DatabaseFolder } from "./database-folder.ts";
 export { createFile, nodeFileSystem, numbersIn, readBytes, readFile } from "./disk/file-system.ts";

@@ -1,10 +1,12 @@
-// A check of a user's SQLite file, for the option `from` and for `quorate restore`.
+// Checks a user-supplied SQLite file before it's imported by the `from` option or `quorate
+// restore`.
 
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 
 /**
- * Throws if the WAL is gone, and its index counts commits that the file lacks. Call it before
- * SQLite opens the file, which resets that index. See "WAL-mode File Format", section 2.1.
+ * Throws if the WAL file is missing but the WAL index (`-shm`) shows commits that were never
+ * checkpointed into the database. Call this before SQLite opens the database, because opening it
+ * resets the index. See section 2.1 of SQLite's "WAL-mode File Format".
  */
 export function checkNoWalIsMissing(path: string): void {
   const realPath = realpathSync(path);

@@ -1,65 +1,65 @@
-// The options of the log storage and their bounds. The snapshot store declares its options in
-// snapshots/file-snapshot-store.ts, and checks them with `directoryOf`.
+// Defines and validates the log storage options. The snapshot store's options are declared in
+// snapshots/file-snapshot-store.ts and validated with `directoryOf`.
 
 import { resolve } from "node:path";
 import { check, schema } from "@quorate/contracts/adapter-kit";
 
-/** An event that an operator should see, usually in the node's diagnostic log. */
+/** An event that operators should know about. These usually belong in the node's diagnostic log. */
 export type FileLogEvent =
   | {
       /**
-       * During `load`: removed the remains of a write that was torn by a crash and never
-       * acknowledged.
+       * `load` discarded a partial write left by a crash. The write had never been acknowledged.
        */
       readonly type: "tornWriteRemoved";
       readonly file: string;
-      /** The offset in the file at which the log now ends. */
+      /** The byte offset in `file` where the log now ends. */
       readonly offset: number;
       readonly bytes: number;
     }
   | {
       /**
-       * The next segment or the metadata file could not be created. The log can still take
-       * `remainingBytes`.
+       * The next segment or the metadata file couldn't be created. The log still has room for
+       * `remainingBytes` more bytes.
        *
-       * If the disk is full, the store sets `isDiskLow`, retries, and delays the writes that
-       * do not fit. After any other error, the store fails if it still cannot create the file when
-       * the file is needed.
+       * If the disk is full, the store sets `isDiskLow`, keeps retrying, and holds back any writes
+       * that don't fit. For other errors, it tries once more when the file is needed, and fails if
+       * that doesn't work.
        */
       readonly type: "nextSegmentFailed";
       readonly file: string;
-      /** The system's error code, such as `ENOSPC`. */
+      /** The OS error code, such as `ENOSPC`. */
       readonly reason: string;
       readonly remainingBytes: number;
-      /** Tells the operator what to do. */
+      /** Advice for the operator on how to fix the problem. */
       readonly hint: string;
     }
   | {
-      /** The disk has space for this file again. The store has resumed. */
+      /** There was enough disk space to create `file`, and the store is back to normal. */
       readonly type: "spaceReturned";
       readonly file: string;
     };
 
-/** The directory of the log, and its limits. All options except `directory` have a default. */
+/** Options for `fileLogStorage`. Only `directory` is required. */
 export type FileLogStorageOptions = {
-  /** Directory of the log, created if it does not exist. Each node needs its own. */
+  /** Where to store the log. Created if it doesn't exist. Each node needs its own directory. */
   readonly directory: string;
   /**
-   * Size of a segment file, allocated at once. 8 KiB to 1 GiB, default 8 MiB. A larger write gets a
-   * larger segment.
+   * The size of each segment file, which is allocated up front. Must be between 8 KiB and 1 GiB,
+   * and defaults to 8 MiB. A write that's too big for one segment gets a larger segment.
    */
   readonly segmentBytes?: number | undefined;
   /**
-   * Maximum bytes of queued writes. Further writes are rejected with `QUORATE_BUSY`. At least 1
-   * MiB, default 256 MiB.
+   * How many bytes of writes can be queued before further writes are rejected with `QUORATE_BUSY`.
+   * Must be at least 1 MiB, and defaults to 256 MiB.
    */
   readonly maxQueuedBytes?: number | undefined;
   /**
-   * Time without writes after which the log is sealed. After a seal, corruption of the last write
-   * is detected instead of being mistaken for a torn write. 1 to 60,000 ms, default 100 ms.
+   * How long to wait after the last write before sealing the log. Sealing lets recovery detect
+   * corruption in the last write instead of mistaking it for a torn write. Must be between 1 and
+   * 60,000 ms, and defaults to 100 ms.
    */
   readonly sealAfterMs?: number | undefined;
-  /** Receives the events of the store. Must not throw. */
+  /** Called for each `FileLogEvent`. Must not throw. */
   readonly onEvent?: ((event: FileLogEvent) => void) | undefined;
 };
 
@@ -84,7 +84,7 @@ const logOptions = exactObject<FileLogStorageOptions>({
 const hint = "Correct this option of the store. The options after it were not checked yet.";
 
 /**
- * Validates the options and applies defaults. Throws `QUORATE_OPTIONS_INVALID` for the first
+ * Validates the options and fills in defaults. Throws `QUORATE_OPTIONS_INVALID` for the first
  * invalid option.
  */
 export function checkOptions(options: FileLogStorageOptions): LogSettings {
@@ -98,7 +98,10 @@ export function checkOptions(options: FileLogStorageOptions): LogSettings {
   };
 }
 
-/** Returns the absolute path of the option `directory`. Throws `QUORATE_OPTIONS_INVALID`. */
+/**
+ * Resolves the `directory` option to an absolute path. Throws `QUORATE_OPTIONS_INVALID` if it's
+ * invalid.
+ */
 export function directoryOf(options: { readonly directory: string }): string {
   check(exactObject({ directory: schema.text }), {
     name: "",

@@ -1,12 +1,12 @@
-// `sqlite(directory)` opens the log and the snapshots of one node in one directory.
+// `sqlite(directory)` sets up a node's log and snapshots in a single directory.
 
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
 import { sqliteLogStorage, type SqliteLogStorageOptions } from "./log/log-storage.ts";
 import { sqliteSnapshotStore } from "./snapshots/snapshot-store.ts";
 
 /**
- * Returns the log storage and the snapshot store of one node. They share a directory, which is
- * created if it does not exist. `options` are those of `sqliteLogStorage`.
+ * Returns a log storage and a snapshot store for one node. Both use `directory`, which is created
+ * if it doesn't exist. Takes the same options as `sqliteLogStorage`.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` or an option is invalid.
  * @example

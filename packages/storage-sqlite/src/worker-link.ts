@@ -1,7 +1,7 @@
-// The main thread's connection to the worker of a store (worker.ts).
+// The main thread's connection to a store's worker thread (worker.ts).
 //
-// Responses arrive in the order of the requests. If the worker ends unexpectedly, all requests
-// reject. The worker keeps the process alive only while requests are pending.
+// Responses arrive in request order. If the worker exits unexpectedly, all requests are rejected.
+// The worker only keeps the process alive while requests are pending.
 
 import { existsSync, statSync } from "node:fs";
 import { Worker } from "node:worker_threads";
@@ -13,9 +13,12 @@ const nodeTooOld = "Use Node 22.13 or later: earlier versions support SQLite onl
 
 type Method = (...parameters: never[]) => unknown;
 
-/** Calls the methods of an engine that runs in a worker. */
+/** Forwards method calls to an engine running in a worker thread. */
 export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
-  /** The database and its write-ahead log. SQLite keeps both until it closes. */
+  /**
+   * Tracks the database file and its write-ahead log, which should both exist until SQLite closes
+   * them.
+   */
   readonly files: StoreFiles = new StoreFiles(statSync);
   readonly #file: string;
   readonly #worker: Worker;
@@ -47,7 +50,7 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
     this.#ended = new Promise((resolve) => this.#worker.on("exit", resolve));
   }
 
-  /** Opens the database. Ends the worker if the database cannot be opened. */
+  /** Opens the database, and shuts the worker down if that fails. */
   async load(): Promise<ReturnType<Engine["load"]>> {
     try {
       const request = { method: "load", parameters: [] };
@@ -61,7 +64,7 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
     }
   }
 
-  /** Resolves with the result of the method, or rejects with its error. */
+  /** Calls an engine method in the worker, and resolves or rejects with its outcome. */
   call<Name extends keyof Engine>(
     method: Name,
     parameters: Parameters<Engine[Name]>,
@@ -70,7 +73,7 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
     return this.#request({ method, parameters }, transfer);
   }
 
-  /** Resolves when the database is closed and the worker has ended. */
+  /** Resolves once the database is closed and the worker has exited. */
   async close(): Promise<void> {
     await this.#request({ method: "close", parameters: [] }).catch(() => undefined);
     this.#worker.ref();
@@ -86,7 +89,7 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
     try {
       const response = this.#channel.call("callEngine", request);
       this.#channel.flush(transfer);
-      // The cast holds because the worker responds with the result of the requested method.
+      // The cast is safe because the worker responds with the requested method's return value.
       return (await response) as Result;
     } finally {
       this.#pendingCount -= 1;
@@ -95,7 +98,10 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
   }
 }
 
-/** Without this check, the sync of the directory would fail with advice about permissions. */
+/**
+ * Fails early on Windows. Otherwise the directory fsync would fail with a misleading permissions
+ * error.
+ */
 function checkPlatform(): void {
   if (process.platform !== "win32") return;
   throw new QuorateError({
@@ -106,11 +112,11 @@ function checkPlatform(): void {
 }
 
 /**
- * Returns the worker's file, which lies beside this file both in the sources and in the build.
- * Throws `QUORATE_WORKER_FAILED/notStarted` if a bundler has left it behind.
+ * Locates the worker script, which sits next to this file in both the source tree and the build
+ * output. Throws `QUORATE_WORKER_FAILED/notStarted` if a bundler has left it out.
  */
 function workerFile(): URL {
-  // A bundle for CommonJS may have no URL.
+  // `import.meta.url` may be undefined in a CommonJS bundle.
   const url = (import.meta.url as string | undefined) ?? "";
   const file = URL.parse(url.endsWith(".ts") ? "./worker.ts" : "./worker.js", url);
   if (file !== null && existsSync(file)) return file;

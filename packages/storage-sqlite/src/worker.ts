@@ -1,5 +1,5 @@
-// The worker thread of a store's database. SQLite's calls block until the disk has responded, so
-// they must not run on the thread that sends heartbeats. Requests are processed in order.
+// The worker thread for a store's database. SQLite calls block on disk I/O, so they can't run on
+// the thread that sends heartbeats. Requests are handled in order.
 
 import { parentPort, workerData } from "node:worker_threads";
 import { Channel, type ChannelMessage } from "@quorate/contracts/adapter-kit";
@@ -9,13 +9,16 @@ import { LogEngine } from "./log/log-engine.ts";
 import { SnapshotEngine } from "./snapshots/snapshot-engine.ts";
 import { translateError } from "./database/sqlite-errors.ts";
 
-/** The `workerData` of a worker. `file` is the path of the database, for error messages. */
+/** The worker's `workerData`. `file` is the database path, for use in error messages. */
 export type WorkerStart = DatabasePlace & {
   readonly engine: "log" | "snapshots";
   readonly file: string;
 };
 
-/** A call of a method of the engine. The first request is `load`, and the last is `close`. */
+/**
+ * A request to call an engine method. The first request must be `load` and the last must be
+ * `close`.
+ */
 export type WorkerRequest = {
   readonly method: PropertyKey;
   readonly parameters: readonly unknown[];
@@ -23,7 +26,7 @@ export type WorkerRequest = {
 
 export type WorkerMethods = { readonly callEngine: (request: WorkerRequest) => unknown };
 
-// The cast holds because only `WorkerLink` starts this worker.
+// The cast is safe because this worker is only ever started by `WorkerLink`.
 const start = workerData as WorkerStart;
 const Engine = start.engine === "log" ? LogEngine : SnapshotEngine;
 const kind = start.engine === "log" ? logDatabase : snapshotDatabase;
@@ -34,7 +37,8 @@ void new Channel({
     post: (batch) => parentPort?.postMessage(batch, batch.flatMap(buffersOf)),
     listen: (onBatch) => void parentPort?.on("message", onBatch),
   },
-  // A response must not wait for the next request, which may block on the disk.
+  // Send each response right away, rather than after the next request, which could block on the
+  // disk.
   clock: { defer: (flush) => queueMicrotask(flush) },
   methods: { callEngine } satisfies WorkerMethods,
   onError: (error) => {
@@ -43,11 +47,11 @@ void new Channel({
 });
 
 function callEngine({ method, parameters }: WorkerRequest): unknown {
-  // The thread ends after it has sent the response.
+  // Defer closing the port so that the response is sent before the thread exits.
   if (method === "close") setImmediate(() => parentPort?.close());
   try {
     if (method === "load") engine = new Engine(start);
-    // After a failed `load`, `close` has no engine to close.
+    // If `load` failed, there's no engine for `close` to close.
     if (engine === undefined) return undefined;
     return Reflect.apply(Reflect.get(engine, method), engine, parameters);
   } catch (error) {
@@ -60,7 +64,8 @@ function callEngine({ method, parameters }: WorkerRequest): unknown {
 }
 
 /**
- * Returns the buffers of a result. They can be transferred, because each read allocates its own.
+ * Returns the buffers to transfer with a response. Transferring is safe because each read allocates
+ * its own buffer.
  */
 function buffersOf(message: ChannelMessage): ArrayBuffer[] {
   const result = message[0] === "result" ? message[2] : undefined;

@@ -1,19 +1,22 @@
-// The content of the requests and responses of discovery.ts. It is JSON whatever the codec is, so
-// that an operator can read it with `nats sub`.
+// Defines the payload of discovery requests and responses (see discovery.ts). It's always JSON,
+// regardless of the configured codec, so that operators can inspect it with `nats sub`.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 
-/** Describes the process that sends it. */
+/** The details that a process announces about itself during discovery. */
 export type Announcement = {
   readonly nodeId: string;
   readonly incarnation: string;
-  /** `process@host`. Two processes on copies of one store differ only in this field. */
+  /**
+   * A unique address in the form `process@host`. This is what distinguishes two processes running
+   * on copies of the same store.
+   */
   readonly address: string;
-  /** The host name of the sender's machine. */
+  /** The sender's hostname. */
   readonly machine: string;
-  /** The working directory of a sender that has no `subjectPrefix`. */
+  /** The sender's working directory. Only included if the sender doesn't set `subjectPrefix`. */
   readonly directory?: string | undefined;
-  /** In a request: the only address that must respond. */
+  /** If this is set in a request, only the node with this address should respond. */
   readonly wanted?: string | undefined;
 };
 
@@ -30,8 +33,9 @@ const announcementSchema = schema.object<Announcement>({
 });
 
 /**
- * True if the nodes may join one cluster. Nodes without `subjectPrefix` share their subjects with
- * every other application, so they must run on one machine and in one working directory.
+ * Returns true if two nodes are allowed to join the same cluster. Nodes that don't set
+ * `subjectPrefix` share the default subjects with other applications, so we only treat them as
+ * related if they have the same host and working directory.
  */
 export function areOfOneApplication(one: Announcement, other: Announcement): boolean {
   if (one.directory !== other.directory) return false;
@@ -42,12 +46,12 @@ export function encodeAnnouncement(announcement: Announcement): Uint8Array {
   return Buffer.from(JSON.stringify(announcement));
 }
 
-/** Returns undefined if the bytes are not an announcement. */
+/** Parses an announcement, or returns undefined if the data is invalid. */
 export function decodeAnnouncement(data: Uint8Array): Announcement | undefined {
   if (data.length > MAX_BYTES) return undefined;
   try {
     const value: unknown = JSON.parse(Buffer.from(data).toString());
-    // The cast is safe, because the schema has checked the value.
+    // The cast is safe because the value has just been validated against the schema.
     return announcementSchema(value, "") === undefined ? (value as Announcement) : undefined;
   } catch {
     return undefined;

@@ -1,5 +1,5 @@
-// The connection to the broker. The link is up only if the broker responds, accepts the
-// subscription, and supports the size of the messages.
+// Manages the connection to the NATS broker. The link only counts as up while the broker is
+// responding, has accepted our subscriptions, and allows messages as large as ours.
 
 import { setTimeout as delay } from "node:timers/promises";
 import {
@@ -16,42 +16,45 @@ import { OwnedSockets } from "./owned-sockets.ts";
 import { authenticatorOf, checkLoginFiles } from "./login-files.ts";
 
 /**
- * The callbacks run outside `OwnedSockets`, so sockets that they open are not destroyed with the
- * link.
+ * The link's settings and callbacks. The callbacks run outside `OwnedSockets`, so that closing the
+ * link doesn't destroy any sockets they open.
  */
 type LinkOwner = {
   readonly settings: Settings;
-  /** The subject that this node listens on. */
+  /** The subject that this node receives its messages on. */
   readonly inbox: string;
-  /** Further subjects to listen on. */
+  /** Additional subjects to subscribe to. */
   readonly broadcasts: readonly string[];
-  /** Shown in the broker's list of connections. */
+  /** The name shown in the broker's connection list. */
   readonly clientName: string;
-  /** Receives the events about the broker. `brokerUnreachable` is reported once per reason. */
+  /** Receives broker events. `brokerUnreachable` is only repeated if the reason changes. */
   onEvent(event: TransportEvent): void;
-  /** Called if the broker's permissions do not allow publishing on a subject. */
+  /** Called when the broker denies permission to publish to a subject. */
   onPublishRejected(subject: string, failure: Failure): void;
   onMessage(subject: string, data: Uint8Array): void;
 };
 
-/** The reason why the link is down, and the error behind it if there is one. */
+/** The reason the link is down, along with the underlying error if there is one. */
 type Obstacle = { readonly failure: Failure; readonly cause?: unknown };
 
-/** Connects to the broker, and reconnects until `close`. */
+/** Connects to the broker and keeps reconnecting until `close` is called. */
 export class BrokerLink {
-  /** Counts lost connections, so that callbacks of an earlier connection can be ignored. */
+  /**
+   * Incremented each time the connection is lost, so that callbacks from an earlier connection can
+   * be recognized and ignored.
+   */
   epoch = 0;
   readonly #owner: LinkOwner;
   readonly #sockets = new OwnedSockets();
-  /** Ends every pause, so that `close` does not wait for a timer. */
+  /** Interrupts any retry delay, so that `close` doesn't have to wait for the timer. */
   readonly #closing = new AbortController();
-  /** Resolves with the result of the first attempt: undefined if the link is up. */
+  /** Resolves when the first connection attempt finishes, with undefined if it succeeded. */
   readonly #first = Promise.withResolvers<Obstacle | undefined>();
   #running: Promise<void> = Promise.resolve();
   #connection: NatsConnection | undefined;
   #statuses: ReturnType<NatsConnection["status"]> | undefined;
   readonly #subscriptions = new Map<string, Subscription>();
-  /** Set if the broker rejects the subscription. */
+  /** Set if the broker has rejected one of our subscriptions. */
   #rejection: Obstacle | undefined;
   #reported: string | undefined;
   #isUp = false;
@@ -60,14 +63,17 @@ export class BrokerLink {
     this.#owner = owner;
   }
 
-  /** False while the library reconnects. It would buffer new messages, and send them much later. */
+  /**
+   * True if it's safe to publish. This is false while the NATS client is reconnecting, because it
+   * would buffer our messages and deliver them long after they'd gone stale.
+   */
   get isUp(): boolean {
     return this.#isUp && this.#connection?.info !== undefined;
   }
 
   /**
-   * Resolves after the first attempt to connect, or after `startMs`. Rejects if the broker rejects
-   * this node.
+   * Starts connecting, and resolves when the first attempt finishes or `startMs` elapses. Rejects
+   * if the broker refuses this node.
    */
   async start(): Promise<void> {
     const { connectTo, timeouts, limits } = this.#owner.settings;
@@ -85,28 +91,29 @@ export class BrokerLink {
   }
 
   /**
-   * Publishes a message. Call it only while the link is up, and do not change the bytes afterwards.
+   * Publishes a message. The link must be up, and the caller must not modify `bytes` afterwards.
    */
   publish(subject: string, bytes: Uint8Array): void {
     try {
       this.#connection?.publish(subject, bytes);
     } catch {
-      // The owner of the connection is draining it, or the broker has just lowered its size limit.
-      // The message is lost, which Raft tolerates.
+      // Publishing can fail if the application is draining a shared connection, or if the broker
+      // has just lowered its size limit. It's safe to drop the message because Raft tolerates
+      // message loss.
     }
   }
 
   /**
-   * Resolves when the broker has received everything published so far. Rejects if the connection is
-   * lost first.
+   * Resolves once the broker has received everything published so far, or rejects if the connection
+   * is lost first.
    */
   async confirm(): Promise<void> {
     await this.#connection?.flush();
   }
 
   /**
-   * Waits up to `closeMs` for the broker to receive the published messages. Then releases all
-   * sockets and timers. Call it once.
+   * Waits up to `closeMs` for published messages to reach the broker, then releases all sockets and
+   * timers. Must only be called once.
    */
   async close(): Promise<void> {
     const wasUp = this.isUp;
@@ -114,7 +121,8 @@ export class BrokerLink {
     const { closeMs } = timeouts;
     this.#isUp = false;
     this.#closing.abort();
-    // A connection from the caller outlives this link, so its status iterator would never end.
+    // Stop the status iterator explicitly. A connection supplied by the application outlives this
+    // link, so the iterator wouldn't end by itself.
     const statuses = this.#statuses;
     if (statuses !== undefined && "stop" in statuses && typeof statuses.stop === "function") {
       statuses.stop();
@@ -150,7 +158,10 @@ export class BrokerLink {
     }
   }
 
-  /** Follows the status of a connection until the connection is finally closed. */
+  /**
+   * Uses a connection and tracks its status across reconnects, returning once it's permanently
+   * closed.
+   */
   async #use(connection: NatsConnection): Promise<void> {
     this.#connection = connection;
     this.#subscriptions.clear();
@@ -173,7 +184,8 @@ export class BrokerLink {
   }
 
   /**
-   * Subscribes on a new connection, and reports the link as up. Retries while the broker refuses.
+   * Subscribes on a new connection and marks the link as up. If the broker refuses, keeps retrying
+   * for as long as the connection lasts.
    */
   async #establish(connection: NatsConnection): Promise<void> {
     const epoch = this.epoch;
@@ -185,14 +197,17 @@ export class BrokerLink {
           if (this.#subscriptions.has(subject)) continue;
           this.#subscriptions.set(subject, this.#subscribe(connection, subject));
         }
-        // If the broker rejects the subscription, the rejection arrives before `flush` resolves.
+        // Wait for a round trip to the broker. If it rejects a subscription, the error will arrive
+        // before `flush` resolves.
         await connection.flush();
       } catch {
-        // The connection was lost. This method runs again after the reconnect.
+        // The connection was lost. There's no need to retry here, because this method is called
+        // again after reconnecting.
         return;
       }
-      // The library reports a reconnect for each rejected login too. All those calls of this method
-      // wait in `flush`, and continue together when a login succeeds.
+      // The NATS client reports a reconnect even when the login is rejected, so several calls to
+      // this method can be waiting in `flush`. They all resume once a login succeeds, and only the
+      // first should bring the link up.
       if (!isCurrent() || this.#isUp) return;
       const obstacle = this.#obstacle(connection);
       if (obstacle === undefined) {
@@ -216,7 +231,8 @@ export class BrokerLink {
         this.#rejection ??= { failure, cause: error };
         this.#subscriptions.delete(subject);
         if (!this.#isUp) return;
-        // The permission was revoked while the link was up. Try to subscribe again.
+        // Our permission was revoked while the link was up, so mark the link as down and keep
+        // trying to resubscribe.
         this.#drop(failure);
         void this.#establish(connection);
       },
@@ -225,15 +241,15 @@ export class BrokerLink {
 
   #onError(error: Error): void {
     if (error.name === "PermissionViolationError" && "subject" in error && "operation" in error) {
-      // A rejected subscription is handled in `#subscribe`.
+      // Rejected subscriptions are handled in `#subscribe`.
       if (error.operation !== "publish") return;
       const subject = String(error.subject);
       const failure = this.#notPermitted(`publish to ${subject}`);
       OwnedSockets.outside(() => this.#owner.onPublishRejected(subject, failure));
       return;
     }
-    // Report only a login that is rejected during a reconnect. Other errors are followed by a
-    // disconnect, which is reported.
+    // The only error we need to report here is a login being rejected during a reconnect. Any other
+    // error is followed by a disconnect, which is reported separately.
     const failure = this.#describe(error);
     if (fullCodeOf(failure) === "QUORATE_BROKER_FAILED/rejected" && !this.#isUp) {
       this.#fail({ failure, cause: error });
@@ -247,7 +263,7 @@ export class BrokerLink {
     this.#emit({ type: "brokerConnected", broker: this.broker });
   }
 
-  /** Reports why the link is down, once until the reason changes. */
+  /** Reports why the link is down, unless the reason is the same as last time. */
   #fail(obstacle: Obstacle): void {
     this.#first.resolve(obstacle);
     if (this.#isClosed || this.#reported === obstacle.failure.detail) return;
@@ -270,7 +286,10 @@ export class BrokerLink {
     OwnedSockets.outside(() => this.#owner.onEvent(event));
   }
 
-  /** Returns the reason why an open connection cannot be used, if there is one. */
+  /**
+   * Checks whether an open connection is usable. Returns the problem if a subscription was rejected
+   * or the broker's payload limit is too low.
+   */
   #obstacle(connection: NatsConnection): Obstacle | undefined {
     if (this.#rejection !== undefined) return this.#rejection;
     const neededBytes = this.#owner.settings.limits.maxMessageBytes;
@@ -294,17 +313,17 @@ export class BrokerLink {
     return describeBrokerError(error, { broker: this.broker, inbox: this.#owner.inbox });
   }
 
-  /** The addresses of the brokers that form a cluster with the connected broker. */
+  /** The addresses of the other brokers in the NATS cluster we're connected to. */
   get otherBrokers(): readonly string[] {
     return this.#connection?.info?.connect_urls ?? [];
   }
 
-  /** The IP address from which this node connects, as the broker reports it. */
+  /** This node's IP address as seen by the broker. */
   get ownHost(): string | undefined {
     return this.#connection?.info?.client_ip;
   }
 
-  /** The address of the broker, for events and errors. */
+  /** The broker's address, formatted for events and error messages. */
   get broker(): string {
     const { connectTo } = this.#owner.settings;
     const connected = this.#connection?.getServer() ?? "";
@@ -334,14 +353,15 @@ export class BrokerLink {
       maxPingOut: 2,
       maxReconnectAttempts: -1,
       reconnectDelayHandler: () => Math.round(this.#pauseMs()),
-      // A login may be rejected while a broker is being set up; that must not end the attempts.
+      // Keep retrying after authentication errors, because logins may be rejected temporarily while
+      // a broker is being set up.
       ignoreAuthErrorAbort: true,
       noAsyncTraces: true,
     };
   }
 }
 
-/** Resolves with the value of the promise, or with undefined after `ms`. */
+/** Waits up to `ms` for a promise, and resolves with undefined if it times out. */
 export function within<Value>(promise: Promise<Value>, ms: number): Promise<Value | undefined> {
   const expiry = Promise.withResolvers<undefined>();
   const timer = setTimeout(() => expiry.resolve(undefined), ms);

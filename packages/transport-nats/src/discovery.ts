@@ -1,5 +1,6 @@
-// Finds the nodes of a cluster through the broker. A node publishes a request under the cluster's
-// subject, and every running node responds with an announcement. Nothing is stored in the broker.
+// Discovers a cluster's nodes through the broker. A node publishes a request on the cluster's
+// discovery subject, and every running node replies with an announcement, so nothing has to be
+// stored in the broker.
 
 import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
@@ -23,30 +24,39 @@ type Running = {
   readonly identity: TransportIdentity;
   readonly link: BrokerLink;
   readonly subjects: Subjects;
-  /** The working directory of a node that has no `subjectPrefix`. */
+  /** The node's working directory. Only set if `subjectPrefix` isn't configured. */
   readonly directory: string | undefined;
 };
 
-/** A call of `identify` that waits for its response. */
+/** An `identify` call that's waiting for a response. */
 type Probe = { readonly address: string; readonly onFound: (found: Announcement) => void };
 
-/** How long `resolve` collects responses. A later response counts for the next call. */
+/**
+ * How long `resolve` waits for responses. Any that arrive late are included in the next call's
+ * result.
+ */
 const COLLECT_MS = 250;
-/** How long `identify` waits for its response. */
+/** How long `identify` waits for a response. */
 const PROBE_MS = 750;
 const BROKER_TIMEOUT_MS = 2000;
-/** Other users of the broker can announce any number of addresses. */
+/**
+ * Limits how many addresses we remember, since other clients of the broker could announce any
+ * number of them.
+ */
 const MAX_ADDRESSES = 1024;
 
 export class BrokerDiscovery implements Discovery {
-  /** True once a node on another machine was found. A broker on loopback can relay to others. */
+  /**
+   * True once we've heard from a node on another host. This can happen even with a broker on
+   * loopback, because it may relay messages to other brokers.
+   */
   hasFoundOtherMachine = false;
-  /** The addresses that have responded since the end of the previous `resolve`. */
+  /** The addresses that have responded since the last `resolve` finished. */
   readonly #responded = new Set<string>();
-  /** A node of another application that has responded in that time. */
+  /** A node from a different application that has responded since the last `resolve` finished. */
   #foreign: Announcement | undefined;
   readonly #probes = new Set<Probe>();
-  /** Each function ends one wait for responses. */
+  /** Callbacks that `close` uses to interrupt pending waits. */
   readonly #waits = new Set<() => void>();
   #running: Running | undefined;
   #rejections = 0;
@@ -80,7 +90,7 @@ export class BrokerDiscovery implements Discovery {
     return { nodeId: found.nodeId, ownAddress: own.address, isCopy: hasSameStore && found !== own };
   }
 
-  /** Handles a request or a response. Returns false if the data is neither. */
+  /** Handles a discovery request or response. Returns false if the payload is malformed. */
   receive(subject: string, data: Uint8Array): boolean {
     const sender = decodeAnnouncement(data);
     const running = this.#running;
@@ -94,7 +104,7 @@ export class BrokerDiscovery implements Discovery {
     return true;
   }
 
-  /** Called if the broker's permissions reject a request or a response. */
+  /** Called when the broker denies permission to publish a discovery request or response. */
   onPublishRejected(): void {
     this.#rejections += 1;
   }
@@ -120,8 +130,8 @@ export class BrokerDiscovery implements Discovery {
     const foreign = this.#foreign;
     this.#responded.clear();
     this.#foreign = undefined;
-    // That node may also be one of ours, started elsewhere. If the result only omitted it, both
-    // would bootstrap a cluster.
+    // The unrecognized node could be one of ours that was started on another host or in another
+    // directory. Fail rather than ignore it, or each node would bootstrap its own cluster.
     if (foreign !== undefined && own.directory !== undefined) throw sharedSubjects(foreign);
     return addresses;
   }
@@ -137,7 +147,7 @@ export class BrokerDiscovery implements Discovery {
     }
   }
 
-  /** Publishes a request, and resolves when the time for its responses has passed. */
+  /** Publishes a discovery request and waits `waitMs` for responses to arrive. */
   async #request({
     wanted,
     waitMs,
@@ -151,8 +161,8 @@ export class BrokerDiscovery implements Discovery {
     running.link.publish(running.subjects.discoveryRequests, request);
     await this.#confirm();
     await this.#wait(waitMs);
-    // If this process or the broker has stalled, responses are still on their way. Without them, a
-    // running cluster would look absent.
+    // Make another round trip to pick up responses that were delayed by a stall in this process or
+    // the broker. If we missed them, we could wrongly conclude that no cluster exists.
     await this.#confirm();
     if (this.#rejections > rejectionsBefore) {
       const subjects = running.subjects.all;
@@ -160,7 +170,7 @@ export class BrokerDiscovery implements Discovery {
     }
   }
 
-  /** Waits for one round trip to the broker. */
+  /** Waits for a round trip to the broker, and throws if it fails or times out. */
   async #confirm(): Promise<void> {
     const { link } = this.#connected();
     const confirming = link.confirm().then(
@@ -172,7 +182,8 @@ export class BrokerDiscovery implements Discovery {
   }
 
   /**
-   * Waits for `ms`, or until `result` resolves. `close` ends the wait, so that no timer remains.
+   * Waits until `result` resolves or `ms` elapses. Calling `close` ends the wait early so that no
+   * timer is left running.
    */
   async #wait(ms: number, result?: Promise<boolean>): Promise<boolean | undefined> {
     this.#connected();
@@ -184,7 +195,8 @@ export class BrokerDiscovery implements Discovery {
   }
 
   /**
-   * Throws unless requests reach the broker. An empty result would mean that no other node runs.
+   * Throws if we aren't connected to the broker. Discovery has to fail in that case, because an
+   * empty result would be taken to mean that no other nodes are running.
    */
   #connected(): Running {
     if (this.#running === undefined) {
@@ -208,7 +220,10 @@ export class BrokerDiscovery implements Discovery {
   }
 }
 
-/** The message has the remedy, because a node reports only the message of a failed lookup. */
+/**
+ * The fix is part of the message instead of a separate hint, because nodes only report the message
+ * when a lookup fails.
+ */
 function sharedSubjects({ machine, directory }: Announcement): QuorateError {
   const place = directory === undefined ? machine : `${machine}:${directory}`;
   const message =

@@ -1,17 +1,17 @@
-// Describes failures of the broker. The same cause always gives the same description, so that
-// repeated failures are reported only once.
+// Turns broker errors into readable descriptions. A given cause always produces the same text,
+// which lets us deduplicate repeated failures.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 
-/** The code and the description of a failure, as events contain them. */
+/** A failure's error code and description, as reported in events. */
 export type Failure = {
   readonly code: string;
   readonly reason?: string | undefined;
   readonly detail: string;
 };
 
-/** Describes why an attempt to connect to `broker` failed, or a connection was lost. */
+/** Describes why connecting to `broker` failed or why the connection was lost. */
 export function describeBrokerError(
   error: unknown,
   { broker, inbox }: { broker: string; inbox: string },
@@ -33,7 +33,10 @@ export function describeBrokerError(
   };
 }
 
-/** Returns the error with which `start` rejects after a rejection or a payload limit. */
+/**
+ * Builds the error that `start` rejects with when the broker refuses this node or its payload limit
+ * is too low.
+ */
 export function startError(
   { code, reason, detail }: Failure,
   neededBytes: number,

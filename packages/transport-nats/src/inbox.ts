@@ -1,5 +1,5 @@
-// Authenticates the sender of a message. The broker has checked who may publish on a subject; this
-// file compares the sender in the envelope with the one in the subject.
+// Authenticates incoming messages. The broker controls who can publish to each subject, so we only
+// need to check that the sender in the envelope matches the sender in the subject.
 
 import {
   type Codec,
@@ -13,8 +13,8 @@ import type { Failure } from "./failure.ts";
 import { subjectToken } from "./subjects.ts";
 
 /**
- * Returns the envelope, or the reason for dropping it. `sender` is the token in the subject. Never
- * throws.
+ * Decodes and verifies a message, returning either its envelope or the reason it should be dropped.
+ * `sender` is the sender's token from the subject. Never throws.
  */
 export function readMessage(
   { sender, data }: { readonly sender: string; readonly data: Uint8Array },
@@ -23,7 +23,7 @@ export function readMessage(
 ): Envelope | Failure {
   let envelope: Envelope;
   try {
-    // The codec gets a plain Uint8Array, so that the decoded entries are not Buffers.
+    // Pass the codec a plain Uint8Array, or the decoded entries would end up as Buffers.
     envelope = codec.decode(new Uint8Array(data.buffer, data.byteOffset, data.byteLength));
   } catch (error) {
     return garbage(codeOf(error) ?? "QUORATE_DECODE_FAILED", messageOf(error));

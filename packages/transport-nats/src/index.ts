@@ -1,4 +1,4 @@
-// Raft messages over the subjects of a NATS server.
+// A transport that sends Raft messages through a NATS server.
 
 export { nats } from "./nats-transport.ts";
 export type { NatsTransport } from "./nats-transport.ts";

@@ -1,6 +1,6 @@
-// The credentials file and the certificates for the broker. They are read for every connection, so
-// a renewed file needs no restart. No error quotes a path, because an operator may have written the
-// secret itself in its place.
+// Loads the credentials file and certificates used to connect to the broker. They're reread for
+// each connection, so they can be renewed without a restart. Errors never include the path, in case
+// an operator has supplied the secret itself instead of a path.
 
 import { readFileSync } from "node:fs";
 import { type Authenticator, credsAuthenticator, type TlsOptions } from "@nats-io/transport-node";
@@ -20,7 +20,11 @@ export function authenticatorOf(credentialsFile: string): Authenticator {
   };
 }
 
-/** The library would take a path in `ca` for a certificate, and then trust no broker. */
+/**
+ * Moves any file paths in `ca`, `cert` and `key` to the corresponding `*File` options. Otherwise
+ * the NATS client would treat a path in `ca` as the certificate itself and wouldn't trust any
+ * broker.
+ */
 export function withPathsAsFiles(tls: TlsOptions): TlsOptions {
   const result = { ...tls };
   for (const name of PEM_OPTIONS) {
@@ -32,7 +36,10 @@ export function withPathsAsFiles(tls: TlsOptions): TlsOptions {
   return result;
 }
 
-/** Throws `QUORATE_OPTIONS_INVALID`. A wrong file would otherwise look like an absent broker. */
+/**
+ * Throws `QUORATE_OPTIONS_INVALID` if a credentials or certificate file is unusable. Without this
+ * check, a bad file would look like an unreachable broker.
+ */
 export function checkLoginFiles(options: {
   readonly credentialsFile?: string;
   readonly tls?: TlsOptions | null;

@@ -1,5 +1,5 @@
-// The NATS transport. It has one connection to the broker, subscribes to its inbox, and publishes
-// on one subject for each peer. discovery.ts finds those peers.
+// Implements the NATS transport. Each node uses a single broker connection to subscribe to its own
+// inbox and publish to a separate subject for each peer. See discovery.ts for how peers are found.
 
 import {
   type Codec,
@@ -39,34 +39,45 @@ import {
 import { Outflow } from "./outflow.ts";
 import { Subjects } from "./subjects.ts";
 
-/** A transport over NATS. `await using` closes it. */
+/**
+ * A Raft transport that runs over NATS. Declare it with `await using` to close it automatically.
+ */
 export type NatsTransport = Transport & {
-  /** True if the broker responds, accepts this node, and supports the size of its messages. */
+  /**
+   * True if the broker is responding, has accepted this node, and allows messages of up to
+   * `maxMessageBytes`.
+   */
   readonly isConnected: boolean;
-  /** Returns the bytes for a peer that are queued, or unconfirmed on the control lane. */
+  /**
+   * Returns the number of bytes queued for a peer, including control messages that the broker
+   * hasn't confirmed yet.
+   */
   queuedBytes(peer: string): number;
   [Symbol.asyncDispose](): Promise<void>;
 };
 
 /**
- * Creates a transport that sends messages through a NATS server. Nodes find each other through it,
- * so they need no `peers`. Delivery is at most once and unordered. Messages are dropped while the
- * broker is unreachable.
+ * Creates a transport that sends messages through a NATS server. Nodes discover each other through
+ * the broker, so you don't need to configure `peers`. Messages are delivered at most once and in no
+ * guaranteed order, and they're dropped while the broker is unreachable.
  *
  * `start` waits up to `timeouts.startMs` for a broker. If none responds, it emits
- * `brokerUnreachable` and resolves, and the transport connects later. `start` rejects with:
+ * `brokerUnreachable` and resolves anyway, and the transport keeps trying to connect in the
+ * background. `start` rejects with:
  *
- * - `QUORATE_BROKER_FAILED/payloadLimit` if the broker's `max_payload` is below `maxMessageBytes`,
- * - `QUORATE_BROKER_FAILED/rejected` if the broker rejects the login or the subscription,
- * - `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject, or a file is unusable.
+ * - `QUORATE_BROKER_FAILED/payloadLimit` if the broker's `max_payload` is less than
+ *   `maxMessageBytes`.
+ * - `QUORATE_BROKER_FAILED/rejected` if the broker rejects the login or a subscription.
+ * - `QUORATE_OPTIONS_INVALID` if the cluster name or node ID can't be used in a subject, or if a
+ *   credentials or certificate file is unusable.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, or if a broker
- * beyond loopback has no `subjectPrefix`.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, or if a broker has a
+ *   non-loopback address and `subjectPrefix` isn't set.
  */
 export function nats(options: NatsTransportOptions & { readonly codec: Codec }): NatsTransport;
 /**
- * Without `codec`, the result is only for `start` and `openDatabase`, which supply the codec. For
- * `RaftNode.start`, pass `codec: msgpackCodec()`.
+ * If you omit `codec`, the transport can only be passed to `start` or `openDatabase`, which supply
+ * their own. To use it with `RaftNode.start`, pass `codec: msgpackCodec()`.
  */
 export function nats(options: NatsTransportOptions): TransportWithoutCodec;
 export function nats(options: NatsTransportOptions): NatsTransport | TransportWithoutCodec {
@@ -92,14 +103,18 @@ class RunningTransport implements NatsTransport {
   readonly #settings: Settings;
   readonly #reports = new ReportThrottle(systemClock);
   /**
-   * Separate from `#reports`, because unknown senders could fill it and suppress the other reports.
+   * Invalid messages have their own throttle, so that unknown senders can't fill up `#reports` and
+   * suppress other events.
    */
   readonly #garbageReports = new ReportThrottle(systemClock);
-  /** The subject for each peer. It is undefined if the peer's name cannot be part of a subject. */
+  /**
+   * Caches the subject to publish to for each peer. The value is undefined if the peer's ID can't
+   * be used in a subject.
+   */
   readonly #outboxes: Map<string, string | undefined> = new Map();
-  /** The nodes to which messages are sent. Before the first `setPeers`, all nodes. */
+  /** The nodes we're allowed to send to. All nodes are allowed until `setPeers` is first called. */
   #peers: ReadonlySet<string> | undefined;
-  /** True if a rejected message was reported since the connection was established. */
+  /** True if we've already reported a rejected publish on the current connection. */
   #hasReportedRejection = false;
   #parts: Parts | undefined;
   #closing: Promise<void> | undefined;
@@ -117,7 +132,10 @@ class RunningTransport implements NatsTransport {
     this.codec = settings.codec;
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /**
+   * A custom tag stops Vue from wrapping this object in a reactive proxy, which would break access
+   * to its private fields.
+   */
   get [Symbol.toStringTag](): string {
     return "NatsTransport";
   }
@@ -274,7 +292,8 @@ class RunningTransport implements NatsTransport {
     this.#reports.add(`publish ${subject}`, () =>
       this.#emit({ type: "peerUnreachable", peer, ...failure, isRejection: true }),
     );
-    // A node does not print unreachable peers, but a missing permission needs an operator.
+    // Also report an incident, because nodes don't print `peerUnreachable` events and a missing
+    // permission won't be fixed unless an operator sees it.
     if (!this.#hasReportedRejection) this.#emit({ type: "incident", ...failure });
     this.#hasReportedRejection = true;
   }

@@ -1,4 +1,5 @@
-// The options, with units, defaults and bounds. They are checked before any connection is opened.
+// Defines the NATS transport's options and their defaults. All options are validated before
+// connecting.
 
 import type {
   Authenticator,
@@ -16,66 +17,82 @@ import {
 } from "@quorate/contracts/adapter-kit";
 import { withPathsAsFiles } from "./login-files.ts";
 
-/** Size limits of messages and queues. Messages that exceed a limit are dropped. */
+/** Limits on message and queue sizes, in bytes. Messages that would exceed a limit are dropped. */
 export type NatsLimits = {
   /**
-   * The largest encoded message, 16 KiB to 64 MiB. The broker's `max_payload` must be at least as
-   * large.
+   * The maximum size of an encoded message, from 16 KiB to 64 MiB. The broker's `max_payload` must
+   * be at least this large.
    *
-   * Default: 1 MiB, the default of nats-server. With an open `connection`, the default is its
-   * `max_payload`, at most 8 MiB.
+   * Defaults to 1 MiB, which matches the nats-server default. If you pass an open `connection`, the
+   * default is that connection's `max_payload`, capped at 8 MiB.
    */
   readonly maxMessageBytes?: number;
-  /** Bytes per peer on the control lane that the broker has not confirmed yet. Default 1 MiB. */
+  /**
+   * How many bytes of control messages to each peer can be waiting for the broker's confirmation.
+   * Defaults to 1 MiB.
+   */
   readonly controlInFlightBytes?: number;
-  /** The queue per peer on the append lane. At least `maxMessageBytes`. Default 16 MiB. */
+  /**
+   * The size of each peer's append queue. Must be at least `maxMessageBytes`. Defaults to 16 MiB.
+   */
   readonly appendQueueBytes?: number;
-  /** The queue per peer on the snapshot lane. At least `maxMessageBytes`. Default 8 MiB. */
+  /**
+   * The size of each peer's snapshot queue. Must be at least `maxMessageBytes`. Defaults to 8 MiB.
+   */
   readonly snapshotQueueBytes?: number;
   /**
-   * The append and snapshot queues of all peers together. At least `appendQueueBytes`. Default 64
-   * MiB.
+   * The combined size of all peers' append and snapshot queues. Must be at least
+   * `appendQueueBytes`. Defaults to 64 MiB.
    */
   readonly totalQueueBytes?: number;
   /**
-   * Bytes on the append and snapshot lanes of all peers that are published but not yet confirmed by
-   * the broker. A heartbeat may have to wait behind them. At least 64 KiB. Default 1 MiB.
+   * How many bytes of append and snapshot messages can be in flight to the broker, across all
+   * peers. Heartbeats may have to wait behind this much data. Must be at least 64 KiB. Defaults to
+   * 1 MiB.
    */
   readonly windowBytes?: number;
 };
 
-/** Timeouts in ms. With the option `connection`, only `startMs` and `closeMs` apply. */
+/**
+ * Timeouts in milliseconds. If you pass your own `connection`, only `startMs` and `closeMs` apply.
+ */
 export type NatsTimeouts = {
-  /** One attempt to connect to one broker. Default 2000. */
+  /** The timeout for each attempt to connect to a broker. Defaults to 2000. */
   readonly connectMs?: number;
-  /** How long `start` waits for a broker before it resolves without one. Default 2000. */
+  /**
+   * How long `start` waits for a broker before resolving without a connection. Defaults to 2000.
+   */
   readonly startMs?: number;
   /**
-   * The interval of pings. After two pings without a response, the connection is closed.
-   * Default 1000.
+   * How often to ping the broker. The connection is closed after two unanswered pings. Defaults to
+   * 1000.
    */
   readonly pingMs?: number;
-  /** How long `close` waits for the broker to receive the published messages. Default 1000. */
+  /** How long `close` waits for published messages to reach the broker. Defaults to 1000. */
   readonly closeMs?: number;
 };
 
-/** The bounds of the random pause before the next attempt to connect. */
+/** Controls the delay between connection attempts, which is chosen at random from this range. */
 export type NatsReconnect = {
-  /** Default 100. */
+  /** The minimum delay in milliseconds. Defaults to 100. */
   readonly minMs?: number;
-  /** Default 300. */
+  /** The maximum delay in milliseconds. Defaults to 300. */
   readonly maxMs?: number;
 };
 
 type CommonOptions = {
-  /** The same on all nodes. `start` and `openDatabase` supply msgpack. Required elsewhere. */
+  /**
+   * The message codec, which must be the same on every node. It's required unless you pass the
+   * transport to `start` or `openDatabase`, which default to MessagePack.
+   */
   readonly codec?: Codec | undefined;
   /**
-   * Names the application and its environment, such as `orders.staging`. Nodes with the same prefix
-   * and the same cluster name join each other. Letters, digits, "_" and "-", with dots between.
+   * A prefix that identifies your application and environment, such as `orders.staging`. Nodes with
+   * the same prefix and cluster name will join the same cluster. It consists of dot-separated
+   * tokens made up of letters, digits, "_" and "-".
    *
-   * Required unless the broker is on loopback, and all nodes run on one machine and in one working
-   * directory. The default is then `raft`.
+   * You can only omit the prefix if the broker is on a loopback address and all nodes run on the
+   * same host with the same working directory. In that case it defaults to `raft`.
    */
   readonly subjectPrefix?: string | undefined;
   readonly limits?: NatsLimits;
@@ -83,43 +100,54 @@ type CommonOptions = {
   readonly reconnect?: NatsReconnect;
 };
 
-/** Options for a connection that the transport opens, keeps open and closes. */
+/** Options for letting the transport open and manage its own NATS connection. */
 export type NatsOwnConnection = {
   /**
-   * One or more brokers, such as `nats://10.0.0.5:4222`. A login may precede the host,
-   * `user:password@` or `token@`; `tls://` requires encryption.
+   * One or more broker URLs, such as `nats://10.0.0.5:4222`. To log in, put `user:password@` or
+   * `token@` before the host. Use `tls://` to require encryption.
    */
   readonly servers: string | readonly string[];
-  /** The path of a `.creds` file, with the JWT and the seed of a user. */
+  /** The path to a `.creds` file containing a user JWT and seed. */
   readonly credentialsFile?: string;
-  /** Any other login, such as `nkeyAuthenticator` of `@nats-io/transport-node`. */
+  /**
+   * An authenticator for any other login method, such as `nkeyAuthenticator` from
+   * `@nats-io/transport-node`.
+   */
   readonly authenticator?: Authenticator;
-  /** Requires encryption. `ca`, `cert` and `key` are PEM strings, or the paths of PEM files. */
+  /**
+   * TLS settings. Setting this option makes encryption mandatory. `ca`, `cert` and `key` can be
+   * either PEM strings or paths to PEM files.
+   */
   readonly tls?: TlsOptions;
   readonly connection?: never;
 };
 
-/** A connection that the caller opens and closes. It should reconnect without limit. */
+/**
+ * Options for sharing an existing NATS connection. You're responsible for opening and closing the
+ * connection, and should configure it to reconnect indefinitely.
+ */
 export type NatsSharedConnection = {
   readonly connection: NatsConnection;
   readonly servers?: never;
 };
 
-/** Options of `nats`. */
+/** Options for `nats`. */
 export type NatsTransportOptions = CommonOptions & (NatsOwnConnection | NatsSharedConnection);
 
-/** The options of the client library that say where the brokers are and how to log in. */
+/** The NATS client options that specify the brokers' addresses and how to log in. */
 export type BrokerOptions = Omit<ConnectionOptions, "servers"> & {
   readonly servers: readonly string[];
   readonly credentialsFile?: string;
 };
 
-/** Options with every default filled in. */
+/** The validated options, with defaults applied. */
 export type Settings = {
   readonly connectTo: { readonly connection: NatsConnection } | BrokerOptions;
   readonly codec: Codec | undefined;
   readonly subjectPrefix: string;
-  /** The working directory, if it stands in for a missing `subjectPrefix`. */
+  /**
+   * The working directory, which is used to tell applications apart when `subjectPrefix` isn't set.
+   */
   readonly directory: string | undefined;
   readonly limits: Required<NatsLimits>;
   readonly timeouts: Required<NatsTimeouts>;
@@ -130,7 +158,7 @@ const defaultPort = 4222;
 const KiB = 1024;
 const MiB = 1024 * KiB;
 
-/** The largest control message. Real control messages are much smaller. */
+/** The size limit for control messages, which are much smaller than this in practice. */
 export const maxControlBytes: number = 16 * KiB;
 
 const { exactObject, onlyKeys, optional, port } = schema;
@@ -140,7 +168,7 @@ const prefixSchema = schema.is(
   (prefix) => typeof prefix === "string" && /^[\w-]+(\.[\w-]+)*$/.test(prefix),
 );
 
-/** Node also takes bytes, and lists of certificates. */
+/** Byte arrays and lists of certificates are also allowed, since Node.js accepts them. */
 const pem = optional(
   schema.is("a PEM string or a path", (value) =>
     [value].flat().every((part) => typeof part === "string" || part instanceof Uint8Array),
@@ -158,12 +186,15 @@ const tlsSchema = exactObject({
   servername: optional(schema.text),
 });
 
-/** Checks only the types. The functions below check the bounds and the addresses. */
+/**
+ * This schema only checks types. Ranges and addresses are checked by the `read*` functions below.
+ */
 const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
-  // The error of a schema would contain the value, and with it a password.
+  // Server URLs are validated separately, because a schema error would include the URL and could
+  // leak a password.
   servers: () => undefined,
   credentialsFile: optional(schema.text),
-  // A string here is probably a seed, so the error must not quote it.
+  // If we're given a string here it's probably a private seed, so redact it from the error message.
   authenticator: optional((value, path) =>
     schema.callback(typeof value === "string" ? "…" : value, path),
   ),
@@ -187,7 +218,10 @@ const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
 
 const hint = "Correct this option of nats. The other options are not checked yet.";
 
-/** Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID`, which names the option. */
+/**
+ * Validates the options and applies defaults. Throws `QUORATE_OPTIONS_INVALID` with the name of the
+ * first invalid option.
+ */
 export function readOptions(options: NatsTransportOptions): Settings {
   if ("secret" in Object(options)) {
     throw new QuorateError({
@@ -215,7 +249,7 @@ export function readOptions(options: NatsTransportOptions): Settings {
   };
 }
 
-/** Returns the `host:port` of each broker that the options name. */
+/** Returns the `host:port` address of each configured broker. */
 export function brokersOf(connectTo: Settings["connectTo"]): readonly string[] {
   return "connection" in connectTo ? [connectTo.connection.getServer()] : connectTo.servers;
 }
@@ -228,8 +262,9 @@ export function warningsOf({ connectTo }: Settings): readonly string[] {
 }
 
 /**
- * Over TCP, `peers` and `secret` keep clusters apart. On a broker only the subjects do. With a
- * default, the empty nodes of staging would join production, and write to its data.
+ * Only allows the default prefix with a local broker. Over TCP, `peers` and `secret` keep clusters
+ * apart, but on a shared broker only the subjects do. If staging and production both used the
+ * default, new staging nodes would join the production cluster and write to its data.
  */
 function checkIsOnLoopback(connectTo: Settings["connectTo"]): void {
   const remote = brokersOf(connectTo).find(isRemoteAddress);
@@ -242,7 +277,10 @@ function checkIsOnLoopback(connectTo: Settings["connectTo"]): void {
   });
 }
 
-/** An open connection would ignore these options, so `tls` would not encrypt it. */
+/**
+ * Rejects connection options when an existing connection is supplied. Silently ignoring them would
+ * be dangerous, since a user who sets `tls` would assume that the traffic is encrypted.
+ */
 function checkNoOwnConnection(options: object): void {
   for (const name of ["servers", "credentialsFile", "authenticator", "tls"]) {
     if (Reflect.get(options, name) === undefined) continue;
@@ -285,9 +323,10 @@ function readReconnect(given: NatsReconnect = {}): Required<NatsReconnect> {
 }
 
 /**
- * Splits the URLs of `servers` into the login and addresses that are safe to log.
+ * Parses the `servers` URLs, separating out the credentials so that the addresses are safe to log.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID`, which never contains a password.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if the options are invalid. The error never
+ *   includes a password.
  */
 export function readOwnConnection({
   servers,

@@ -1,18 +1,21 @@
-// Limits the bytes in flight to the broker, because the client library buffers without limit.
-// Appends and snapshots wait here until the broker has confirmed earlier bytes. Messages that
-// exceed the queue are dropped.
+// Applies backpressure to outgoing messages, since the NATS client would otherwise buffer them
+// without limit. Appends and snapshots are queued here until the broker confirms earlier data, and
+// are dropped if the queue is full.
 
 import type { DropReason, Lane } from "@quorate/contracts";
 import type { BrokerLink } from "./broker-link.ts";
 import type { NatsLimits } from "./options.ts";
 
-/** One encoded message. */
+/** An encoded message and the subject to publish it to. */
 export type Publication = { readonly subject: string; readonly bytes: Uint8Array };
 
-/** The messages that wait for one peer, on the append or the snapshot lane. */
+/** Messages waiting to be sent to one peer on either the append or snapshot lane. */
 type Queue = { readonly publications: Publication[]; bytes: number };
 
-/** `controlBytes` were published on the control lane and are not confirmed. */
+/**
+ * Per-peer state. `controlBytes` counts control messages that have been published but not yet
+ * confirmed by the broker.
+ */
 type Peer = { readonly append: Queue; readonly snapshot: Queue; controlBytes: number };
 
 type OutflowOptions = {
@@ -21,14 +24,17 @@ type OutflowOptions = {
   readonly onDropped: (peer: string, lane: Lane, reason: DropReason) => void;
 };
 
-/** Bounds the queued and unconfirmed bytes, for each peer and in total. */
+/** Limits how much data can be queued or in flight, both per peer and in total. */
 export class Outflow {
   readonly #options: OutflowOptions;
   readonly #peers: Map<string, Peer> = new Map();
-  /** The queues that are not empty, in round-robin order. Lanes and peers take turns. */
+  /** The non-empty queues in round-robin order, so that every peer and lane gets a turn. */
   readonly #waiting: Set<Queue> = new Set();
   #queuedBytes = 0;
-  /** The bytes of the append and snapshot lanes that are published and not confirmed. */
+  /**
+   * Bytes of append and snapshot messages that have been published but not yet confirmed by the
+   * broker.
+   */
   #windowBytes = 0;
   #isConfirming = false;
   #epoch = 0;
@@ -37,13 +43,19 @@ export class Outflow {
     this.#options = options;
   }
 
-  /** Returns the bytes for a peer that are queued, or unconfirmed on the control lane. */
+  /**
+   * Returns the number of bytes queued for a peer, including control messages that the broker
+   * hasn't confirmed yet.
+   */
   heldBytes(name: string): number {
     const peer = this.#peers.get(name);
     return peer === undefined ? 0 : peer.append.bytes + peer.snapshot.bytes + peer.controlBytes;
   }
 
-  /** Publishes, queues or drops a message. While the link is down, everything is dropped. */
+  /**
+   * Publishes a message or queues it for later. The message is dropped if there's no room or the
+   * link is down.
+   */
   send(name: string, lane: Lane, publication: Publication): void {
     const { link } = this.#options;
     if (!link.isUp) return;
@@ -56,7 +68,10 @@ export class Outflow {
     if (!isTaken) this.#options.onDropped(name, lane, "queueFull");
   }
 
-  /** Drops the queue of a peer. Messages that were already published are still delivered. */
+  /**
+   * Discards a peer's queued messages. This doesn't affect messages that have already been
+   * published.
+   */
   forget(name: string): void {
     const { append, snapshot } = this.#peer(name);
     for (const queue of [append, snapshot]) {
@@ -67,8 +82,8 @@ export class Outflow {
   }
 
   /**
-   * Discards all queues after a lost connection, so that the next connection sends no outdated
-   * messages.
+   * Discards all queued messages when the connection is lost, so that we don't send stale messages
+   * after reconnecting.
    */
   clear(): void {
     this.#peers.clear();
@@ -105,8 +120,8 @@ export class Outflow {
   }
 
   /**
-   * Fills the window with one message from each queue in turn. A message that is larger than the
-   * window is sent when the window is empty.
+   * Publishes queued messages until the window is full, taking one from each queue in turn. A
+   * message larger than the whole window is sent once nothing else is in flight.
    */
   #pump(): void {
     for (const queue of this.#waiting) {
@@ -121,7 +136,8 @@ export class Outflow {
       queue.bytes -= size;
       this.#queuedBytes -= size;
       this.#windowBytes += size;
-      // Adding the queue again moves it to the end, where this loop reaches it again.
+      // Re-adding the queue moves it to the end of the set, so this loop will come back to it after
+      // the other queues.
       if (queue.publications.length > 0) this.#waiting.add(queue);
       this.#publish(publication);
     }
@@ -130,16 +146,16 @@ export class Outflow {
   #publish(publication: Publication): void {
     if (!this.#isConfirming) {
       this.#isConfirming = true;
-      // This microtask runs before the library writes, so the ping shares one write with the
-      // messages.
+      // This microtask runs before the NATS client writes to the socket, so the confirmation ping
+      // goes out in the same write as the messages.
       queueMicrotask(() => void this.#confirm());
     }
     this.#options.link.publish(publication.subject, publication.bytes);
   }
 
   /**
-   * Waits until the broker has received everything published so far, and then frees the window.
-   * Only one confirmation is in flight at a time.
+   * Waits for the broker to confirm everything published so far, then frees that space in the
+   * window. Only one confirmation is in flight at a time.
    */
   async #confirm(): Promise<void> {
     const { link } = this.#options;
@@ -153,7 +169,8 @@ export class Outflow {
     try {
       await link.confirm();
     } catch {
-      // The connection was lost, and `clear` resets the counters.
+      // The connection was lost. There's nothing to undo here, because `clear` will reset the
+      // counters.
       return;
     }
     if (this.#epoch !== epoch || link.epoch !== epoch) return;

@@ -1,7 +1,8 @@
-// Tracks the sockets that the client library opens for one transport, to destroy them at `close`.
+// Tracks the sockets that the NATS client opens for a transport, so that `close` can destroy them.
 //
-// The library does not close a socket whose broker never sends its greeting, for example because
-// the broker is paused. Such a socket would keep the process alive.
+// This works around a leak in the client. If a broker never sends its greeting (because it's
+// paused, for example), the client leaves the socket open, which would stop the process from
+// exiting.
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
@@ -9,20 +10,23 @@ import type { Socket } from "node:net";
 
 const channel = "net.client.socket";
 
-/** The owner of the running code. It follows promises and timers into the library. */
+/**
+ * Identifies which transport the current code is running for, even across promises and timers
+ * inside the NATS client.
+ */
 const owner = new AsyncLocalStorage<OwnedSockets | undefined>();
 
-/** Every socket that was opened inside `run`. */
+/** Tracks every socket opened by code that was started with `run`. */
 export class OwnedSockets {
   readonly #sockets: Set<Socket> = new Set();
   #isClosed = false;
   readonly #onSocket = (message: unknown): void => {
     if (owner.getStore() !== this) return;
-    // The channel publishes objects of this shape.
+    // The cast is safe because `net.client.socket` messages always have this shape.
     const { socket } = message as { socket: Socket };
     for (const known of this.#sockets) if (known.destroyed) this.#sockets.delete(known);
     this.#sockets.add(socket);
-    // The library has not attached its listeners yet, so the socket is destroyed later.
+    // Defer destroying the socket, because the NATS client hasn't attached its listeners yet.
     if (this.#isClosed) setImmediate(() => socket.destroy());
   };
 
@@ -30,29 +34,34 @@ export class OwnedSockets {
     subscribe(channel, this.#onSocket);
   }
 
-  /** Runs code of the library, and tracks the sockets that it opens now or later. */
+  /**
+   * Runs NATS client code and tracks any sockets it opens, including ones opened asynchronously.
+   */
   run<Result>(work: () => Result): Result {
     return owner.run(this, work);
   }
 
-  /** Runs the user's code from a callback of the library, without tracking its sockets. */
+  /**
+   * Runs application code from within a NATS client callback, without tracking the sockets it
+   * opens.
+   */
   static outside(work: () => void): void {
     owner.run(undefined, work);
   }
 
-  /** Destroys the open sockets. */
+  /** Destroys all tracked sockets. */
   destroyAll(): void {
     for (const socket of this.#sockets) socket.destroy();
     this.#sockets.clear();
   }
 
-  /** Destroys the open sockets, and every socket that is opened later. */
+  /** Destroys all tracked sockets, as well as any that are opened from now on. */
   close(): void {
     this.#isClosed = true;
     this.destroyAll();
   }
 
-  /** Stops tracking. Call it when the library opens no further sockets. */
+  /** Stops tracking sockets. Only call this once the NATS client has stopped opening new ones. */
   release(): void {
     this.close();
     unsubscribe(channel, this.#onSocket);

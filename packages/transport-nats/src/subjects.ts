@@ -1,20 +1,30 @@
-// Encodes names as tokens of subjects: <prefix>.<cluster>.<to>.<from>. Brokers grant permissions by
-// subject, so a name must never add a token, act as a wildcard, or collide with another name.
+// Builds subjects of the form <prefix>.<cluster>.<to>.<from>. Brokers grant permissions by subject,
+// so names are escaped to make sure they can't inject an extra token, act as a wildcard or collide
+// with another name.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
-/** Brokers read a protocol line of at most 4 KiB; a subject must leave room for the rest of it. */
+/**
+ * Brokers limit protocol lines to 4 KiB, and the subject has to leave room for the rest of the
+ * line.
+ */
 const maxSubjectBytes = 1024;
-/** No name has this token, because `subjectToken` writes two hexadecimal digits after "=". */
+/**
+ * This token can't collide with a node ID, because `subjectToken` always follows "=" with two hex
+ * digits.
+ */
 const DISCOVERY = "=nodes";
 
-/** The subjects of one node. */
+/** Builds the subjects that a node publishes and subscribes to. */
 export class Subjects {
   readonly #root: string;
   readonly #self: string;
 
-  /** @throws QuorateError `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject. */
+  /**
+   * @throws QuorateError `QUORATE_OPTIONS_INVALID` if the cluster name or node ID can't be used in
+   *   a subject.
+   */
   constructor(details: {
     readonly prefix: string;
     readonly clusterName: string;
@@ -35,30 +45,33 @@ export class Subjects {
     }
   }
 
-  /** The subject of all messages to this node, from any sender. */
+  /** A wildcard subject that matches messages to this node from any sender. */
   get inbox(): string {
     return `${this.#root}.${this.#self}.*`;
   }
 
   /**
-   * Returns the subject for messages to a peer, or undefined if the peer's name cannot be part of a
+   * Returns the subject for sending to a peer, or undefined if the peer's ID can't be used in a
    * subject.
    */
   outbox(peer: string): string | undefined {
     return this.#inboxOf(peer, this.#self);
   }
 
-  /** Matches every subject of this cluster. */
+  /** A wildcard that matches all of this cluster's subjects. */
   get all(): string {
     return `${this.#root}.>`;
   }
 
-  /** The subject on which all nodes receive the requests of discovery. */
+  /** The subject that discovery requests are broadcast on. */
   get discoveryRequests(): string {
     return `${this.#root}.${DISCOVERY}.all`;
   }
 
-  /** Returns the subject for responses to a node. It is part of that node's inbox. */
+  /**
+   * Returns the subject for sending discovery responses to a node. It matches that node's inbox
+   * wildcard, so no extra subscription is needed.
+   */
   discoveryResponses(peer: string): string | undefined {
     return this.#inboxOf(peer, DISCOVERY);
   }
@@ -74,17 +87,17 @@ export class Subjects {
     return subject.length > maxSubjectBytes ? undefined : subject;
   }
 
-  /** Returns the token of the sender in a subject of the inbox. */
+  /** Extracts the sender's token from an inbox subject. */
   senderToken(subject: string): string {
     return subject.slice(subject.lastIndexOf(".") + 1);
   }
 }
 
 /**
- * Encodes a name as one token of a subject. Different names have different tokens.
+ * Encodes a name as a single NATS subject token. Different names always produce different tokens.
  *
- * Letters, digits, "_" and "-" are unchanged. Every other UTF-8 byte becomes "=" and two
- * hexadecimal digits. Returns undefined if the name is empty or not well-formed Unicode.
+ * Letters, digits, "_" and "-" are left as they are, and every other UTF-8 byte is escaped as "="
+ * followed by two hex digits. Returns undefined if the name is empty or isn't well-formed Unicode.
  */
 export function subjectToken(name: string): string | undefined {
   checkArgument(schema.string, "name", name);

@@ -1,5 +1,6 @@
-// A real broker for tests and demos: a nats-server process on a free loopback port. Tests can kill,
-// pause and restart it. It ends with this process, even if this process is killed.
+// Runs a real nats-server process on a free loopback port for tests and demos. Tests can kill,
+// pause and restart the broker. It always exits along with this process, even if this process is
+// killed.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { randomInt } from "node:crypto";
@@ -11,27 +12,27 @@ import { createInterface } from "node:readline";
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
-/** How to start a broker. */
+/** Options for `NatsServer.start`. */
 export type NatsServerOptions = {
   /**
-   * The contents of a configuration file, such as `max_payload: 65536`. The port is set separately.
+   * The contents of the broker's config file, such as `max_payload: 65536`. The port is chosen
+   * automatically.
    */
   readonly config?: string;
 };
 
 const readyWithinMs = 20_000;
 /**
- * The broker's port is below the range of ephemeral ports. A client that dials an ephemeral port
- * while the broker is down may connect to itself.
- * It is also below the ports that Quorate's tests and demo choose for nodes, which could otherwise
- * take it while the broker restarts.
+ * Keep the broker's port below the ephemeral range, because a client that dials an ephemeral port
+ * while the broker is down can end up connecting to itself. The range is also below the ports that
+ * our tests and demo assign to nodes, so that a node can't take the port during a broker restart.
  */
 const lowestPort = 10_000;
 const highestPort = 14_999;
-/** Lines of output that are kept to explain a failure. */
+/** How many lines of the broker's output to include in startup errors. */
 const keptLines = 20;
 
-/** A broker that this process started. `await using` ends it. */
+/** A broker running as a child process. Declare it with `await using` to stop it automatically. */
 export class NatsServer {
   readonly #directory: string;
   #port = 0;
@@ -42,9 +43,9 @@ export class NatsServer {
   }
 
   /**
-   * Starts the program that the environment variable `NATS_SERVER` names, or else `nats-server`
-   * from the `PATH`. Resolves when it accepts connections; rejects with
-   * `QUORATE_BROKER_FAILED/notStarted` if it cannot be started.
+   * Starts a broker and resolves once it's accepting connections. This runs the executable given by
+   * the `NATS_SERVER` environment variable, or `nats-server` from the `PATH` if that isn't set.
+   * Rejects with `QUORATE_BROKER_FAILED/notStarted` if the broker fails to start.
    */
   static async start(options: NatsServerOptions = {}): Promise<NatsServer> {
     checkArgument(schema.object({ config: schema.optional(schema.string) }), "options", options);
@@ -67,12 +68,12 @@ export class NatsServer {
     return `nats://127.0.0.1:${this.#port}`;
   }
 
-  /** Replaces the configuration. It takes effect at the next `restart`. */
+  /** Replaces the broker's configuration. The change takes effect on the next `restart`. */
   async configure(config: string): Promise<void> {
     await writeFile(join(this.#directory, "nats.conf"), `${config}\n`);
   }
 
-  /** Sends a signal, by default SIGKILL, and resolves when the process has ended. */
+  /** Sends the broker a signal (SIGKILL by default) and waits for it to exit. */
   async kill(signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
     const child = this.#child;
     if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
@@ -81,13 +82,13 @@ export class NatsServer {
     await ended;
   }
 
-  /** Starts the broker again at the same address. Resolves when it accepts connections. */
+  /** Restarts the broker on the same address, and resolves once it's accepting connections. */
   async restart(): Promise<void> {
     await this.kill();
     await this.#run();
   }
 
-  /** Freezes the broker with SIGSTOP. Its connections stay open, but it does not respond. */
+  /** Pauses the broker with SIGSTOP, so that it stops responding but its connections stay open. */
   async pause(): Promise<void> {
     this.#child?.kill("SIGSTOP");
     while (await hasRunningThread(this.#child?.pid)) {
@@ -99,7 +100,7 @@ export class NatsServer {
     this.#child?.kill("SIGCONT");
   }
 
-  /** Ends the process and removes its files. Idempotent. */
+  /** Stops the broker and deletes its files. It's safe to call this more than once. */
   async close(): Promise<void> {
     await this.kill();
     await rm(this.#directory, { recursive: true, force: true });
@@ -132,7 +133,7 @@ export class NatsServer {
     ];
     const { NATS_SERVER: named = "", PATH = "" } = process.env;
     const program = named === "" ? "nats-server" : named;
-    // Debian installs it in a folder that only the administrator has in the PATH.
+    // Debian installs nats-server in /usr/sbin, which isn't on the PATH for non-root users.
     const env = { ...process.env, PATH: [PATH, "/usr/sbin"].join(delimiter) };
     const child = spawn(program, args, { stdio: ["ignore", "ignore", "pipe"], env });
     this.#child = child;
@@ -167,29 +168,34 @@ export class NatsServer {
 }
 
 /**
- * The guard kills the child if its input ends without a line, which means that the parent has died.
+ * A shell script that kills the child if stdin closes before a line is read, which means that the
+ * parent process has died.
  */
 const guardScript = 'read -r line || kill -KILL "$1"';
 
 const living = new Set<ChildProcess>();
 
-/** Kills the children when this process exits normally. This works even without a shell. */
+/**
+ * Kills any remaining children on a normal exit. Unlike the guard script, this doesn't depend on a
+ * shell being available.
+ */
 function killLiving(): void {
   for (const child of living) child.kill("SIGKILL");
 }
 
 /**
- * Kills a child process when this process ends, even by SIGKILL. Call it right after `spawn`.
+ * Makes sure that a child process is killed when this process exits, even if it's killed with
+ * SIGKILL. Call this immediately after `spawn`.
  *
- * A small shell, the guard, reads from a pipe of this process. When the system closes that pipe,
- * the guard kills the child.
+ * It works by starting a small guard shell that reads from a pipe held by this process. When this
+ * process dies, the operating system closes the pipe and the guard kills the child.
  */
 export function killWithParent(child: ChildProcess): void {
   checkArgument(schema.port("a child process", "kill"), "child", child);
   if (child.pid === undefined) return;
   if (living.size === 0) process.on("exit", killLiving);
   living.add(child);
-  // The guard is detached, so that Ctrl-C at the terminal does not end it.
+  // Detach the guard so that it isn't killed by Ctrl-C in the terminal.
   const guard = spawn("sh", ["-c", guardScript, "guard", String(child.pid)], {
     stdio: ["pipe", "ignore", "ignore"],
     detached: true,
@@ -199,7 +205,8 @@ export function killWithParent(child: ChildProcess): void {
   child.once("exit", () => {
     living.delete(child);
     if (living.size === 0) process.off("exit", killLiving);
-    // Dismiss the guard, because another process may now get the child's process id.
+    // Tell the guard to exit without killing anything, since the child's process ID could now be
+    // reused.
     guard.stdin.end("\n");
   });
 }
@@ -220,8 +227,8 @@ function notStarted(message: string, hint: string, cause?: unknown): QuorateErro
 }
 
 /**
- * Returns true if a thread has not stopped yet. On a busy machine, threads continue for a while
- * after SIGSTOP. Always false outside Linux.
+ * Returns true if any of a process's threads haven't stopped yet. On a busy host, threads can keep
+ * running for a while after SIGSTOP. Always returns false on platforms other than Linux.
  */
 async function hasRunningThread(pid: number | undefined): Promise<boolean> {
   const threads = await readdir(`/proc/${pid}/task`).catch(() => []);

@@ -1,5 +1,5 @@
-// An incoming connection. It is anonymous until its hello is accepted, and is closed at the first
-// byte that violates the protocol.
+// Handles an inbound connection. The remote end is treated as anonymous until its hello is
+// accepted, and any protocol violation closes the connection immediately.
 
 import type { Socket } from "node:net";
 import {
@@ -18,7 +18,7 @@ import type { Context } from "./context.ts";
 import { codes, type Failure, failureOf, type Hello, readHello } from "./handshake.ts";
 import { maxBytesOn } from "./options.ts";
 
-/** The part of the listener that decides on hellos and reports rejections. */
+/** The subset of the listener that a connection needs to validate hellos and report rejections. */
 type Admission = {
   admit(hello: Hello): Failure | undefined;
   reportRejection(hello: Hello, from: string, failure: Failure): void;
@@ -26,7 +26,7 @@ type Admission = {
 
 const aliveFrame = encodeFrame("alive");
 
-/** Receives from one node on one lane. */
+/** Receives messages from a single node on a single lane. */
 export class AcceptedConnection {
   readonly #context: Context;
   readonly #listener: Admission;
@@ -59,23 +59,26 @@ export class AcceptedConnection {
       onOverdue,
     });
     socket.on("data", (chunk: Buffer) => this.#onData(chunk));
-    // Every error is followed by `close`, which handles both.
+    // Socket errors are always followed by a `close` event, so the cleanup happens there.
     socket.on("error", () => {});
     socket.on("close", () => this.#onClose());
   }
 
-  /** Undefined until the hello was accepted. */
+  /** The remote node's hello, or undefined if it hasn't been accepted yet. */
   get hello(): Hello | undefined {
     return this.#hello;
   }
 
-  /** Ends the connection without an event. */
+  /** Closes the connection without emitting an event. */
   close(): void {
     this.#stop();
     this.#socket.destroy();
   }
 
-  /** Sends the reason and closes the connection. The other side reports it and tries again. */
+  /**
+   * Tells the remote node why it was rejected, so that it can report the reason before retrying,
+   * and then closes the connection.
+   */
   #reject(failure: Failure): void {
     const { clusterName, nodeId } = this.#context.identity;
     this.#endWith(rejectionFrame({ ...failure, clusterName, nodeId }));
@@ -105,8 +108,8 @@ export class AcceptedConnection {
     const { nodeId } = hello;
     const onUntrusted = ({ code, reason, detail }: Failure) =>
       this.#rejectHello(hello, { code, reason, detail: `${nodeId}: ${detail}` });
-    // Check the certificate first: an unauthenticated node must not learn anything about the
-    // peers.
+    // Verify the certificate before anything else, because the other rejection messages would leak
+    // details of the cluster to an unauthenticated node.
     const untrusted = certificates?.rejectionOf(this.#socket, nodeId);
     if (untrusted !== undefined) return onUntrusted(untrusted);
     const failure = this.#listener.admit(hello);
@@ -126,7 +129,8 @@ export class AcceptedConnection {
     this.#liveness.opened(hello.keepAliveMs);
     this.#respondedMs = settings.clock.now();
     this.#socket.write(handshakeFrame("welcome", welcome));
-    // The peer is evidently running, so there is no need to wait for the end of the backoff.
+    // The peer has just connected to us, so we know it's up. Dial it back now instead of waiting
+    // for the backoff to expire.
     links.get(nodeId)?.dial();
   }
 
@@ -137,8 +141,8 @@ export class AcceptedConnection {
   }
 
   /**
-   * Returns the problem if a message does not match the hello of this connection, or is not
-   * addressed to this node.
+   * Checks that a message is addressed to this node and that its sender matches the identity given
+   * in the handshake. Returns a description of the mismatch, if there is one.
    */
   #findForgery({ message, clusterName, incarnation }: Envelope): string | undefined {
     const { identity } = this.#context;
@@ -155,8 +159,8 @@ export class AcceptedConnection {
   }
 
   /**
-   * Sends `alive`, at most once per half keep-alive interval. The other side treats a connection
-   * without it as dead.
+   * Sends an `alive` frame so that the dialling node doesn't give up on the connection. To limit
+   * the overhead, at most one is sent every half keep-alive interval.
    */
   #sendAlive(): void {
     const { clock, timeouts } = this.#context.settings;
@@ -164,7 +168,8 @@ export class AcceptedConnection {
     const keepAliveMs = this.#hello?.keepAliveMs ?? timeouts.keepAliveMs;
     if (this.#isEnded || nowMs - this.#respondedMs < keepAliveMs / 2) return;
     this.#respondedMs = nowMs;
-    // Skip the frame if earlier frames are unsent. They would pile up for a peer that never reads.
+    // Don't write while earlier frames are still buffered. Otherwise a peer that never reads could
+    // make the buffer grow without limit.
     if (this.#socket.writableLength === 0) this.#socket.write(aliveFrame);
   }
 
@@ -182,7 +187,8 @@ export class AcceptedConnection {
   }
 
   #rejectHello(hello: Hello, reason: Failure): void {
-    // The text contains names from an unauthenticated node.
+    // Sanitize the text before logging it, since it includes names supplied by an unauthenticated
+    // node.
     const failure = { ...reason, detail: printable(reason.detail) };
     this.#reject(failure);
     this.#listener.reportRejection(hello, this.#remote, failure);
@@ -218,7 +224,7 @@ export class AcceptedConnection {
   }
 }
 
-/** Returns the address and port of the other end of a socket. */
+/** Returns a socket's remote address as `host:port`. */
 export function remoteOf(socket: Socket): string {
   return formatHostPort({
     host: socket.remoteAddress ?? "an unknown address",

@@ -1,4 +1,4 @@
-// The addresses of nodes, and which of them may be used without encryption.
+// Defines node addresses and the rule for which ones may be used without encryption.
 
 import type { LookupFunction } from "node:net";
 import { QuorateError } from "@quorate/contracts";
@@ -6,15 +6,18 @@ import { formatHostPort, isLoopback } from "@quorate/contracts/adapter-kit";
 import { codes } from "./handshake.ts";
 
 /**
- * The host and port at which a node listens or is dialled. In `listen`, port 0 selects a free
- * port, which `TcpTransport.address` then contains.
+ * The host and port that a node listens on or is dialled at. If you use port 0 in `listen`, the
+ * operating system picks a free port, which you can read from `TcpTransport.address`.
  */
 export type TcpAddress = { readonly host: string; readonly port: number };
 
-/** The options of `net.connect` that select the other end. */
+/** The `net.connect` options that determine which address to connect to. */
 export type DialTarget = TcpAddress & { readonly lookup: LookupFunction };
 
-/** Throws `QUORATE_TLS_FAILED/required` unless the address is loopback, or plain TCP is allowed. */
+/**
+ * Throws `QUORATE_TLS_FAILED/required` unless the address is a loopback address or unencrypted
+ * connections have been explicitly allowed.
+ */
 export function checkPlainText(address: TcpAddress, isAllowedAnywhere: boolean): void {
   if (isAllowedAnywhere || isLoopback(address.host)) return;
   throw new QuorateError({

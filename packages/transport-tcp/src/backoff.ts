@@ -1,10 +1,10 @@
-// The pauses before a peer is dialled again.
+// Calculates how long to wait before redialling a peer.
 
 import { backoffMs } from "@quorate/connection";
 
 type PauseBounds = Parameters<typeof backoffMs>[1];
 
-/** Counts the consecutive failures of a connection that is reopened repeatedly. */
+/** Tracks consecutive connection failures so that each retry waits longer than the last. */
 export class Backoff {
   readonly #bounds: PauseBounds;
   #failures = 0;
@@ -13,7 +13,7 @@ export class Backoff {
     this.#bounds = bounds;
   }
 
-  /** Counts a failure, and returns the pause before the next attempt. */
+  /** Records a failure and returns the delay before the next attempt. */
   nextMs(): number {
     const ms = backoffMs(this.#failures, this.#bounds);
     this.#failures = Math.min(this.#failures + 1, 30);
@@ -21,8 +21,9 @@ export class Backoff {
   }
 
   /**
-   * Records the end of a connection, and resets the pauses if it lasted for `maxMs`. Otherwise a
-   * peer that accepts and then closes every connection would be dialled at the highest rate.
+   * Records that a connection has closed. The backoff is only reset if the connection stayed up for
+   * at least `maxMs`. Otherwise we'd redial in a tight loop if a peer kept accepting connections
+   * and then dropping them.
    */
   ended(lastedMs: number): void {
     if (lastedMs >= this.#bounds.maxMs) this.#failures = 0;

@@ -1,5 +1,5 @@
-// Mutual TLS 1.3 with a certificate for each node. Open connections are checked again whenever
-// the certificate files are read.
+// Implements mutual TLS 1.3 with a separate certificate for each node. Open connections are
+// revalidated every time the certificate files are read.
 
 import type { Socket } from "node:net";
 import { connect, createServer, type Server, TLSSocket } from "node:tls";
@@ -27,12 +27,15 @@ type Owner = {
   readonly emit: (event: TransportEvent) => void;
 };
 
-/** Accepts nodes whose certificate names them and is signed by a trusted authority. */
+/**
+ * Authenticates peers by checking that their certificate matches their node ID and is signed by a
+ * trusted CA.
+ */
 export class Certificates {
   readonly files: CertificateFiles;
   /**
-   * The open connections. `onUntrusted` is called if a certificate has expired or its authority is
-   * no longer trusted.
+   * Open connections to revalidate periodically. A connection's `onUntrusted` callback is called if
+   * the peer's certificate expires or its CA is no longer trusted.
    */
   readonly watched: Map<
     Socket,
@@ -62,13 +65,14 @@ export class Certificates {
   }
 
   /**
-   * Creates the TLS server. Call it before `files.start`, which gives the server its certificate.
+   * Creates the TLS server. This must be called before `files.start`, which installs the server's
+   * certificate.
    */
   createServer(): Server {
     this.#server = createServer({
       requestCert: true,
-      // The certificate is checked after the TLS handshake, so that a rejected node receives the
-      // reason.
+      // We verify the certificate ourselves after the TLS handshake, so that we can tell a rejected
+      // node what went wrong.
       rejectUnauthorized: false,
       handshakeTimeout: this.#owner.settings.timeouts.handshakeMs,
       noDelay: true,
@@ -81,13 +85,17 @@ export class Certificates {
       ...target,
       secureContext: this.#credentials?.context,
       minVersion: "TLSv1.3",
-      // The connection calls `rejectionOf` before it writes anything.
+      // Skipping the built-in verification is safe because the connection verifies the peer with
+      // `rejectionOf` before sending any data.
       rejectUnauthorized: false,
       checkServerIdentity: () => undefined,
     }).setNoDelay(true);
   }
 
-  /** Returns why the other end of a connection is not accepted as this peer; undefined if it is. */
+  /**
+   * Verifies that the remote end of a socket is the given node. Returns the failure, or undefined
+   * if its certificate is valid.
+   */
   rejectionOf(socket: Socket, nodeId: string): Failure | undefined {
     if (!(socket instanceof TLSSocket)) {
       return { code: codes.tls, reason: "certificateRejected", detail: "it is not encrypted" };
@@ -121,8 +129,8 @@ export class Certificates {
 }
 
 /**
- * Throws `QUORATE_TLS_FAILED/certificateMismatch` if this node's certificate names another
- * node.
+ * Throws `QUORATE_TLS_FAILED/certificateMismatch` if this node has been configured with another
+ * node's certificate.
  */
 function checkOwnName(identities: readonly string[], expected: string): void {
   if (identities.includes(expected)) return;

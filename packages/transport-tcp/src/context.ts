@@ -1,4 +1,4 @@
-// The state that the listener and all connections of a started transport share.
+// State shared by the listener and all connections while the transport is running.
 
 import type { Envelope, TransportEvent, TransportIdentity } from "@quorate/contracts";
 import type { Certificates } from "./certificates.ts";
@@ -8,16 +8,24 @@ import type { Settings } from "./options.ts";
 
 export type Context = {
   readonly identity: TransportIdentity;
-  /** Random. It tells this transport from a process that runs on a copy of the same store. */
+  /**
+   * A random ID that distinguishes this transport from another process running on a copy of the
+   * same store.
+   */
   readonly instance: string;
   readonly settings: Settings;
   readonly directory: Directory;
   readonly names: Names;
-  /** Undefined without the option `tls`. */
+  /** Only set when the `tls` option is used. */
   readonly certificates: Certificates | undefined;
-  /** The outgoing links, by peer. `dial` connects at once, even during a backoff. */
+  /**
+   * Outbound links, keyed by peer ID. Calling `dial` connects immediately, skipping any backoff.
+   */
   readonly links: ReadonlyMap<string, { dial(): void }>;
-  /** One promise for each dialled socket that is still open. `close` waits for them. */
+  /**
+   * Holds a promise for each open outbound socket, so that `close` can wait until they've all been
+   * released.
+   */
   readonly closings: Set<Promise<void>>;
   readonly deliver: (envelope: Envelope) => void;
   readonly emit: (event: TransportEvent) => void;

@@ -1,5 +1,5 @@
-// An outgoing connection. It connects, sends `hello`, checks the identity of the peer, and then
-// carries messages. `lane-link.ts` replaces it when it ends.
+// Handles an outbound connection, which sends a `hello` and verifies the peer's identity before
+// carrying any messages. Reconnecting is handled by `lane-link.ts`.
 
 import { connect, type Socket } from "node:net";
 import {
@@ -21,7 +21,10 @@ import { codes, type Failure, failureOf, readWelcome, type Welcome } from "./han
 
 export type Route = { readonly peer: string; readonly lane: Lane };
 
-/** Without `peer`, the connection accepts any node of the cluster, and carries no messages. */
+/**
+ * Where to connect. Discovery leaves `peer` undefined, in which case any node in the cluster may
+ * answer and no messages are sent.
+ */
 type Destination = {
   readonly peer: string | undefined;
   readonly lane: Lane;
@@ -29,15 +32,18 @@ type Destination = {
 };
 
 type DialEvents = {
-  /** `localHost` is the IP address of this end of the connection. */
+  /** Called when the handshake completes. `localHost` is the connection's local IP address. */
   onOpen(welcome: Welcome, localHost: string | undefined): void;
-  /** Called after `onOpen`, and whenever a full socket has drained. */
+  /** Called after `onOpen`, and again each time the socket's write buffer drains. */
   onWritable(): void;
-  /** Called exactly once, unless `close` is called first. */
+  /** Called exactly once when the connection ends, unless it was ended by calling `close`. */
   onEnd(failure: Failure, openForMs: number): void;
 };
 
-/** Descriptions of system errors, by their codes. Each follows the peer's name and address. */
+/**
+ * Maps system error codes to readable descriptions, which are appended to the peer's ID and
+ * address.
+ */
 const socketProblems: readonly (readonly [RegExp, string])[] = [
   [/^ECONNREFUSED$/, " refused the connection: no process listens there"],
   [/^ETIMEDOUT$/, " timed out"],
@@ -49,31 +55,33 @@ const pingFrame = encodeFrame("ping");
 const notTlsCodes = ["EPROTO", "ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_LENGTH_TOO_LONG"];
 
 /**
- * A connection that this node opened. It sends messages, and receives only `alive` and
- * `rejection` after the handshake.
+ * A connection opened by this node. Messages only flow outwards, so after the handshake the peer
+ * sends nothing but `alive` and `rejection` frames.
  */
 export class DialledConnection {
   readonly #context: Context;
   readonly #route: Destination;
   readonly #events: DialEvents;
-  /** Begins the description of a lost connection, such as "n2 at 10.0.0.2:7100". */
+  /** The prefix for connection errors, such as `node "n2" at 10.0.0.2:7100`. */
   readonly #name: string;
-  /** Begins the description of a mismatch, such as "dialled 10.0.0.2:7100 expecting n2". */
+  /** The prefix for identity errors, such as `dialled 10.0.0.2:7100 expecting node "n2"`. */
   readonly #attempt: string;
   readonly #socket: Socket;
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
   #state: "connecting" | "greeting" | "open" | "ended" = "connecting";
   #openedMs: number | undefined;
-  /** Set while a connection to a node with another secret is closing. */
+  /**
+   * The failure to report once we've finished disconnecting from a node that has a different
+   * secret.
+   */
   #untrusted: Failure | undefined;
   #hasWritten = false;
   #isFull = false;
 
   /**
-   * @throws QuorateError `QUORATE_TLS_FAILED/required` if nothing may be sent to that address in
-   * plain
-   *   text.
+   * @throws QuorateError `QUORATE_TLS_FAILED/required` if the address requires encryption but none
+   *   is configured.
    */
   constructor(context: Context, route: Destination, events: DialEvents) {
     const { closings, names, settings } = context;
@@ -115,7 +123,7 @@ export class DialledConnection {
     }
   }
 
-  /** Whether the handshake is complete and the socket has room. */
+  /** True if the handshake is complete and the socket's write buffer isn't full. */
   get isWritable(): boolean {
     return this.#state === "open" && !this.#isFull;
   }
@@ -125,7 +133,10 @@ export class DialledConnection {
     this.#isFull = !this.#socket.write(bytes);
   }
 
-  /** Closes the connection without an event. Data that the system has not accepted yet is lost. */
+  /**
+   * Closes the connection without emitting an event. Any data that hasn't been handed to the
+   * operating system yet is discarded.
+   */
   close(): void {
     if (this.#state === "ended") return;
     if (this.#state === "open" && this.#socket.writableLength === 0) this.#socket.destroySoon();
@@ -133,7 +144,10 @@ export class DialledConnection {
     this.#stop();
   }
 
-  /** Sends `hello`, but only to a node whose certificate belongs to the peer. */
+  /**
+   * Authenticates the remote node and then sends `hello`, so that our identity isn't revealed to an
+   * untrusted node.
+   */
   #sendHello(): void {
     if (this.#state !== "connecting") return;
     const { identity, settings, certificates } = this.#context;
@@ -168,8 +182,8 @@ export class DialledConnection {
   }
 
   /**
-   * Closes the connection, but only after the last part of the TLS handshake is sent. Without that
-   * part, the other side could not report that the secrets differ.
+   * Flushes the rest of the TLS handshake before closing the connection. Otherwise the remote node
+   * would never see our certificate and couldn't report the secret mismatch.
    */
   #closeUntrusted(failure: Failure): void {
     this.#untrusted = failure;
@@ -202,7 +216,8 @@ export class DialledConnection {
     this.#openedMs = settings.clock.now();
     const onUntrusted = (untrusted: Failure): void => this.#onUntrusted(untrusted);
     certificates?.watched.set(this.#socket, { nodeId: welcome.nodeId, onUntrusted });
-    // A rejection may still come: a certificate can expire while its connection is open.
+    // Keep accepting rejection frames after the handshake, because our certificate could expire
+    // while the connection is open.
     this.#reader.limits = { alive: 0, rejection: maxHandshakeBytes };
     this.#liveness.opened();
     this.#events.onOpen(welcome, this.#socket.localAddress);
@@ -215,8 +230,8 @@ export class DialledConnection {
   }
 
   /**
-   * Returns why a welcome is rejected. Both sides check each other, so that a mistake in the
-   * settings of either side is found.
+   * Validates the peer's welcome and returns the failure, if any. Both sides validate each other so
+   * that a misconfiguration on either node is caught.
    */
   #rejectionOf(welcome: Welcome): Failure | undefined {
     if (welcome.version !== protocolVersion) {
@@ -275,8 +290,9 @@ export class DialledConnection {
   }
 
   /**
-   * A node with TLS closes a connection in plain text, and cannot send the reason. A proxy whose
-   * node is down does the same, so the code remains `QUORATE_PEER_UNREACHABLE`.
+   * Handles the remote end closing the connection. A node that requires TLS drops plaintext
+   * connections without being able to say why. That looks the same as a proxy whose backend is
+   * down, so both cases are reported as `QUORATE_PEER_UNREACHABLE`.
    */
   #onClosed(isPlainText: boolean): void {
     if (isPlainText && this.#state === "greeting") {
@@ -304,7 +320,8 @@ export class DialledConnection {
   }
 
   #pingIfQuiet(): void {
-    // Unsent bytes make a ping unnecessary.
+    // There's no need to ping if we've written since the last check or still have data buffered,
+    // because any traffic counts as a keep-alive.
     if (!this.#hasWritten && this.#socket.writableLength === 0) this.#socket.write(pingFrame);
     this.#hasWritten = false;
   }

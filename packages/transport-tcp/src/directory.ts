@@ -1,4 +1,5 @@
-// The addresses of the peers. They come from the options at first, and later from `setPeers`.
+// Tracks peer addresses. They initially come from the `peers` option and are later updated by
+// `setPeers`.
 
 import { type PeerDirectory, QuorateError } from "@quorate/contracts";
 import { formatHostPort, parseHostPort, printable } from "@quorate/contracts/adapter-kit";
@@ -16,22 +17,22 @@ export class Directory {
     this.#initialPeers = typeof option === "function" ? [] : Object.keys(option);
   }
 
-  /** Replaces the peers. If a peer has no address here, the option `peers` supplies it. */
+  /** Replaces the set of peers. Peers listed without an address fall back to the `peers` option. */
   replace(peers: PeerDirectory): void {
     this.#peers = new Map(peers);
   }
 
   /**
-   * The peers that are always kept connected. Other nodes are dialled when a message is sent to
-   * them.
+   * The peers that the transport always stays connected to. Any other node is dialled on demand
+   * when there's a message for it.
    */
   get listedPeers(): readonly string[] {
     return this.#peers === undefined ? this.#initialPeers : [...this.#peers.keys()];
   }
 
   /**
-   * Returns the address of a peer as a string for comparisons, or undefined if it has none. Never
-   * throws.
+   * Returns a peer's address as a string that can be compared, or undefined if the address isn't
+   * known. Unlike `lookUp`, this never throws.
    */
   addressOf(nodeId: string): string | undefined {
     try {
@@ -42,15 +43,15 @@ export class Directory {
     }
   }
 
-  /** Returns whether `nodeId` is a peer. Before the first `setPeers`, every node is. */
+  /** Returns true if `nodeId` is a peer. All nodes are allowed until `setPeers` is first called. */
   isAllowed(nodeId: string): boolean {
     return this.#peers?.has(nodeId) ?? true;
   }
 
   /**
-   * Returns the address of a peer, or undefined for an unknown peer and for one without an address.
+   * Returns a peer's address, or undefined if the peer is unknown or doesn't have an address.
    *
-   * @throws QuorateError `QUORATE_PEER_UNREACHABLE` if the address in the configuration is invalid.
+   * @throws QuorateError `QUORATE_PEER_UNREACHABLE` if the configured address is invalid.
    */
   lookUp(nodeId: string): TcpAddress | undefined {
     const given = this.isAllowed(nodeId) ? this.#find(nodeId) : undefined;

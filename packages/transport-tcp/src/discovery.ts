@@ -1,5 +1,5 @@
-// Finds nodes whose ids are not known. It resolves DNS names, and asks the node at an
-// address for its id.
+// Discovers nodes whose IDs aren't known in advance, by resolving DNS names and then asking the
+// node at each address for its ID.
 
 import { isIP } from "node:net";
 import { type Discovery, type FoundNode, QuorateError } from "@quorate/contracts";
@@ -9,12 +9,12 @@ import type { Context } from "./context.ts";
 import { DialledConnection } from "./dial.ts";
 import { codes } from "./handshake.ts";
 
-/** The context of a transport that listens, with the IP address and port that it has bound. */
+/** The context of a running transport, along with the IP address and port it's bound to. */
 type Running = { readonly context: Context; readonly bound: TcpAddress };
 
 export class TcpDiscovery implements Discovery {
   #running: Running | undefined;
-  /** Each function ends one `identify` in flight. */
+  /** Callbacks that `close` uses to abort in-flight `identify` calls. */
   readonly #aborts = new Set<() => void>();
 
   start(running: Running): void {
@@ -63,8 +63,9 @@ export class TcpDiscovery implements Discovery {
 }
 
 /**
- * A node on all interfaces is reached at the local address of its connection. A node on one
- * interface is reached only there, even if its connections leave through another one.
+ * Works out the address that other nodes can reach this node at. If we're listening on all
+ * interfaces, the outbound connection's local address will work. Otherwise we have to use the bound
+ * address, since outbound traffic may leave through an interface we aren't listening on.
  */
 function ownAddressOf(bound: TcpAddress, localHost: string | undefined): string {
   const isEverywhere = bound.host === "::" || bound.host === "0.0.0.0";

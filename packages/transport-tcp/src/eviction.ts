@@ -1,31 +1,32 @@
-// Chooses the incoming connection to close when `maxConnections` is reached.
+// Chooses which inbound connection to evict when `maxConnections` is reached.
 //
-// A new connection is anonymous until its hello arrives. It may come from a peer, so it needs room.
-// Nodes that are not peers may connect too, but must not displace the peers.
+// We have to make room for every new connection, because we can't tell whether it's from a peer
+// until its hello arrives. Nodes that aren't peers are also allowed to connect, but they must never
+// crowd out the peers.
 
 import { lanes } from "@quorate/contracts/adapter-kit";
 import type { Directory } from "./directory.ts";
 import type { Hello } from "./handshake.ts";
 
 /**
- * The number of connections of one peer and lane that are never closed for a new one. There can be
- * several: two processes may use one node id, and a restarted host leaves dead connections behind.
+ * How many connections per peer and lane are protected from eviction. A peer can have more than one
+ * if two processes share a node ID, or if a rebooted host has left dead connections behind.
  */
 const protectedPerLane = 4;
 
 /**
- * Returns the connection to close, or undefined if all connections are protected.
+ * Returns the connection to evict, or undefined if they're all protected.
  *
- * @param connections All incoming connections, the oldest first. `hello` is undefined until the
- * handshake is complete.
+ * @param connections All inbound connections, oldest first. A connection's `hello` is undefined
+ *   until its handshake completes.
  */
 export function chooseEviction<Connection extends { readonly hello: Hello | undefined }>(
   connections: readonly Connection[],
   directory: Directory,
 ): Connection | undefined {
   const anonymous = connections.filter(({ hello }) => hello === undefined);
-  // Without this limit, idle anonymous connections could displace every joining node before it
-  // sends a message.
+  // Cap the share of anonymous connections. Otherwise a flood of idle ones could evict every
+  // joining node before it had a chance to send a message.
   const anonymousShare = Math.max(lanes.length, connections.length / 2);
   if (anonymous.length >= anonymousShare) return anonymous[0];
 

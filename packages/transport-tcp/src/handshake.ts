@@ -1,5 +1,5 @@
-// The hello and the welcome between nodes, and the reasons for which a connection is refused or
-// closed.
+// Defines the hello and welcome messages that nodes exchange, and the reasons a connection can be
+// rejected or closed.
 
 import { readHandshake } from "@quorate/connection";
 import {
@@ -12,14 +12,14 @@ import {
 } from "@quorate/contracts";
 import { lanes, printable, schema } from "@quorate/contracts/adapter-kit";
 
-/** The upper bound of the option `maxMessageBytes`. */
+/** The highest allowed value for the `maxMessageBytes` option. */
 export const LARGEST_MESSAGE_BYTES: number = 64 * 1024 * 1024;
 
-/** The dialler's first frame. */
+/** The first frame on a connection, sent by the dialling node. */
 export type Hello = TransportIdentity & {
   /**
-   * The node id that the dialler expects at this address. Without it, the dialler only asks for the
-   * node's id, and the connection ends after the welcome.
+   * The ID of the node that the dialler expects to find at this address. If it's omitted, the
+   * dialler only wants to learn the node's ID, so the connection is closed after the welcome.
    */
   readonly expects?: string | undefined;
   readonly lane: Lane;
@@ -27,27 +27,28 @@ export type Hello = TransportIdentity & {
   readonly versions: readonly number[];
   readonly codec: { readonly name: string; readonly version: number };
   /**
-   * This field and `keepAliveMs` are the dialler's settings. They apply to this connection, so
-   * nodes may have different settings.
+   * The dialler's `maxMessageBytes` and `keepAliveMs` settings govern the connection, so nodes
+   * don't all have to be configured with the same values.
    */
   readonly maxMessageBytes?: number;
   readonly keepAliveMs?: number;
 };
 
-/** The response that accepts a hello. `version` is one of the hello's `versions`. */
+/**
+ * The reply to an accepted hello. `version` is chosen from the `versions` that the hello offered.
+ */
 export type Welcome = TransportIdentity & {
   readonly version: number;
-  /** See `Context.instance`. Only in the response to a hello without `expects`. */
+  /** See `Context.instance`. Only sent in reply to a discovery hello (one without `expects`). */
   readonly instance?: string | undefined;
 };
 
 /**
- * The cause of a closed connection. `detail` names the peer and the address. It contains nothing
- * that changes with each attempt, so that a repeated failure is reported only once.
+ * Describes why a connection closed. `detail` identifies the peer and its address. It's also used
+ * to deduplicate repeated failures, so it mustn't include anything that varies between attempts.
  */
 export type Failure = Omit<PeerFailure, "peer">;
 
-/** The error codes of this transport. */
 export const codes = {
   unreachable: "QUORATE_PEER_UNREACHABLE",
   clusterMismatch: "QUORATE_CLUSTER_MISMATCH",
@@ -60,11 +61,12 @@ export const codes = {
 } as const;
 
 /**
- * A wrong node id is no rejection: the peer may be down, and another node may have its address.
+ * A node ID mismatch doesn't count as a rejection, because the peer may simply be down while
+ * another node has taken over its address.
  */
 const rejectionCodes: readonly string[] = [codes.clusterMismatch, codes.versionMismatch, codes.tls];
 
-/** Sets `isRejection` if the settings of the two nodes cause the failure. */
+/** Sets `isRejection` on failures caused by the two nodes having incompatible settings. */
 export function markRejection(failure: Failure): Failure {
   return rejectionCodes.includes(failure.code) ? { ...failure, isRejection: true } : failure;
 }
@@ -72,7 +74,10 @@ export function markRejection(failure: Failure): Failure {
 const { count, listOf, object, oneOf, optional, string, wholeNumber } = schema;
 const identity = { clusterName: string, nodeId: string, incarnation: string };
 
-/** @throws QuorateError `QUORATE_DECODE_FAILED` naming the field that is wrong. */
+/**
+ * @throws QuorateError `QUORATE_DECODE_FAILED` if a field is missing or invalid. The error says
+ *   which one.
+ */
 export function readHello(payload: Uint8Array): Hello {
   return readHandshake<Hello>("hello", payload, {
     lane: oneOf(...lanes),
@@ -85,7 +90,10 @@ export function readHello(payload: Uint8Array): Hello {
   });
 }
 
-/** @throws QuorateError `QUORATE_DECODE_FAILED` naming the field that is wrong. */
+/**
+ * @throws QuorateError `QUORATE_DECODE_FAILED` if a field is missing or invalid. The error says
+ *   which one.
+ */
 export function readWelcome(payload: Uint8Array): Welcome {
   return readHandshake<Welcome>("welcome", payload, {
     ...identity,
@@ -94,7 +102,7 @@ export function readWelcome(payload: Uint8Array): Welcome {
   });
 }
 
-/** Describes an error that was thrown while a frame was read or written. */
+/** Converts an error thrown while reading or writing a frame into a `Failure`. */
 export function failureOf(error: unknown): Failure {
   return {
     code: codeOf(error) ?? codes.garbage,

@@ -1,5 +1,5 @@
-// Sends Raft messages in checksummed frames over TCP or TLS. Each node opens a one-way connection
-// to every peer, for each lane.
+// A transport that sends Raft messages in checksummed frames over TCP or TLS. Each node opens a
+// one-way connection to each peer for each lane.
 
 export type { TcpAddress } from "./address.ts";
 export type {

@@ -1,5 +1,5 @@
-// The connection to one peer for one lane. Reconnects, queues messages, and sends them once per
-// turn of the event loop.
+// Manages the connection to one peer on one lane. It reconnects after failures and batches queued
+// messages into one flush per event loop turn.
 
 import { frameHeader } from "@quorate/connection";
 import { messageOf, QuorateError, reasonOf } from "@quorate/contracts";
@@ -10,19 +10,20 @@ import { codes, type Failure, markRejection } from "./handshake.ts";
 
 type LaneOwner = {
   /**
-   * Called after each pause. If it returns false, the link does not dial until the next message.
+   * Called when the backoff expires. If it returns false, the link stays disconnected until there's
+   * another message to send.
    */
   isWanted(): boolean;
   onOpen(): void;
   onFailure(failure: Failure): void;
 };
 
-/** Several frames are joined up to about this size before they are written. */
+/** Frames are coalesced into writes of roughly this size. */
 const writeTargetBytes = 256 * 1024;
 
 /**
- * Sends messages on one lane. Discards its queue when an attempt to connect fails, so that messages
- * are never outdated.
+ * Sends messages on one lane. The queue is discarded whenever a connection attempt fails, so that
+ * the peer doesn't receive a backlog of stale messages when it comes back.
  */
 export class LaneLink {
   readonly outbox: Outbox;
@@ -31,7 +32,7 @@ export class LaneLink {
   readonly #owner: LaneOwner;
   readonly #backoff: Backoff;
   #connection: DialledConnection | undefined;
-  /** Defined during the pause before the next attempt. */
+  /** Cancels the backoff timer. Only set while waiting to redial. */
   #cancelPause: (() => void) | undefined;
   #isFlushDue = false;
   #isClosed = false;
@@ -46,26 +47,29 @@ export class LaneLink {
   }
 
   /**
-   * Queues a message, which is written as soon as the connection allows. Returns false if the queue
+   * Queues a message to be sent as soon as the connection is writable. Returns false if the queue
    * is full.
    */
   send(payload: Uint8Array): boolean {
     if (this.#isClosed || !this.outbox.push(frameHeader("message", payload), payload)) return false;
     if (this.#connection?.isWritable === true && !this.#isFlushDue) {
       this.#isFlushDue = true;
-      // A node sends all messages of a turn together. With `nextTick` they share one write, and the
-      // peer can process them while this process continues.
+      // A node sends its messages in bursts, so deferring the flush lets them share a single write.
+      // `nextTick` still runs early enough for the peer to process them while we carry on with
+      // other work.
       process.nextTick(() => this.#flush());
     }
     return true;
   }
 
-  /** Dials if there is neither a connection nor a pause before the next attempt. */
+  /** Dials the peer unless the link already has a connection or is backing off. */
   dialIfIdle(): void {
     if (this.#cancelPause === undefined) this.dial();
   }
 
-  /** Dials if there is no connection, even during a pause. */
+  /**
+   * Dials the peer immediately, skipping any backoff. Does nothing if there's already a connection.
+   */
   dial(): void {
     if (this.#isClosed || this.#connection !== undefined) return;
     this.#cancelPause?.();
@@ -73,7 +77,7 @@ export class LaneLink {
     try {
       this.#connect();
     } catch (error) {
-      // The user's `peers` function has thrown, or the address cannot be dialled.
+      // Either the application's `peers` function threw, or the address isn't one we can dial.
       this.#retryLater({
         code: error instanceof QuorateError ? error.code : codes.unreachable,
         reason: reasonOf(error),
@@ -82,7 +86,10 @@ export class LaneLink {
     }
   }
 
-  /** Writes as much of the queue as the socket accepts at once, and closes the connection. */
+  /**
+   * Flushes as much of the queue as the socket will take without waiting, then closes the
+   * connection.
+   */
   close(): void {
     this.#flush();
     this.#isClosed = true;
@@ -133,7 +140,7 @@ export class LaneLink {
   }
 }
 
-/** A queue of frames, limited in bytes. */
+/** A queue of outgoing frames with a limit on its total size in bytes. */
 export class Outbox {
   readonly #maxBytes: number;
   #chunks: Uint8Array[] = [];
@@ -148,7 +155,8 @@ export class Outbox {
   }
 
   /**
-   * Adds a frame, or returns false if its payload does not fit. The header may exceed the limit.
+   * Adds a frame to the queue, or returns false if there's no room. Only the payload has to fit, so
+   * the header may take the queue slightly over its limit.
    */
   push(header: Uint8Array, payload: Uint8Array): boolean {
     if (this.#bytes + payload.length > this.#maxBytes) return false;
@@ -158,9 +166,9 @@ export class Outbox {
   }
 
   /**
-   * Removes the oldest bytes and returns them as one block, so that many frames need one system
-   * call. The block has at most `targetBytes`, unless a single payload is larger. Returns undefined
-   * if the queue is empty.
+   * Dequeues the oldest data as a single buffer, so that many frames can be written with one system
+   * call. The buffer only exceeds `targetBytes` if a single payload does. Returns undefined if the
+   * queue is empty.
    */
   take(targetBytes: number): Uint8Array | undefined {
     if (this.#chunks.length === 0) return undefined;

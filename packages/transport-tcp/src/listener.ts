@@ -1,5 +1,5 @@
-// The listening port. Limits the number of accepted connections, decides which hellos are rejected,
-// and reports rejections.
+// Listens for inbound connections, enforces the connection limit, validates hellos and reports
+// rejections.
 
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
@@ -12,16 +12,24 @@ import type { Context } from "./context.ts";
 import { chooseEviction } from "./eviction.ts";
 import { codes, type Failure, type Hello } from "./handshake.ts";
 
-/** An incoming socket. With TLS, `connection` is set only after the TLS handshake. */
+/**
+ * An inbound socket. When TLS is in use, `connection` isn't set until the TLS handshake completes.
+ */
 type Incoming = { readonly socket: Socket; connection?: AcceptedConnection };
 
-/** Bounds the log of rejections, because unauthenticated nodes choose the names in it. */
+/**
+ * Limits the size of the rejection log. It's keyed by IDs that unauthenticated nodes supply, so it
+ * could otherwise grow without bound.
+ */
 const maxLoggedRejections = 128;
 
 export class Listener {
   readonly #context: Context;
   readonly #server: Server;
-  /** The sockets by remote address and port. A TLS socket has the same key as its TCP socket. */
+  /**
+   * Inbound sockets, keyed by remote address and port so that a TLS socket maps to the same entry
+   * as its underlying TCP socket.
+   */
   readonly #incoming = new Map<string, Incoming>();
   readonly #rejections = new RejectionLog();
 
@@ -32,7 +40,7 @@ export class Listener {
       context.certificates?.createServer() ??
       secret?.createServer(timeouts.handshakeMs) ??
       createServer({ noDelay: true });
-    // A connection that cannot be accepted must not end the process.
+    // Ignore accept errors, which would otherwise crash the process as unhandled `error` events.
     this.#server.on("error", () => {});
     this.#server.on("connection", (socket) => this.#onConnection(socket));
     this.#server.on("secureConnection", (socket: Socket) => this.#onReadable(socket));
@@ -42,8 +50,8 @@ export class Listener {
   }
 
   /**
-   * Resolves with the IP address and the port in use. Rejects with `QUORATE_ADDRESS_IN_USE` or
-   * `QUORATE_OPTIONS_INVALID/address`.
+   * Starts listening and resolves with the bound IP address and port. Rejects with
+   * `QUORATE_ADDRESS_IN_USE` or `QUORATE_OPTIONS_INVALID/address`.
    */
   async listen(): Promise<TcpAddress> {
     const { host, port } = this.#context.settings.listen;
@@ -56,20 +64,20 @@ export class Listener {
     return isBound ? { host: bound.address, port: bound.port } : { host, port };
   }
 
-  /** Ends all connections. Resolves when the port and every socket are released. */
+  /** Closes all connections, and resolves once the port and all sockets have been released. */
   close(): Promise<void> {
-    // `close` fails only if the server does not listen, so its error is ignored.
+    // It's safe to ignore the error from `close`, which only fails if the server isn't listening.
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
     for (const incoming of this.#incoming.values()) drop(incoming);
     return closed;
   }
 
   /**
-   * Returns why a hello is rejected, or undefined if it is accepted.
+   * Validates a hello. Returns the reason for rejecting it, or undefined if it's accepted.
    *
-   * Earlier connections with the same node id stay open. They may belong to another live process,
-   * and the two processes would close each other's connections without end. Dead connections close
-   * after `idleMs`.
+   * Existing connections from the same node ID are left open. They might belong to another live
+   * process, and closing them would make the two processes disconnect each other forever. Dead
+   * connections time out after `idleMs` anyway.
    */
   admit(hello: Hello): Failure | undefined {
     const failure = this.#rejectionOf(hello);
@@ -106,7 +114,8 @@ export class Listener {
         detail: `${peer} expects ${hello.expects} here, but this is ${nodeId}`,
       };
     }
-    // During discovery, a hello has no `expects`, and a node may reach itself.
+    // Skip the duplicate ID check for discovery hellos (those without `expects`), because a node
+    // can end up dialling itself during discovery.
     if (hello.expects !== undefined && peer === nodeId) {
       return { code: codes.duplicateId, detail: `another node has the name ${nodeId} too` };
     }
@@ -127,7 +136,7 @@ export class Listener {
     }
     const key = remoteOf(socket);
     this.#incoming.set(key, { socket });
-    // Every error is followed by `close`, which handles both.
+    // Socket errors are always followed by a `close` event, so the cleanup happens there.
     socket.on("error", () => {});
     socket.once("close", () => {
       if (this.#incoming.get(key)?.socket === socket) this.#incoming.delete(key);
@@ -136,7 +145,10 @@ export class Listener {
     if (tls === undefined && secret === undefined) this.#onReadable(socket);
   }
 
-  /** Starts to read from the TCP socket, or from the TLS socket on top of it. */
+  /**
+   * Starts reading from a new connection. If encryption is enabled, `socket` is the TLS socket
+   * rather than the underlying TCP socket.
+   */
   #onReadable(socket: Socket): void {
     const incoming = this.#incoming.get(remoteOf(socket));
     const otherSecret = this.#context.settings.secret?.rejectionOf(socket);
@@ -145,12 +157,16 @@ export class Listener {
     else incoming.connection = new AcceptedConnection(this.#context, this, socket);
   }
 
-  /** Sends the reason without any name, and parses nothing that the other side has sent. */
+  /**
+   * Rejects a node that has the wrong secret. Since the node is untrusted, we don't parse anything
+   * it sent or reveal our cluster name and node ID.
+   */
   #rejectSecret(socket: Socket, failure: Failure): void {
     const from = remoteOf(socket);
     const host = socket.remoteAddress?.replace(/^::ffff:/, "") ?? from;
     socket.on("error", () => {});
-    // Unread data would reset the connection, and the reset could overtake the rejection.
+    // Drain the socket first. Closing it with unread data would trigger a TCP reset, which could
+    // stop the remote node from reading the rejection.
     socket.resume();
     socket.write(rejectionFrame({ ...failure, clusterName: "", nodeId: "" }));
     socket.destroySoon();
@@ -160,8 +176,8 @@ export class Listener {
   }
 
   /**
-   * Closes a connection whose TLS handshake failed. A connection that sent no data is a port probe,
-   * and is not reported.
+   * Closes a connection after a failed TLS handshake. Connections that never sent any data are
+   * assumed to be port probes and aren't reported.
    */
   #onTlsError(socket: Socket, error: Error): void {
     const accepted = this.#incoming.get(remoteOf(socket))?.socket;
@@ -182,7 +198,10 @@ export class Listener {
     });
   }
 
-  /** At the limit, closes another connection. Returns false if all connections are protected. */
+  /**
+   * Evicts a connection if the limit has been reached. Returns false if there's no room because
+   * every connection is protected.
+   */
   #makeRoom(): boolean {
     const { settings, directory } = this.#context;
     if (this.#incoming.size < settings.limits.maxConnections) return true;
@@ -200,9 +219,11 @@ export class Listener {
 }
 
 function hostToBind(host: string): string | undefined {
-  // Without a host, Node listens on both families, and on IPv4 alone if the machine lacks IPv6.
+  // If we omit the host, Node.js listens on both IPv4 and IPv6, and falls back to IPv4 when IPv6
+  // isn't available.
   if (host === "::") return undefined;
-  // `Names` resolves localhost to 127.0.0.1, but the system may prefer ::1.
+  // Bind to 127.0.0.1 explicitly, because that's what `Names` resolves localhost to when dialling.
+  // The system resolver might pick ::1 instead.
   return host === "localhost" ? "127.0.0.1" : host;
 }
 
@@ -212,13 +233,13 @@ function drop({ socket, connection }: Incoming): void {
 }
 
 /**
- * Remembers the reported rejections, so that a misconfigured peer that reconnects every second
- * causes only one event.
+ * Deduplicates rejections, so that a misconfigured peer that reconnects every second only produces
+ * one event.
  */
 export class RejectionLog {
   readonly #reported: Map<string, string> = new Map();
 
-  /** Records a rejection. Returns false if the peer's previous rejection had the same reason. */
+  /** Records a rejection. Returns false if the peer was last rejected for the same reason. */
   isNew(peer: string, { code, detail }: Failure): boolean {
     const reason = `${code} ${detail}`;
     if (this.#reported.get(peer) === reason) return false;
@@ -231,7 +252,7 @@ export class RejectionLog {
     return true;
   }
 
-  /** Call this when a peer is accepted, so that its next rejection is reported again. */
+  /** Clears a peer's entry once it has been accepted, so that any later rejection is reported. */
   forget(peer: string): void {
     this.#reported.delete(peer);
   }

@@ -1,5 +1,6 @@
-// Resolves host names and SRV names without `dns.lookup`. That function occupies a thread of
-// libuv's pool until DNS responds, and the log needs the same pool for every fsync.
+// Resolves hostnames and SRV records while avoiding `dns.lookup`, which blocks a libuv worker
+// thread until the DNS server responds. The Raft log uses the same thread pool for fsync, so slow
+// DNS could otherwise stall writes.
 
 import dns, { type LookupAddress } from "node:dns";
 import { isIP, type LookupFunction } from "node:net";
@@ -12,22 +13,28 @@ import type { Settings } from "./options.ts";
 import { addressesInHosts, candidatesOf, readSystemNames } from "./system-names.ts";
 import type { SystemNames } from "./system-names.ts";
 
-/** One lookup, which may need several queries. */
+/** The state of a single lookup, which may involve several DNS queries. */
 type Lookup = {
   readonly resolver: InstanceType<typeof dns.promises.Resolver>;
   readonly system: SystemNames;
-  /** True after the timeout or after `close`. No further query may start then. */
+  /** Set when the lookup times out or `close` is called, to stop any more queries from starting. */
   isCancelled: boolean;
 };
 
-/** The codes with which a DNS server reports that a name has no such records. */
+/**
+ * Error codes meaning that the DNS server answered, but the name has no records of the requested
+ * type.
+ */
 const absenceCodes: ReadonlySet<string | undefined> = new Set(["ENOTFOUND", "ENODATA"]);
 
 export class Names {
   readonly #settings: Pick<Settings, "dnsServers" | "clock" | "timeouts">;
   readonly #readSystem: () => Promise<SystemNames>;
   readonly #lookups = new Set<Lookup>();
-  /** The lookups for connections, by host. All lanes to a peer share one. */
+  /**
+   * In-flight lookups for outbound connections, keyed by host so that all lanes to a peer share one
+   * lookup.
+   */
   readonly #dialLookups = new Map<string, Promise<readonly LookupAddress[]>>();
   #isClosed = false;
 
@@ -39,7 +46,10 @@ export class Names {
     this.#readSystem = readSystem;
   }
 
-  /** Implements `Discovery.resolve`. The addresses are sorted, because DNS servers shuffle them. */
+  /**
+   * Implements `Discovery.resolve`. The addresses are sorted to give a stable result, since DNS
+   * servers shuffle their records.
+   */
   async resolve(name: string): Promise<readonly string[]> {
     const address = parseHostPort(name);
     if (address === undefined && !/^_[^\s:]+$/.test(name)) throw notAName(name);
@@ -50,7 +60,7 @@ export class Names {
     return [...new Set(found.map(formatHostPort))].toSorted();
   }
 
-  /** Returns the options with which a socket connects to an address. */
+  /** Returns socket options for connecting to an address using this resolver. */
   target({ host, port }: TcpAddress): DialTarget {
     const find = callbackify(() => this.#findForDial({ host, port }));
     const lookup: LookupFunction = (_host, { all }, done) => {
@@ -63,7 +73,7 @@ export class Names {
     return { host, port, lookup };
   }
 
-  /** Ends the lookups in flight, which would keep the process alive. */
+  /** Cancels in-flight lookups so that they don't keep the process alive. */
   close(): void {
     this.#isClosed = true;
     for (const lookup of this.#lookups) cancel(lookup);
@@ -79,8 +89,9 @@ export class Names {
   }
 
   /**
-   * Falls back to the system's resolver, which also resolves the names of mDNS and of some VPNs.
-   * There is no fallback while DNS hangs, because that would block a thread of the pool.
+   * Tries DNS first and then falls back to the system resolver, which also handles mDNS and some
+   * VPN hostnames. We don't fall back after a DNS timeout, because the system resolver would hang
+   * too and tie up a worker thread.
    */
   async #findOrAskSystem(address: TcpAddress): Promise<readonly LookupAddress[]> {
     const mayAskSystem = this.#settings.dnsServers === undefined;
@@ -98,7 +109,8 @@ export class Names {
   async #run<Found>(name: string, find: (lookup: Lookup) => Promise<Found>): Promise<Found> {
     const { clock, timeouts, dnsServers = dns.promises.getServers() } = this.#settings;
     const system = await this.#readSystem();
-    // A resolver for each lookup: it has no cached responses, and `cancel` ends only this lookup.
+    // Create a new resolver for each lookup, so that we never get cached answers and cancelling one
+    // lookup doesn't affect the others.
     const resolver = new dns.promises.Resolver({ timeout: 1000, tries: 2 });
     const lookup: Lookup = { resolver, system, isCancelled: this.#isClosed };
     const cancelTimer = clock.schedule(clock.now() + timeouts.handshakeMs, () => cancel(lookup));
@@ -126,17 +138,18 @@ async function findService(name: string, lookup: Lookup): Promise<TcpAddress[]> 
   const records = await search(name, lookup, (candidate) =>
     query(lookup, () => lookup.resolver.resolveSrv(candidate)),
   );
-  // The target "." means that the service is not available (RFC 2782). Node returns it as "".
+  // An SRV target of "." means the service isn't available (RFC 2782). Node.js reports that target
+  // as an empty string.
   const targets = records.filter((record) => record.name !== "" && record.name !== ".");
   const found = targets.map(async ({ name: target, port }) => {
     const isListed = target === "localhost" || addressesInHosts(target, lookup.system).length > 0;
-    // A target is a full name, so search domains do not apply.
+    // SRV targets are fully qualified, so add a trailing dot to skip the search domains.
     return findHost({ host: isListed ? target : `${target}.`, port }, lookup);
   });
   return (await Promise.all(found)).flat();
 }
 
-/** Returns the records of the first full name that has any. */
+/** Tries the name with each search domain in turn and returns the first records found. */
 async function search<Found>(
   name: string,
   lookup: Lookup,
@@ -148,8 +161,8 @@ async function search<Found>(
       const records = await ask(candidate, lookup);
       if (records.length > 0) return records;
     } catch (error) {
-      // A Kubernetes pod inherits the search domains of its host. A failure in one domain must not
-      // hide the records of the next candidate.
+      // Keep going, so that one broken search domain doesn't hide the records in a later one. This
+      // matters in Kubernetes, where pods inherit their host's search domains.
       failures.push(error);
     }
   }
@@ -166,8 +179,8 @@ async function queryAddresses(name: string, lookup: Lookup): Promise<readonly st
 }
 
 /**
- * Runs one query. Rejects for every failure except an absent name, because a partial response would
- * hide nodes from a bootstrapping cluster.
+ * Runs a DNS query. A missing name counts as an empty result, but any other failure is thrown,
+ * because a partial answer could hide nodes from a cluster that's bootstrapping.
  */
 async function query<Found>(lookup: Lookup, ask: () => Promise<Found[]>): Promise<Found[]> {
   if (lookup.isCancelled) throw Object.assign(new Error("cancelled"), { code: "ECANCELLED" });

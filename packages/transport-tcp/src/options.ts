@@ -1,4 +1,5 @@
-// The options, with units, defaults and bounds. They are checked before any socket is opened.
+// Defines the TCP transport's options and their defaults. All options are validated before any
+// socket is opened.
 
 import { Resolver } from "node:dns";
 import {
@@ -22,99 +23,134 @@ import { LARGEST_MESSAGE_BYTES } from "./handshake.ts";
 import { Secret, type TcpSecret } from "./secret.ts";
 
 /**
- * The addresses of the other nodes: a record, or a function that is called before every attempt
- * to connect. An address for the node itself is ignored. After `setPeers`, this option is used
- * only for peers that have no address there.
+ * The addresses of the other nodes, given either as an object keyed by node ID or as a function
+ * that's called before each connection attempt. Any entry for the local node is ignored. Once
+ * `setPeers` has been called, this option is only used for peers that weren't given an address
+ * there.
  */
 export type TcpPeers =
   | Readonly<Record<string, TcpAddress>>
   | ((nodeId: string) => TcpAddress | undefined);
 
-/** Limits of messages, queues and connections. Messages that exceed a limit are dropped. */
+/**
+ * Limits on message size, queue size and connection count. Messages that would exceed a limit are
+ * dropped.
+ */
 export type TcpLimits = {
-  /** Largest encoded message that this node sends, in bytes: 64 KiB to 64 MiB. Default 8 MiB. */
+  /**
+   * The maximum size in bytes of an encoded message sent by this node, from 64 KiB to 64 MiB.
+   * Defaults to 8 MiB.
+   */
   readonly maxMessageBytes?: number;
-  /** The queue per peer on the control lane. At least 64 KiB. Default 1 MiB. */
+  /** The size in bytes of each peer's control queue. Must be at least 64 KiB. Defaults to 1 MiB. */
   readonly controlQueueBytes?: number;
-  /** The queue per peer on the append lane. At least `maxMessageBytes`. Default 16 MiB. */
+  /**
+   * The size in bytes of each peer's append queue. Must be at least `maxMessageBytes`. Defaults to
+   * 16 MiB.
+   */
   readonly appendQueueBytes?: number;
-  /** The queue per peer on the snapshot lane. At least `maxMessageBytes`. Default 8 MiB. */
+  /**
+   * The size in bytes of each peer's snapshot queue. Must be at least `maxMessageBytes`. Defaults
+   * to 8 MiB.
+   */
   readonly snapshotQueueBytes?: number;
   /**
-   * The most incoming connections. At least 3, because a peer opens one for each lane. Default 256.
+   * The maximum number of inbound connections. Must be at least 3, because each peer opens one
+   * connection per lane. Defaults to 256.
    */
   readonly maxConnections?: number;
 };
 
-/** How long the transport waits, in ms. */
+/** Connection timeouts, in milliseconds. */
 export type TcpTimeouts = {
-  /** From dialling or accepting to the end of the handshake. Default 5000. */
+  /**
+   * How long a new connection has to complete its handshake, starting from when it's dialled or
+   * accepted. Defaults to 5000.
+   */
   readonly handshakeMs?: number;
-  /** A ping is sent if nothing was written for this long. Default 2000. */
+  /** How long a connection can go without a write before a ping is sent. Defaults to 2000. */
   readonly keepAliveMs?: number;
   /**
-   * A connection on which nothing arrived for this long is closed. At least twice `keepAliveMs`.
-   * Default 6000.
+   * How long a connection can go without receiving anything before it's closed. Must be at least
+   * twice `keepAliveMs`. Defaults to 6000 or three times `keepAliveMs`, whichever is greater.
    */
   readonly idleMs?: number;
-  /** From the first byte of a frame to its last. Default 30 000. */
+  /** How long to wait for the rest of a frame after its first byte arrives. Defaults to 30,000. */
   readonly frameMs?: number;
 };
 
 /**
- * The pause before dialling again. It doubles from `minMs` to `maxMs`, and is shortened by a random
- * part of up to half.
+ * Controls the delay before redialling a peer. The delay starts at `minMs` and doubles after each
+ * failure, up to `maxMs`. Random jitter shortens each delay by up to half.
  */
 export type TcpBackoff = {
-  /** Default 50. */
+  /** The initial delay in milliseconds. Defaults to 50. */
   readonly minMs?: number;
-  /** Default 1000. */
+  /** The maximum delay in milliseconds. Defaults to 1000. */
   readonly maxMs?: number;
 };
 
-/** The paths of the PEM files for mutual TLS 1.3. */
+/** Settings for mutual TLS 1.3, including the paths to the PEM files. */
 export type TcpTls = TlsFiles & {
   /**
-   * How often the files are read, in ms: 100 to one hour. Changes apply without a restart.
-   * Default 5000.
+   * How often to reload the files, in milliseconds, so that changes take effect without a restart.
+   * Must be between 100 ms and one hour. Defaults to 5000.
    */
   readonly reloadMs?: number;
-  /** A warning is emitted this many days before a certificate expires: 0 to 365. Default 14. */
+  /**
+   * How many days before a certificate expires to emit a warning, from 0 to 365. Defaults to 14.
+   */
   readonly expiryWarningDays?: number;
-  /** Returns the ms since 1970, against which certificates are checked. Default `Date.now`. */
+  /**
+   * Returns the current Unix time in milliseconds, for checking certificate validity. Defaults to
+   * `Date.now`.
+   */
   readonly wallClock?: () => number;
 };
 
-/** Options of `tcpTransport`. */
+/** Options for `tcpTransport`. */
 export type TcpTransportOptions = {
-  /** The host `::` means all interfaces: IPv4, and IPv6 if the machine has it. */
+  /**
+   * The address to listen on. Use the host `::` to listen on all interfaces, over IPv4 and (if
+   * available) IPv6.
+   */
   readonly listen: TcpAddress;
   readonly peers: TcpPeers;
   readonly codec: Codec;
   /**
-   * 32 random bytes as base64 or hex (`openssl rand -base64 32`), the same on all nodes. They
-   * encrypt all connections, and every holder can become a member. Of a list, or of a string with
-   * commas or lines, a node presents the first secret and accepts all. `undefined` is an error.
+   * A shared secret used to encrypt all connections: 32 random bytes in base64 or hex, which you
+   * can generate with `openssl rand -base64 32`. Use the same secret on every node and keep it
+   * safe, because anyone who has it can join the cluster.
+   *
+   * You can pass several secrets as an array, or as a string separated by commas or newlines. The
+   * node presents the first and accepts any of them. Explicitly passing `undefined` is an error.
    */
   readonly secret?: TcpSecret;
-  /** A certificate for each node, instead of `secret`. The transport then has no `discovery`. */
+  /**
+   * Uses a separate certificate for each node instead of a shared `secret`. The transport doesn't
+   * support `discovery` in this mode.
+   */
   readonly tls?: TcpTls;
   /**
-   * Allows plain TCP in any network. Anyone in it can read and change the messages. Default false.
+   * Allows unencrypted TCP on non-loopback addresses, which lets anyone on the network read and
+   * modify messages. Defaults to false.
    */
   readonly insecure?: boolean;
-  /** IP addresses of DNS servers, with optional ports. Default: those of `dns.getServers()`. */
+  /**
+   * The IP addresses of the DNS servers to use, with optional ports. Defaults to
+   * `dns.getServers()`.
+   */
   readonly dnsServers?: readonly string[] | undefined;
   readonly limits?: TcpLimits;
   readonly timeouts?: TcpTimeouts;
   readonly backoff?: TcpBackoff;
-  /** Default: the system's monotonic clock. */
+  /** The clock used for timeouts and backoff. Defaults to the system's monotonic clock. */
   readonly clock?: Clock;
-  /** Spreads reconnects. Default `Math.random`. */
+  /** The source of randomness for reconnect jitter. Defaults to `Math.random`. */
   readonly random?: Random;
 };
 
-/** Options with every default filled in. */
+/** The validated options, with defaults applied. */
 export type Settings = Required<Omit<TcpTransportOptions, "tls" | "secret">> & {
   readonly secret: Secret | undefined;
   readonly tls: Required<TcpTls> | undefined;
@@ -124,14 +160,14 @@ export type Settings = Required<Omit<TcpTransportOptions, "tls" | "secret">> & {
 };
 
 const MiB = 1024 * 1024;
-/** The largest control message. Real control messages are much smaller. */
+/** The size limit for control messages, which are much smaller than this in practice. */
 const maxControlBytes = 64 * 1024;
 
 const hint = "Correct this option of the transport. The other options are not checked yet.";
 
 const { callback, flag, exactObject, is, object, onlyKeys, optional, wholeNumber } = schema;
 
-/** Checks only the types. The functions below check the bounds. */
+/** This schema only checks types. Ranges are checked by the `read*` functions below. */
 const transportOptions = exactObject<TcpTransportOptions>({
   listen: object({}),
   peers: is(
@@ -139,7 +175,7 @@ const transportOptions = exactObject<TcpTransportOptions>({
     (peers) => typeof peers === "function" || (typeof peers === "object" && peers !== null),
   ),
   codec: schema.port("a codec", "encode", "decode"),
-  // `Secret` checks it, because the error of a schema would contain the value.
+  // Leave validation to `Secret`, because a schema error would include the secret in its message.
   secret: () => undefined,
   tls: optional(onlyKeys("ca", "cert", "key", "reloadMs", "expiryWarningDays", "wallClock")),
   dnsServers: optional(is("a list of IP addresses, with optional ports", areDnsServers)),
@@ -159,7 +195,10 @@ const transportOptions = exactObject<TcpTransportOptions>({
   random: optional(callback),
 });
 
-/** Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID`, which names the option. */
+/**
+ * Validates the options and applies defaults. Throws `QUORATE_OPTIONS_INVALID` with the name of the
+ * first invalid option.
+ */
 export function readOptions(options: TcpTransportOptions): Settings {
   check(transportOptions, { name: "", value: options, hint });
   const {
@@ -204,13 +243,14 @@ export function readOptions(options: TcpTransportOptions): Settings {
   };
 }
 
-/** Returns the size of the largest message on a lane. */
+/** Returns the maximum message size for a lane, in bytes. */
 export function maxBytesOn(lane: Lane, maxMessageBytes: number): number {
   return lane === "control" ? maxControlBytes : maxMessageBytes;
 }
 
 function readSecret(options: TcpTransportOptions): Secret | undefined {
-  // A variable that is missing in the environment must not turn the protection off.
+  // Check whether the key is present rather than whether it's undefined, so that an unset
+  // environment variable causes an error instead of silently disabling encryption.
   if (!("secret" in options)) return undefined;
   if (options.tls !== undefined) throw invalid("secret and tls exclude each other: remove one.");
   if (options.insecure === true) throw invalid("insecure has no meaning together with secret.");

@@ -1,4 +1,5 @@
-// All lanes to one peer. The peer is connected when all lanes are.
+// Groups the lanes to a single peer. The peer only counts as connected while every lane is
+// connected.
 
 import { codeOf, type DropReason, type Lane, type Message } from "@quorate/contracts";
 import { laneOf, lanes, ReportThrottle } from "@quorate/contracts/adapter-kit";
@@ -7,10 +8,13 @@ import type { Failure } from "./handshake.ts";
 import { LaneLink } from "./lane-link.ts";
 import { maxBytesOn } from "./options.ts";
 
-/** A node that is not a listed peer is redialled for this long after the last message to it. */
+/**
+ * How long to keep redialling a node that isn't a listed peer, measured from the last message we
+ * tried to send it.
+ */
 const interestMs = 60_000;
 
-/** Sends to one peer, and reports changes of its state, each once. */
+/** Sends messages to one peer, and emits a single event each time its connection state changes. */
 export class PeerLink {
   readonly #context: Context;
   readonly #peer: string;
@@ -18,7 +22,10 @@ export class PeerLink {
   readonly #drops: ReportThrottle;
   readonly #openLanes = new Set<Lane>();
   readonly #reportedFailures = new Map<Lane, string>();
-  /** Lanes that are still closing, after `peerDisconnected` was emitted. */
+  /**
+   * Lanes that were still open when `peerDisconnected` was emitted. They're expected to close too,
+   * so that isn't reported as a separate failure.
+   */
   #expectedEnds = new Set<Lane>();
   #lastSentMs = -Infinity;
 
@@ -33,18 +40,19 @@ export class PeerLink {
     };
   }
 
-  /** Bytes that wait to be written on all lanes. */
+  /** The total number of bytes queued across all lanes. */
   get queuedBytes(): number {
     return lanes.reduce((sum, lane) => sum + this.#lanes[lane].outbox.bytes, 0);
   }
 
-  /** Queues a message, or counts it as dropped. */
+  /** Queues a message, or reports it as dropped if it can't be encoded or doesn't fit. */
   send(message: Message): void {
     const lane = laneOf[message.type];
     const { settings, identity } = this.#context;
     const { clusterName, incarnation } = identity;
     this.#lastSentMs = settings.clock.now();
-    // Dial all lanes, because the peer counts as connected only when all of them are open.
+    // Dial every lane rather than just this message's, because the peer doesn't count as connected
+    // until they're all open.
     this.dialIfIdle();
     let payload: Uint8Array;
     try {
@@ -59,17 +67,17 @@ export class PeerLink {
     } else if (!this.#lanes[lane].send(payload)) this.#drop(lane, "queueFull");
   }
 
-  /** Dials the lanes that are neither connected nor waiting for their next attempt. */
+  /** Dials any disconnected lanes that aren't backing off. */
   dialIfIdle(): void {
     for (const lane of lanes) this.#lanes[lane].dialIfIdle();
   }
 
-  /** Dials the lanes that are not connected, even during their pause. */
+  /** Dials all disconnected lanes immediately, skipping any backoff. */
   dial(): void {
     for (const lane of lanes) this.#lanes[lane].dial();
   }
 
-  /** Closes the link because the peer was removed or its address changed. */
+  /** Closes the link after the peer has been removed or has moved to a new address. */
   retire(failure: Failure): void {
     if (this.#isConnected) {
       this.#context.emit({ type: "peerDisconnected", peer: this.#peer, ...failure });

@@ -1,5 +1,6 @@
-// TLS 1.3 from one shared secret. Every node derives the same self-signed certificate from the
-// secret, presents it, and accepts no other. The TLS handshake proves possession of its key.
+// Sets up TLS 1.3 from a shared secret. Every node derives the same self-signed certificate from
+// the secret, presents it, and rejects any other certificate. The TLS handshake proves that a node
+// holds the private key, and therefore the secret.
 
 import { createPrivateKey, createPublicKey, hkdfSync, sign } from "node:crypto";
 import type { Socket } from "node:net";
@@ -9,16 +10,25 @@ import { readSecrets } from "@quorate/connection";
 import type { DialTarget } from "./address.ts";
 import { codes, type Failure } from "./handshake.ts";
 
-/** The value of the option `secret`. `undefined` is in the type because `process.env` has it. */
+/**
+ * The type of the `secret` option. It includes `undefined` so that you can pass a value straight
+ * from `process.env`.
+ */
 export type TcpSecret = string | undefined | readonly (string | undefined)[];
 
-/** Accepts the nodes that have one of the secrets. Private fields keep the key out of logs. */
+/**
+ * Authenticates nodes that hold one of the configured secrets. The key is stored in private fields
+ * so that logging this object doesn't leak it.
+ */
 export class Secret {
   readonly #trusted: readonly Buffer[];
   readonly #tlsOptions: SecureContextOptions;
   readonly #context: SecureContext;
 
-  /** @throws QuorateError `QUORATE_OPTIONS_INVALID`, which never contains the value. */
+  /**
+   * @throws QuorateError `QUORATE_OPTIONS_INVALID` if a secret is invalid. The error never includes
+   *   the secret itself.
+   */
   constructor(option: TcpSecret) {
     const [first, ...others] = readSecrets(option);
     const own = deriveCertificate(decode(first));
@@ -30,18 +40,23 @@ export class Secret {
   }
 
   createServer(handshakeTimeout: number): Server {
-    // The listener calls `rejectionOf` before it reads or writes anything.
+    // Skipping the built-in verification is safe because the listener verifies the peer with
+    // `rejectionOf` before reading or writing any data.
     const checks = { requestCert: true, rejectUnauthorized: false };
     return createServer({ ...this.#tlsOptions, ...checks, handshakeTimeout, noDelay: true });
   }
 
   dial(target: DialTarget): Socket {
-    // The connection calls `rejectionOf` before it writes anything.
+    // Skipping the built-in verification is safe because the connection verifies the peer with
+    // `rejectionOf` before sending any data.
     const checks = { rejectUnauthorized: false, checkServerIdentity: () => undefined };
     return connect({ ...target, ...checks, secureContext: this.#context }).setNoDelay(true);
   }
 
-  /** Returns why the other end of a connection is not accepted; undefined if it is. */
+  /**
+   * Checks that the remote node's certificate was derived from one of our secrets. Returns the
+   * failure, or undefined if the node is trusted.
+   */
   rejectionOf(socket: Socket): Failure | undefined {
     const presented = socket instanceof TLSSocket ? socket.getPeerCertificate()?.raw : undefined;
     const isTrusted = presented !== undefined && this.#trusted.some((own) => own.equals(presented));
@@ -49,7 +64,7 @@ export class Secret {
   }
 }
 
-/** Both ends of the connection report this failure. */
+/** The failure reported by both ends of a connection when their secrets don't match. */
 const secretMismatch: Failure = {
   code: codes.tls,
   reason: "secretMismatch",
@@ -60,7 +75,7 @@ function decode(secret: string): Buffer {
   return Buffer.from(secret, secret.length === 64 ? "hex" : "base64");
 }
 
-/** The tags of the ASN.1 values in a certificate. */
+/** ASN.1 tags for the types used in an X.509 certificate. */
 const tags = {
   integer: 0x02,
   bitString: 0x03,
@@ -74,10 +89,11 @@ const tags = {
 } as const;
 
 /**
- * Returns a key (PEM) and its certificate (DER): RFC 5280 and RFC 8410.
+ * Derives a private key (PEM) and a self-signed certificate (DER) from a secret, following RFC 5280
+ * and RFC 8410. Ed25519 signatures are deterministic, so every node gets an identical result.
  *
- * Nodes compare certificates byte by byte, so a change of this function locks out all nodes
- * of earlier releases. Ed25519 signatures contain no randomness.
+ * The output must never change. Nodes compare certificates byte for byte, so any difference would
+ * lock out nodes running an earlier release.
  */
 function deriveCertificate(secret: Buffer): { readonly key: string; readonly certificate: Buffer } {
   const seed = Buffer.from(hkdfSync("sha256", secret, "", "quorate peer certificate 1", 32));
@@ -100,7 +116,7 @@ function deriveCertificate(secret: Buffer): { readonly key: string; readonly cer
   return { key: pem, certificate: der("sequence", signed, ed25519, signature) };
 }
 
-/** Encodes one value of less than 256 bytes. */
+/** DER-encodes a single value. The content must be shorter than 256 bytes. */
 function der(tag: keyof typeof tags, ...parts: readonly Uint8Array[]): Buffer {
   const content = Buffer.concat(parts);
   const length = content.length < 0x80 ? [content.length] : [0x81, content.length];

@@ -1,9 +1,12 @@
-// Reads the hosts file and the search domains of the system. Node's DNS resolver uses neither.
+// Reads the system's hosts file and DNS search domains, since the Node.js DNS resolver ignores
+// both.
 
 import { readFile } from "node:fs/promises";
 import { isIP } from "node:net";
 
-/** The contents of the system's files. A file that cannot be read is empty. */
+/**
+ * The contents of the hosts file and resolv.conf. A file that can't be read is treated as empty.
+ */
 export type SystemNames = { readonly hosts: string; readonly resolvConf: string };
 
 export async function readSystemNames(): Promise<SystemNames> {
@@ -17,10 +20,11 @@ export async function readSystemNames(): Promise<SystemNames> {
 }
 
 /**
- * Returns the IPv4 addresses of a name in a hosts file, or else its IPv6 addresses.
+ * Looks up a name in the hosts file, returning its IPv6 addresses only if there are no IPv4 ones.
  *
- * Such a name is one machine, which often listens on only one address family. The address of the
- * other family would never respond, and that would prevent a cluster from bootstrapping.
+ * A name in the hosts file refers to a single host, which often listens on just one address family.
+ * If we returned both families, one address would never respond and the cluster wouldn't be able to
+ * bootstrap.
  */
 export function addressesInHosts(name: string, { hosts }: SystemNames): readonly string[] {
   const listed = linesOf(hosts.toLowerCase())
@@ -30,7 +34,10 @@ export function addressesInHosts(name: string, { hosts }: SystemNames): readonly
   return ofFamily(4).length > 0 ? ofFamily(4) : ofFamily(6);
 }
 
-/** Returns the full names to query, in the order of resolv.conf(5). */
+/**
+ * Expands a name using the search domains, and returns the candidates in the order specified by
+ * resolv.conf(5).
+ */
 export function candidatesOf(name: string, { resolvConf }: SystemNames): readonly string[] {
   if (name.endsWith(".")) return [name];
   const lines = linesOf(resolvConf);
@@ -43,7 +50,7 @@ export function candidatesOf(name: string, { resolvConf }: SystemNames): readonl
   return dots >= ndots ? [name, ...searched] : [...searched, name];
 }
 
-/** Splits a file into lines of words, without comments. */
+/** Strips comments from a file and splits each line into words. */
 function linesOf(file: string): readonly (readonly string[])[] {
   return file.split("\n").map((line) =>
     line

@@ -1,5 +1,5 @@
-// The TCP transport: one listener for incoming connections, and one link for each peer that it
-// sends to.
+// Implements the TCP transport, which consists of a listener for inbound connections and an
+// outbound link to each peer.
 
 import { randomUUID } from "node:crypto";
 import { handshakeFrame } from "@quorate/connection";
@@ -34,54 +34,59 @@ import { Names } from "./names.ts";
 import { readOptions, type Settings, type TcpTransportOptions } from "./options.ts";
 import { PeerLink } from "./peer-link.ts";
 
-/** A transport over TCP. `await using` closes it. */
+/** A Raft transport that runs over TCP. Declare it with `await using` to close it automatically. */
 export type TcpTransport = Transport & {
   /**
-   * The listening address, with the port that the system chose. Undefined until `start` has
-   * resolved.
+   * The address the transport is listening on, including the actual port if the operating system
+   * chose one. Undefined until `start` resolves.
    */
   readonly address: TcpAddress | undefined;
-  /** The certificate in use; undefined before `start` and without `tls`. */
+  /**
+   * The certificate currently in use. Undefined before `start`, or if the `tls` option isn't set.
+   */
   readonly certificate: LoadedCertificate | undefined;
-  /** Returns the number of bytes that are queued for a peer. */
+  /** Returns the number of bytes waiting to be sent to a peer. */
   queuedBytes(peer: string): number;
   [Symbol.asyncDispose](): Promise<void>;
 };
 
 /**
- * Creates a transport that sends messages over TCP. With `secret` or `tls`, connections are
- * encrypted and both ends are authenticated. Without them, the transport accepts only loopback
- * addresses, unless `insecure` is set.
+ * Creates a transport that sends messages over TCP. If you set `secret` or `tls`, connections are
+ * encrypted and mutually authenticated. Otherwise only loopback addresses are allowed, unless you
+ * set `insecure`.
  *
- * Messages of one lane arrive in order while the connection lasts. After a reconnect, messages may
- * be missing, but are never duplicated. `start` rejects with:
+ * Messages on the same lane arrive in order for as long as the connection stays up. A reconnect can
+ * lose messages, but never duplicates them. `start` rejects with:
  *
- * - `QUORATE_ADDRESS_IN_USE` if another process keeps the port for 30 s,
- * - `QUORATE_OPTIONS_INVALID/address` if it cannot listen,
- * - `QUORATE_TLS_FAILED/unusable` or `QUORATE_TLS_FAILED/certificateMismatch` if this node's
- *   certificate is unusable,
- * - `QUORATE_OPTIONS_INVALID` if the names are too long for a handshake.
+ * - `QUORATE_ADDRESS_IN_USE` if another process is still using the port after 30 seconds.
+ * - `QUORATE_OPTIONS_INVALID/address` if the transport can't listen on the address.
+ * - `QUORATE_TLS_FAILED/unusable` or `QUORATE_TLS_FAILED/certificateMismatch` if there's a problem
+ *   with this node's certificate.
+ * - `QUORATE_OPTIONS_INVALID` if the cluster name and node ID are too long to fit in a handshake.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, and
- *   `QUORATE_TLS_FAILED/required` if an address needs encryption.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, or
+ *   `QUORATE_TLS_FAILED/required` if an address requires encryption but none is configured.
  */
 export function tcpTransport(options: TcpTransportOptions): TcpTransport {
   const origin = { meta: import.meta, file: "tcp-transport", export: "tcpTransport", options };
   return portable(new RunningTransport(readOptions(options)), origin);
 }
 
-/** Options of `tcp`: the options of `tcpTransport` without the addresses. */
+/**
+ * Options for `tcp`. These are the same as for `tcpTransport`, except that the node supplies the
+ * addresses.
+ */
 export type TcpOptions = Omit<TcpTransportOptions, "listen" | "peers"> & {
-  /** Where to listen, if not at the node's own address. */
+  /** The address to listen on. Defaults to the node's own address. */
   readonly listen?: TcpAddress;
 };
 
 /**
- * Returns a function that creates the transport of a node from its address, `host:port`. The node
- * supplies the addresses of the other nodes.
+ * Returns a factory that creates a node's transport from its `host:port` address. You don't need to
+ * list the peers, because the node passes their addresses to the transport.
  *
- * That function throws `QUORATE_OPTIONS_INVALID` for a malformed address, and the errors of
- * `tcpTransport`.
+ * The factory throws `QUORATE_OPTIONS_INVALID` if the address is malformed, and can also throw any
+ * of the errors that `tcpTransport` does.
  *
  * @example
  * const members = { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" };
@@ -112,12 +117,15 @@ class RunningTransport implements TcpTransport {
   readonly #discovery = new TcpDiscovery();
   readonly #settings: Settings;
   readonly #directory: Directory;
-  /** The outgoing links, by peer. */
+  /** Outbound links, keyed by peer ID. */
   readonly #links = new Map<string, PeerLink>();
   #address: TcpAddress | undefined;
   #context: Context | undefined;
   #listener: Listener | undefined;
-  /** `close` must wait for this attempt to listen, before it can release the port. */
+  /**
+   * The attempt to start listening. `close` has to wait for it to settle, or the port could be
+   * bound after the transport has closed.
+   */
   #listening: Promise<TcpAddress> | undefined;
   #closing: Promise<void> | undefined;
 
@@ -126,11 +134,15 @@ class RunningTransport implements TcpTransport {
     this.#directory = new Directory(settings.peers);
     this.maxMessageBytes = settings.limits.maxMessageBytes;
     this.codec = settings.codec;
-    // A certificate names its node, so it cannot exist before a random node id is drawn.
+    // Discovery isn't available with per-node certificates. A certificate contains its node's ID,
+    // so it can't be issued in advance for a node whose ID is randomly generated.
     this.discovery = settings.tls === undefined ? this.#discovery : undefined;
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /**
+   * A custom tag stops Vue from wrapping this object in a reactive proxy, which would break access
+   * to its private fields.
+   */
   get [Symbol.toStringTag](): string {
     return "TcpTransport";
   }
@@ -153,8 +165,8 @@ class RunningTransport implements TcpTransport {
       throw alreadyStarted("tcpTransport");
     }
     const { identity } = receiver;
-    // Encode the longest `hello` now, to report names that are too long at the start and not at the
-    // first connection.
+    // Encode a worst-case `hello` up front, so that overly long names cause an error at startup
+    // rather than on the first connection.
     const longest = { lane: "snapshot", versions: [1], codec: this.#settings.codec };
     handshakeFrame("hello", { ...identity, expects: identity.nodeId, ...longest });
     const context = this.#makeContext(receiver);
@@ -180,11 +192,13 @@ class RunningTransport implements TcpTransport {
     }));
     directory.replace(peers);
     for (const { peer, link, address, wasListed } of before) {
-      // The receiver of an earlier event of this loop may have called `setPeers` again.
+      // Retiring an earlier link emits an event, and its handler may have called `setPeers` again
+      // and already replaced this link.
       if (links.get(peer) !== link) continue;
       const next = directory.addressOf(peer);
       if (directory.isAllowed(peer) && next === address) {
-        // The next message to a new peer must not wait for the pause after an earlier attempt.
+        // Dial a newly listed peer right away, so that messages to it aren't held up by the backoff
+        // from an earlier attempt.
         if (!wasListed) link.dial();
         continue;
       }
@@ -271,8 +285,8 @@ class RunningTransport implements TcpTransport {
   }
 
   /**
-   * Returns the link to a peer, and creates it at its first use. Returns undefined for this node
-   * itself.
+   * Returns the link to a peer, creating it on first use. Returns undefined if `peer` is the local
+   * node.
    */
   #link(peer: string): PeerLink | undefined {
     const context = this.#context;

@@ -1,4 +1,5 @@
-// The objects that an archive stores and deletes in a child process before it is killed.
+// Defines the archive workload for crash tests: the objects that a child process stores and deletes
+// before it's killed.
 
 import type { Archive } from "@quorate/contracts";
 import type { OpenStore, Script } from "../child/protocol.ts";
@@ -6,7 +7,7 @@ import type { Scripts } from "../child/trials.ts";
 import { assertEqual, range } from "../harness.ts";
 import { collect, contentOf, put, read } from "./session.ts";
 
-/** A `put`, or without a size a `delete`. */
+/** A `put` if `sizeBytes` is set, otherwise a `delete`. */
 export type ArchiveCall = { readonly key: string; readonly sizeBytes?: number };
 
 export async function openArchive(archive: Archive): Promise<OpenStore<ArchiveCall>> {
@@ -35,7 +36,8 @@ export function archiveScripts(): Scripts<ArchiveCall> {
   const short: Script<ArchiveCall> = [
     [{ key: "a/1", sizeBytes: 100 }],
     [{ key: "a/b/2", sizeBytes: 100_000 }],
-    // An interrupted second put must not harm the object.
+    // Write the same key again, to check that an interrupted overwrite doesn't damage the existing
+    // object.
     [{ key: "a/b/2", sizeBytes: 100_000 }],
     "restart",
     [{ key: "a/1" }],

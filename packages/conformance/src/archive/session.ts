@@ -1,29 +1,41 @@
-// The setup of the suite for archives, and the fixture of one law.
+// Options, fixtures and helpers for the archive suite.
 
 import type { Archive, ArchiveListOptions } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/adapter-kit";
 import type { KillSetup } from "../child/protocol.ts";
 import type { Suite } from "../harness.ts";
 
-/** The setup for the archive suite. `Location` identifies the objects, for example by a prefix. */
+/**
+ * Options for `archiveConformance`. `Location` identifies where objects are stored, such as a key
+ * prefix.
+ */
 export type ArchiveConformance<Location> = KillSetup & {
-  /** Shown in the titles of the tests. */
+  /** The name shown in test titles. */
   readonly name: string;
-  /** Returns an empty place for one test, such as a new directory or prefix. */
+  /** Returns an empty location for a single test, such as a new directory or key prefix. */
   readonly newLocation: () => Location | Promise<Location>;
-  /** Returns an archive at that place. A test may open one place several times. */
+  /** Opens an archive at the given location. A test may open the same location more than once. */
   readonly open: (location: Location) => Archive;
-  /** Returns an archive that rejects every call, for example because of wrong credentials. */
+  /**
+   * Returns an archive that denies access on every call, for example because its credentials are
+   * wrong.
+   */
   readonly openDenied?: () => Archive;
-  /** Returns an archive whose server does not run. */
+  /** Returns an archive whose server is down. */
   readonly openUnreachable?: () => Archive;
-  /** The size of the largest object. Choose more than two parts of an upload. Default: 1 MiB. */
+  /**
+   * The size of the largest test object. If your adapter uses multipart uploads, make this larger
+   * than two parts. Defaults to 1 MiB.
+   */
   readonly largeBytes?: number;
-  /** The length of the longest listing. Choose more than one page. Default: 1003. */
+  /**
+   * The number of objects in the longest listing. If your adapter paginates, make this more than
+   * one page. Defaults to 1003.
+   */
   readonly manyObjects?: number;
 };
 
-/** Two archives at the same place, as two nodes have them. */
+/** Two archive instances that share a location, simulating two nodes in the same cluster. */
 export type ArchiveSession = { readonly archive: Archive; readonly other: Archive };
 
 export type ArchiveSuite = Suite<
@@ -31,17 +43,23 @@ export type ArchiveSuite = Suite<
   ArchiveSession
 >;
 
-/** A prime, so that no chunk ends where a part or a buffer of the adapter ends. */
+/**
+ * The chunk size is prime so that chunk boundaries don't line up with the adapter's upload parts or
+ * buffers.
+ */
 const CHUNK_BYTES = 65_521;
 
-/** Returns bytes without a short period, so that a test notices exchanged parts. */
+/**
+ * Generates deterministic data with no short repeating pattern, so that tests can detect reordered
+ * upload parts.
+ */
 export function contentOf(sizeBytes: number): Uint8Array {
   const bytes = new Uint8Array(sizeBytes);
   for (let at = 0; at < sizeBytes; at += 1) bytes[at] = Math.imul(at + 1, 0x9e3779b1) >>> 24;
   return bytes;
 }
 
-/** Yields the content, and awaits `beforeEnd` while the last byte is still missing. */
+/** Yields `content` in chunks, pausing to await `beforeEnd` just before the final byte. */
 export async function* chunksOf(
   content: Uint8Array,
   beforeEnd?: () => unknown,
@@ -60,7 +78,10 @@ export function put(
   return archive.put(key, chunksOf(content), { sizeBytes: content.length });
 }
 
-/** Keeps all chunks until the end, which reveals an adapter that reuses its buffer. */
+/**
+ * Reads a whole object. The chunks aren't concatenated until the end, which catches adapters that
+ * reuse a buffer between chunks.
+ */
 export async function read(archive: Archive, key: string): Promise<Uint8Array> {
   return concatBytes(await collect(archive.get(key)));
 }

@@ -1,4 +1,4 @@
-// The conformance suite for archives.
+// The conformance suite for `Archive` adapters.
 
 import type { Archive } from "@quorate/contracts";
 import { CHILD_GROUP, declareKillLaws } from "../child/laws.ts";
@@ -29,8 +29,8 @@ import {
 } from "./session.ts";
 
 /**
- * Declares the tests that every `Archive` must pass. The archive also runs in child processes that
- * are killed, and on a disk that fails.
+ * Registers the tests that every `Archive` must pass. Some tests run the archive in a child process
+ * so that they can kill it and inject disk failures.
  *
  * @example
  * archiveConformance({ describe, test, after }, {
@@ -66,7 +66,7 @@ export function archiveConformance<Location>(
         port: "archive",
         setup: options,
         simulatesPowerLoss: false,
-        // The location comes from `newLocation`.
+        // The cast is safe because the location came from `newLocation`.
         start: (location) => openArchive(options.open(location as Location)),
         scripts: archiveScripts,
         describe: describeArchiveCall,
@@ -102,7 +102,8 @@ function declarePutLaws({ law }: ArchiveSuite, object: string, sizeBytes: number
   });
 
   law(`${object} is not stored if its chunks throw after the last byte`, async ({ archive }) => {
-    // A source can verify its checksum only when it has yielded everything.
+    // This happens in practice because a source can't verify its checksum until it has yielded all
+    // of its data.
     async function* chunks(): AsyncIterable<Uint8Array> {
       yield* chunksOf(contentOf(sizeBytes));
       throw new Error("the source has found a wrong checksum");
@@ -182,7 +183,10 @@ function declareObjectLaws({ law, lawUnless }: ArchiveSuite): void {
   });
 }
 
-/** `-` and `.` sort before `/`, and digits after it. A walk in the order of names fails here. */
+/**
+ * `-` and `.` sort before `/`, while digits sort after it. These keys catch adapters that walk a
+ * directory tree in name order instead of sorting by the full key.
+ */
 const sortedKeys = ["B", "a-1/x", "a.1", "a/10", "a/9", "a/b/c", "a/c", "a0", "a_"];
 
 function declareListLaws({ law, options: { manyObjects = 1003 } }: ArchiveSuite): void {
@@ -228,7 +232,7 @@ function declareListLaws({ law, options: { manyObjects = 1003 } }: ArchiveSuite)
 
   law("a long listing is complete", async ({ archive }) => {
     const keys = range(1, manyObjects).map((number) => `a/${String(number).padStart(8, "0")}`);
-    // The order of the uploads differs from the order of the keys.
+    // Upload in reverse order to catch adapters that list objects in insertion order.
     const queue = keys.toReversed().values();
     const putRest = async () => {
       for (const key of queue) await put(archive, key);

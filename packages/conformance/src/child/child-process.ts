@@ -1,4 +1,5 @@
-// Follows the progress of a child process that writes to a store, and kills it.
+// The parent's handle on a child process that writes to a store. It tracks the child's progress and
+// can kill it.
 
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
@@ -6,12 +7,13 @@ import { eventually } from "../harness.ts";
 import { type Job, type Progress, PROGRESS_FD } from "./protocol.ts";
 import { type Program, startProgram } from "./start-program.ts";
 
-/** A child that reports nothing for this long has a call that never settles. */
+/**
+ * If the child doesn't report any progress for this long, assume that one of its calls has hung.
+ */
 const SILENCE_MS = 60_000;
 
-/** A child process that runs a job. */
 export class Child {
-  /** The latest report of each trial that has begun. */
+  /** The latest progress report for each trial that has started. */
   readonly trials: Progress[] = [];
   readonly #program: Program;
   #hasEnded = false;
@@ -20,7 +22,7 @@ export class Child {
   constructor(job: Job, maxFileBytes?: number) {
     this.#program = startProgram("writer", job, maxFileBytes);
     void this.#program.ended.then(() => (this.#hasEnded = true));
-    // `startProgram` makes this descriptor a pipe.
+    // The cast is safe because `startProgram` opens this file descriptor as a pipe.
     const input = this.#program.process.stdio[PROGRESS_FD] as Readable;
     createInterface({ input }).on("line", (line) => {
       const progress: Progress = JSON.parse(line);
@@ -30,8 +32,8 @@ export class Child {
   }
 
   /**
-   * Waits until the condition holds, or until the child has killed itself. Fails if the child ends
-   * in another way, or stops reporting.
+   * Waits until `condition` is true or the child deliberately kills itself. Throws if the child
+   * exits for any other reason or stops reporting progress.
    */
   async until(condition: () => boolean): Promise<void> {
     while (!condition() && !this.#hasEnded) {
@@ -47,7 +49,7 @@ export class Child {
     throw new Error(`Expected: ${rule}. The process ended with:\n${this.#program.output()}`);
   }
 
-  /** Resolves when the process has ended, and all its reports have arrived. */
+  /** Kills the child, and resolves once it has exited and all of its reports have been read. */
   async kill(): Promise<void> {
     this.#program.process.kill("SIGKILL");
     await this.#program.ended;

@@ -1,30 +1,38 @@
-// Intercepts the calls of `node:fs` in a child process, in all three styles: synchronous, with a
-// callback and with a promise. Native code and worker threads reach their files unseen.
+// Intercepts the synchronous, callback and promise APIs of `node:fs` in a child process. File I/O
+// from native code or worker threads bypasses these hooks.
 
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 
-/** A call of `node:fs` that is about to run. */
+/** Describes a `node:fs` call that's about to run. */
 export type FileOperation = {
-  /** The name of the function, without the suffix `Sync`. */
+  /** The function name, without any `Sync` suffix. */
   readonly name: string;
-  /** `change` is any change but a write of data, such as a rename. */
+  /** `change` covers modifications other than writing data, such as renaming a file. */
   readonly effect: "read" | "write" | "change" | "sync";
-  /** A path or a file descriptor. */
+  /** A path or file descriptor. */
   readonly target: unknown;
-  /** The new path of a rename, a link or a copy. */
+  /** The destination path of a rename, link or copy. */
   readonly destination: unknown;
-  /** True if the call syncs by itself, as with the option `flush`. */
+  /** True if the call does its own fsync, for example because the `flush` option is set. */
   readonly flushes: boolean;
-  /** True if the call opens a file whose writes need no separate sync, as with `O_DSYNC`. */
+  /**
+   * True if the call opens a file in a synchronous mode such as `O_DSYNC`, so that writes don't
+   * need a separate fsync.
+   */
   readonly opensSynchronous: boolean;
-  /** Writes half of the data. Present for the functions that need several system calls. */
+  /**
+   * Simulates a torn write by writing only half of the data. Only set for functions that take
+   * several system calls.
+   */
   readonly writeHalf?: () => void;
-  /** Adds a function that runs when the call has ended, before the store receives its result. */
+  /**
+   * Registers a listener that runs after the call finishes but before the store sees the result.
+   */
   readonly afterwards: (listener: () => void) => void;
 };
 
-/** Returns an error to make the operation fail with it, or undefined to let the operation run. */
+/** Returns an error to inject into the operation, or undefined to let it run normally. */
 export type Interceptor = (operation: FileOperation) => Error | undefined;
 
 const namesOfEffect = {
@@ -34,17 +42,23 @@ const namesOfEffect = {
   sync: ["fsync", "fdatasync", "sync", "datasync"],
 } as const;
 
-/** Node also loads modules through `node:fs`, and a store cannot report a failure of that. */
+/**
+ * Node.js also uses `node:fs` to load modules. Don't inject faults into those reads, because the
+ * store has no way to report them.
+ */
 const MODULE_FILE = /(\.[cm]?[jt]s|package\.json)$/;
 const STDERR_FD = 2;
 
 type Style = "synchronous" | "callback" | "promise";
 type AnyFunction = (...args: unknown[]) => unknown;
 
-/** True during an intercepted call, because some functions of `node:fs` call others. */
+/**
+ * Guards against intercepting an operation twice, since some `node:fs` functions call others
+ * internally.
+ */
 let isInside = false;
 
-/** Runs `work` without passing its file operations to the interceptor. */
+/** Runs `work` with interception disabled. */
 export function unintercepted<Result>(work: () => Result): Result {
   const wasInside = isInside;
   isInside = true;
@@ -55,7 +69,10 @@ export function unintercepted<Result>(work: () => Result): Result {
   }
 }
 
-/** Call this before the store's module is imported, which may keep references to the functions. */
+/**
+ * Installs the hooks. This must be called before importing the store's module, which might
+ * otherwise capture references to the original functions.
+ */
 export async function interceptFileOperations(interceptor: Interceptor): Promise<void> {
   const handle = await fs.promises.open(process.execPath);
   const handleMethods: object = Object.getPrototypeOf(handle);
@@ -83,14 +100,15 @@ type Replacement = {
     args: readonly unknown[],
     afterwards: FileOperation["afterwards"],
   ) => Error | undefined;
-  /** True if the file is `this` instead of the first argument. */
+  /** True for `FileHandle` methods, where the file is `this` rather than the first argument. */
   readonly isMethod?: boolean;
 };
 
 function replace(owner: object, { key, style, intercept, isMethod = false }: Replacement): void {
   const original: AnyFunction | undefined = Reflect.get(owner, key);
   if (original === undefined) return;
-  // Unlike a new function, a proxy keeps the properties that `util.promisify` reads.
+  // Use a proxy rather than a wrapper function to preserve the properties that `util.promisify`
+  // relies on.
   const proxy = new Proxy(original, {
     apply(_, self: unknown, args: unknown[]) {
       if (isInside) return original.apply(self, args);
@@ -114,7 +132,7 @@ function callAndNotify(
 ): unknown {
   if (style === "promise") return Promise.resolve(call(...args)).finally(onEnd);
   if (style === "callback") {
-    // In this style, the last argument is the callback.
+    // Callback-style functions always take the callback as their last argument.
     const callback = args.at(-1) as AnyFunction;
     return call(...args.slice(0, -1), (...results: unknown[]) => {
       onEnd();
@@ -131,7 +149,7 @@ function callAndNotify(
 function fail(style: Style, error: Error, args: readonly unknown[]): Promise<never> | undefined {
   if (style === "synchronous") throw error;
   if (style === "promise") return Promise.reject(error);
-  // In this style, the last argument is the callback.
+  // Callback-style functions always take the callback as their last argument.
   process.nextTick(args.at(-1) as AnyFunction, error);
   return undefined;
 }
@@ -161,7 +179,8 @@ function operationOf(
 
   const isData = typeof second === "string" || second instanceof Uint8Array;
   const half = isData ? second.slice(0, second.length / 2) : "";
-  // The store has passed these values to the same function, which would have checked them.
+  // These casts are safe because the arguments are only forwarded to the same `fs` function, which
+  // validates them.
   const path = target as fs.PathOrFileDescriptor;
   const flags = (typeof options === "function" ? undefined : options) as fs.WriteFileOptions;
   return { ...operation, writeHalf: () => fs[`${name}Sync`](path, half, flags) };

@@ -1,4 +1,5 @@
-// Injects the fault of one trial into the child process, and reports the trial's progress.
+// Runs in the child process, where it injects the fault for a single trial and reports progress to
+// the parent.
 
 import fs from "node:fs";
 import { basename } from "node:path";
@@ -10,7 +11,7 @@ export class Injector {
   readonly progress: Progress;
   readonly #fault: Fault;
   readonly #unsynced = new UnsyncedFiles();
-  /** The files whose sync has failed. Undefined while syncs work. */
+  /** The files that have already had an fsync fail. Undefined until `failSyncs` is called. */
   #failedSyncs: Set<string> | undefined;
   #hasSynchronousFile = false;
 
@@ -31,13 +32,19 @@ export class Injector {
     return this.progress.fault !== undefined;
   }
 
-  /** Writes synchronously, so that the parent has the report even if a kill follows at once. */
+  /**
+   * Sends a progress report. The write is synchronous so that the parent receives it even if this
+   * process is killed immediately afterwards.
+   */
   report(changes: Partial<Progress> = {}): void {
     const line = JSON.stringify(Object.assign(this.progress, changes));
     unintercepted(() => fs.writeSync(PROGRESS_FD, `${line}\n`));
   }
 
-  /** Counts a moment at which a kill may leave other data than at the previous step. */
+  /**
+   * Marks a possible crash point, where the stored data may have changed since the previous one.
+   * Kills the process if this is the step chosen for the trial.
+   */
   step(moment: string, beforeKill?: () => void): void {
     this.progress.steps += 1;
     if (this.#fault.type !== "kill" || this.#fault.step !== this.progress.steps) return;
@@ -46,7 +53,10 @@ export class Injector {
     process.kill(process.pid, "SIGKILL");
   }
 
-  /** Counts a moment at which the store may rely on its writes, if some of them are unsynced. */
+  /**
+   * Marks a point where the store may be relying on its writes being durable. It only counts as a
+   * step if some of those writes haven't been fsynced.
+   */
   unsyncedStep(moment: string): void {
     const fault = this.#fault;
     if (fault.type !== "powerLoss" || this.#hasSynchronousFile) return;
@@ -73,7 +83,7 @@ export class Injector {
     if (writeHalf !== undefined) this.step(`halfway through ${call}`, () => attempt(writeHalf));
     if (this.#fault.type === "powerLoss") {
       this.#unsynced.onOperation(operation);
-      // A rename or a deletion may remove the only durable copy of the data.
+      // Renaming or deleting a file might destroy the only durable copy of the data.
       if (effect === "change") operation.afterwards(() => this.unsyncedStep(`following ${call}`));
     }
 
@@ -88,8 +98,8 @@ export class Injector {
   }
 
   /**
-   * Only the first sync of a file fails. Linux behaves so too: it discards the data, and lets the
-   * next sync succeed. So a store that retries a sync acknowledges data that is lost.
+   * Only the first fsync of each file fails. This mimics Linux, which discards the dirty pages and
+   * lets the next fsync succeed, so a store that retries will acknowledge data that has been lost.
    */
   #isFailingSync({ effect, target, flushes }: FileOperation): boolean {
     if (this.#failedSyncs === undefined) return false;
@@ -108,11 +118,14 @@ function describe({ name, target }: FileOperation): string {
   return typeof target === "string" ? `${name}("${basename(target)}")` : `${name}()`;
 }
 
-/** A write that would have failed anyway, for example in a missing directory, writes nothing. */
+/**
+ * Runs a write and ignores any error, since it may fail for ordinary reasons such as a missing
+ * directory.
+ */
 function attempt(write: () => void): void {
   try {
     write();
   } catch {
-    // The fault of the trial follows in either case.
+    // The trial's fault is injected whether or not the partial write succeeded.
   }
 }

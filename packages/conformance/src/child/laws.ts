@@ -1,5 +1,6 @@
-// The tests of every port that promises durability. A child process writes to the store, is killed
-// or meets a failing disk, and the suite then opens the store again.
+// Crash tests shared by every interface that promises durability. A child process writes to the
+// store until it's killed or hits an injected disk failure, and then the parent reopens the store
+// and checks its contents.
 
 import { SeededRandom, type Suite } from "../harness.ts";
 import { callsOf, type Fault, type Progress, type Script } from "./protocol.ts";
@@ -8,10 +9,13 @@ import { type KillSubject, Trials } from "./trials.ts";
 type AnySuite = Pick<Suite<unknown, unknown>, "testUnless" | "notChecked">;
 
 const RANDOM_KILLS = 20;
-/** A store may create large files in advance, and so fail at a small limit before any call. */
+/**
+ * Try several file size limits, because a store that preallocates large files may hit a small limit
+ * before it handles any calls.
+ */
 const fileLimits = [16 * 1024, 64 * 1024, 512 * 1024];
 
-/** The title of the group of these tests. A test runner can select them by it. */
+/** The group title for these tests. Test runners can filter on it. */
 export const CHILD_GROUP = "in a child process";
 
 export function declareKillLaws<Call>(suite: AnySuite, subject: KillSubject<Call>): void {
@@ -58,7 +62,10 @@ async function killAtEachStep<Call>(trials: Trials<Call>): Promise<void> {
   );
 }
 
-/** Reaches the moments inside synchronous native code, where a child cannot count steps. */
+/**
+ * Random kills can interrupt synchronous native code, which the child's step counter can't see
+ * into.
+ */
 async function killAtRandom<Call>(trials: Trials<Call>): Promise<void> {
   const random = new SeededRandom(1);
   const script = [...trials.short, ...trials.continuation];
@@ -69,7 +76,10 @@ async function killAtRandom<Call>(trials: Trials<Call>): Promise<void> {
   });
 }
 
-/** Returns false if the store does not use `node:fs`. */
+/**
+ * Makes each `node:fs` call fail in turn. Returns false if no store call failed, for example
+ * because the store doesn't use `node:fs`.
+ */
 async function failEachOperation<Call>(trials: Trials<Call>): Promise<boolean> {
   const { operations } = await trials.runWithoutFault();
   const faults = trials.spreadOver(operations).map((operation): Fault => {
@@ -79,10 +89,14 @@ async function failEachOperation<Call>(trials: Trials<Call>): Promise<boolean> {
   return results.some(hasFailedCall);
 }
 
-/** Makes the writes of native code fail too, after a part of their bytes. */
+/**
+ * Runs the store under a file size limit. Unlike the `node:fs` hooks, this also makes writes from
+ * native code fail partway through.
+ */
 async function limitFiles<Call>(trials: Trials<Call>): Promise<boolean> {
   if (process.platform === "win32") return false;
-  // The script ends with its largest call, because a later call could hide the loss of that one.
+  // End the script with the largest write, because a later call could mask the fact that it was
+  // lost.
   const script = [...trials.short, ...trials.continuation.slice(0, 1)];
   const results: Progress[] = [];
   for (const maxFileBytes of fileLimits) {
@@ -91,7 +105,10 @@ async function limitFiles<Call>(trials: Trials<Call>): Promise<boolean> {
   return results.some(hasFailedCall);
 }
 
-/** Returns true if the store syncs through `node:fs`. */
+/**
+ * Checks that a call rejects when its fsync fails. Returns true if the store calls fsync through
+ * `node:fs`.
+ */
 async function failSyncs<Call>(trials: Trials<Call>): Promise<boolean> {
   const { subject, short } = trials;
   const faults = short.flatMap((element, position): Fault[] => {
@@ -110,10 +127,14 @@ async function failSyncs<Call>(trials: Trials<Call>): Promise<boolean> {
   return results.some(hasFailedCall);
 }
 
-/** Finds a sync that comes too early, too late or for another file, even in `load` and `close`. */
+/**
+ * Simulates power failures to catch an fsync that's too early, too late or on the wrong file,
+ * including during `load` and `close`.
+ */
 async function loseUnsyncedWrites<Call>(trials: Trials<Call>): Promise<void> {
   const { subject, short } = trials;
-  // A loss of power may undo the calls after the last durable one.
+  // Stop at the last durable call, since anything after it may legitimately be lost in a power
+  // failure.
   const lastDurable = short.findLastIndex((element) => isDurable(subject, element));
   const script = short.slice(0, lastDurable + 1);
   const [counted] = await trials.run({ faults: [{ type: "powerLoss" }], script });
@@ -126,14 +147,17 @@ function isDurable<Call>(subject: KillSubject<Call>, element: Script<Call>[numbe
   return element !== "restart" && element.every((call) => subject.isDurable?.(call) ?? true);
 }
 
-/** Runs two children at a time, because most of their time is the start of Node. */
+/**
+ * Runs two child processes at a time, because each one spends most of its time waiting for Node.js
+ * to start.
+ */
 async function inPairs(
   numbers: readonly number[],
   run: (number: number) => Promise<unknown>,
 ): Promise<void> {
   for (let at = 0; at < numbers.length; at += 2) {
     const pair = numbers.slice(at, at + 2).map((number) => run(number));
-    // After a failure, the other child must end before the test does.
+    // Wait for both children even if one fails, so that neither outlives the test.
     await Promise.allSettled(pair);
     for (const result of pair) await result;
   }

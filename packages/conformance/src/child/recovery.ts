@@ -1,30 +1,31 @@
-// Opens a store that a killed child has left, and checks its data against the child's last report.
+// Reopens a store after the child process has been killed, and verifies its contents against the
+// child's last progress report.
 
 import { codeOf, messageOf } from "@quorate/contracts";
 import { failureOf, range, withDeadline } from "../harness.ts";
 import type { OpenStore, Progress } from "./protocol.ts";
 
-/** A node waits this long for the lock of a process that has ended. */
+/** Matches how long a real node waits for a dead process's lock to be released. */
 const LOCK_WAIT_MS = 30_000;
 const LOCK_POLL_MS = 20;
-/** The number of calls that the recovered store makes. */
+/** The number of extra calls to make after recovery, to check that the store still works. */
 const FURTHER_CALLS = 2;
 
-/** A location that a child has written to. */
+/** The store that a killed child left behind, along with what's needed to verify it. */
 export type Remains<Call> = {
   start(): Promise<OpenStore<Call>>;
-  /** All calls of the script, of which the child has made the first. */
+  /** Every call in the script. The child may only have made a prefix of them. */
   readonly calls: readonly Call[];
   describe(call: Call): string;
   readonly progress: Progress;
-  /** Completes "after …", as in `a kill before rename()`. */
+  /** A noun phrase that can follow "after" in a message, such as `a SIGKILL before rename()`. */
   readonly fault: string;
 };
 
 /**
- * Fails unless the store opens with the data of the first n calls, where n includes every
- * acknowledged call. The store must then keep further calls: a store that appends them behind the
- * rest of an interrupted write loses them only at the next start.
+ * Asserts that the store recovers a prefix of the calls that includes every acknowledged one. It
+ * then writes more data and reopens the store again, because a store that appends after a torn
+ * write won't lose the new data until the next restart.
  */
 export function assertRecovers<Call>(remains: Remains<Call>): Promise<void> {
   const { calls, fault } = remains;
@@ -42,7 +43,7 @@ export function assertRecovers<Call>(remains: Remains<Call>): Promise<void> {
   return withDeadline(recover(), `the store recovers from ${fault}`, 2 * LOCK_WAIT_MS);
 }
 
-/** Calls `load` as a node does, which waits for the lock of the previous process. */
+/** Retries `load` until the previous process's lock is released, just as a real node would. */
 export async function whenUnlocked<Loaded>(load: () => Promise<Loaded>): Promise<Loaded> {
   for (let waitedMs = 0; ; waitedMs += LOCK_POLL_MS) {
     try {
@@ -54,7 +55,7 @@ export async function whenUnlocked<Loaded>(load: () => Promise<Loaded>): Promise
   }
 }
 
-/** Adds the broken rule to a failure. */
+/** Wraps any rejection in an error that says which rule was violated. */
 export function explained<Value>(work: Promise<Value>, rule: string): Promise<Value> {
   return work.catch((cause: unknown) => {
     throw new Error(`Expected: ${rule}. But: ${messageOf(cause)}`, { cause });

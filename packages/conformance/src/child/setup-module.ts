@@ -1,8 +1,11 @@
-// Finds a function of the user's setup in a child process.
+// Loads one of the user's functions in a child process.
 
 import type { SetupExport } from "./protocol.ts";
 
-/** Imports the module, and returns its function. Throws if the module has no such function. */
+/**
+ * Imports the module and returns the named export. Throws if the export is missing or isn't a
+ * function.
+ */
 export async function importFunction(
   origin: SetupExport,
 ): Promise<(...args: unknown[]) => unknown> {

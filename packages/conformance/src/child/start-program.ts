@@ -1,4 +1,5 @@
-// Starts a program of this folder in a child process, which loads modules as this process does.
+// Runs one of this directory's entry points in a child process, using the same module loader
+// settings as the parent.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { extname, isAbsolute } from "node:path";
@@ -7,23 +8,26 @@ import { CHILD_VARIABLE, type SetupExport } from "./protocol.ts";
 
 const MAX_OUTPUT_LENGTH = 4000;
 const LAST_OUTPUT_MS = 250;
-/** The options of Node that decide how modules load. Others, such as `--test`, must not pass. */
+/**
+ * Matches the Node.js options that affect module loading. Other options, such as `--test`, must not
+ * be forwarded to the child.
+ */
 const LOADER_OPTION = /^(-C|-r|--conditions|--require|--import|--(experimental-)?loader)(=|$)/;
 const LOADER_FLAG = /^--experimental-(strip-types|transform-types|sqlite)$/;
-/** The unit of `ulimit -f`. */
+/** `ulimit -f` measures file sizes in blocks of this size. */
 const BLOCK_BYTES = 512;
 
 export type Program = {
   readonly process: ChildProcess;
-  /** Resolves when the process has ended, and its pipes are empty. */
+  /** Resolves once the process has exited and its pipes have been drained. */
   readonly ended: Promise<unknown>;
-  /** Returns the end of what the process has printed. */
+  /** Returns the tail of the process's combined stdout and stderr. */
   output(): string;
 };
 
 /**
- * Starts the program, and sends it the job. With `maxFileBytes`, the operating system fails every
- * write beyond that size of a file.
+ * Spawns the named program and sends it the job. If `maxFileBytes` is set, the operating system
+ * will fail any write that would grow a file beyond that size.
  */
 export function startProgram(name: string, job: SetupExport, maxFileBytes?: number): Program {
   const [command = "", ...args] = [...limitOf(maxFileBytes), ...commandOf(name)];
@@ -39,7 +43,8 @@ export function startProgram(name: string, job: SetupExport, maxFileBytes?: numb
   child.on("error", record);
   child.stdout?.on("data", record);
   child.stderr?.on("data", record);
-  // A process that the store has started may keep these pipes open, and so prevent `close`.
+  // If the store spawned its own subprocess, that process may hold these pipes open, which would
+  // stop the `close` event from firing.
   child.on("exit", () => {
     const closePipes = () => [child.stdout, child.stderr].forEach((pipe) => pipe?.destroy());
     setTimeout(closePipes, LAST_OUTPUT_MS).unref();

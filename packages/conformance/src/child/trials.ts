@@ -1,4 +1,5 @@
-// Runs the scripts of a port in child processes, and checks the rules that hold after every fault.
+// Runs crash test scripts in child processes, and checks the invariants that must hold after any
+// fault.
 
 import { assertThat, range } from "../harness.ts";
 import type { Child } from "./child-process.ts";
@@ -15,36 +16,45 @@ import {
 } from "./protocol.ts";
 import { assertRecovers } from "./recovery.ts";
 
-/** The description of a port, and of the user's adapter for it. */
+/** Describes the interface being tested and the user's adapter for it. */
 export type KillSubject<Call> = {
   readonly port: PortName;
   readonly setup: KillSetup & { newLocation(): unknown; open(...args: never[]): unknown };
-  /** The reason why the adapter need not survive a kill. Undefined if it must. */
+  /** Explains why the adapter isn't expected to survive a crash. Undefined for durable adapters. */
   readonly isNotDurable?: string | undefined;
-  /** True if the setup simulates losses of power. */
+  /** True if the user has supplied their own power failure simulation. */
   readonly simulatesPowerLoss: boolean;
-  /** Opens the location in this process. */
+  /** Opens the store in the parent process. */
   start(location: unknown): Promise<OpenStore<Call>>;
   scripts(): Scripts<Call> | Promise<Scripts<Call>>;
   describe(call: Call): string;
-  /** False for a call that may resolve before its data is durable. Default: true for all. */
+  /**
+   * Returns false if the call is allowed to resolve before its data is durable. By default, every
+   * call must be durable.
+   */
   isDurable?(call: Call): boolean;
-  /** The codes with which the store may report a failure of the disk. Undefined for any error. */
+  /**
+   * The error codes that the store may use to report a disk failure. If undefined, any error is
+   * accepted.
+   */
   readonly failureCodes?: readonly string[];
 };
 
 export type Scripts<Call> = {
-  /** Has every kind of call. */
+  /** A short script that exercises every kind of call. */
   readonly short: Script<Call>;
-  /** Many calls that follow `short`. The first of them writes the most bytes. */
+  /** A long sequence of calls to run after `short`. The first one must be the largest write. */
   readonly continuation: Script<Call>;
 };
 
 const DEFAULT_MAX_FAULTS = 60;
-/** The number of calls whose duration scales the delay of a random kill. */
+/** The number of calls to time when choosing the delay before a random kill. */
 const TIMED_CALLS = 3;
 
-/** Starts a child. Node's modules load only here, so that the other tests run in a browser too. */
+/**
+ * Starts a child process. Node.js modules are imported lazily so that the remaining tests can also
+ * run in a browser.
+ */
 export async function startChild(
   { port, setup }: Pick<KillSubject<unknown>, "port" | "setup">,
   work: Pick<Job, "script" | "trials">,
@@ -60,16 +70,19 @@ export async function startChild(
   return new Child({ ...origin, port, ...work }, maxFileBytes);
 }
 
-/** `fraction` is from 0 to 1, and selects the delay after that number of calls has begun. */
+/**
+ * Kills the child shortly after `afterCalls` calls have started. `fraction` (0 to 1) scales the
+ * delay.
+ */
 type RandomKill = { readonly afterCalls: number; readonly fraction: number };
 
 type Run<Call> = {
-  /** One trial for each fault, all in one child. */
+  /** Each fault gets its own trial, and all of the trials run in the same child process. */
   readonly faults: readonly Fault[];
-  /** Default: the short script. */
+  /** Defaults to the short script. */
   readonly script?: Script<Call>;
   readonly maxFileBytes?: number;
-  /** Default: the child is killed after its last trial. */
+  /** By default, the child is killed once its last trial has finished. */
   readonly kill?: RandomKill;
 };
 
@@ -86,7 +99,10 @@ export class Trials<Call> {
     this.calls = callsOf([...short, ...continuation]);
   }
 
-  /** Returns the numbers from 1 to `count`, or `maxFaults` of them at equal distances. */
+  /**
+   * Returns the numbers from 1 to `count`, or an evenly spaced sample if there are more than
+   * `maxFaults`.
+   */
   spreadOver(count: number): readonly number[] {
     const chosen = Math.min(count, this.subject.setup.maxFaults ?? DEFAULT_MAX_FAULTS);
     return range(1, chosen).map((number) => Math.ceil((number * count) / chosen));
@@ -98,7 +114,10 @@ export class Trials<Call> {
     return progress;
   }
 
-  /** Returns the last report of each trial. */
+  /**
+   * Runs the trials and checks that the store recovers from each one. Returns their final progress
+   * reports.
+   */
   async run(run: Run<Call>): Promise<readonly Progress[]> {
     const { faults, script = this.short, maxFileBytes, kill } = run;
     if (faults.length === 0) return [];
@@ -154,8 +173,8 @@ export class Trials<Call> {
 }
 
 /**
- * Waits for a moment within the next few calls. Without a delay that fits the speed of the store,
- * each kill of a slow store would hit only the beginning of a call.
+ * Waits until a random point within the next few calls. The delay is scaled to the store's measured
+ * speed, because a fixed delay would always kill a slow store near the start of a call.
  */
 async function untilKill(child: Child, { afterCalls, fraction }: RandomKill): Promise<void> {
   const untilBegun = (count: number) =>

@@ -1,25 +1,34 @@
-// Follows the writes through `node:fs` that no sync has made durable, and undoes them as a loss of
-// power can. A correct store may leave a file unsynced, such as a hint. Only its recovery without
-// those writes shows whether it needed them.
+// Tracks `node:fs` writes that haven't been fsynced, so that they can be rolled back to simulate a
+// power failure. An unflushed write isn't a bug in itself, since the file might only be a hint. The
+// only way to tell is to discard the write and see whether the store still recovers.
 
 import fs from "node:fs";
 import { basename } from "node:path";
 import type { FileOperation } from "./file-operations.ts";
 
-/** A lock holds no data, and a store may take an empty one for that of a starting process. */
+/**
+ * Lock files are never rolled back. They don't hold any data, and a store might assume that an
+ * empty one belongs to a process that's still starting.
+ */
 const LOCK_FILE = /(?<!b)lock|pid/i;
 
 type Versions = { readonly synced: Buffer; readonly written: Buffer };
 
 export class UnsyncedFiles {
-  /** The key is the inode, which stays the same after a rename. */
+  /** Keyed by inode so that files can be tracked across renames. */
   readonly #versions = new Map<bigint | undefined, Versions>();
-  /** Every path that the store has used. Node cannot tell the path of a descriptor. */
+  /**
+   * Every path the store has used. This is needed because Node.js can't map a file descriptor back
+   * to its path.
+   */
   readonly #paths = new Set<string>();
   #syncs = 0;
   #writesInFlight = 0;
 
-  /** False during a write, which could otherwise land behind the writes that were undone. */
+  /**
+   * Returns false while a write is in flight, because it could complete after the earlier writes
+   * had been rolled back.
+   */
   get canLoseWrites(): boolean {
     return this.#writesInFlight === 0 && this.#losses().length > 0;
   }
@@ -53,7 +62,8 @@ export class UnsyncedFiles {
     this.#writesInFlight += 1;
     afterwards(() => {
       this.#writesInFlight -= 1;
-      // A sync during the write may have made more durable than `synced`.
+      // If there was an fsync during the write, `synced` may be out of date, so it isn't safe to
+      // roll back to it.
       if (this.#syncs > syncsBefore) return;
       const written = this.#read(file);
       if (written !== undefined) this.#versions.set(inodeOf(file), { synced, written });
@@ -67,15 +77,19 @@ export class UnsyncedFiles {
     });
   }
 
-  /** Returns undefined unless the file is known to have unsynced writes. */
+  /**
+   * Returns the file's contents as of its last fsync, or undefined if it isn't known to have
+   * unflushed writes.
+   */
   #syncedContentOf(file: unknown): Buffer | undefined {
     const versions = this.#versions.get(inodeOf(file));
     if (versions === undefined) return undefined;
-    // Native code that has changed the file may also have synced it.
+    // If the contents have changed unexpectedly, native code has written to the file and may have
+    // fsynced it too.
     return this.#read(file)?.equals(versions.written) === true ? versions.synced : undefined;
   }
 
-  /** Reads by a path, because the store's descriptor may permit only writes. */
+  /** Reads the file by path, because the store's file descriptor may be write-only. */
   #read(file: unknown): Buffer | undefined {
     const inode = inodeOf(file);
     if (inode === undefined) return undefined;
@@ -83,13 +97,16 @@ export class UnsyncedFiles {
     try {
       return path === undefined ? undefined : fs.readFileSync(path);
     } catch {
-      // An operation in flight has renamed or deleted the file.
+      // A concurrent operation renamed or deleted the file.
       return undefined;
     }
   }
 }
 
-/** Returns undefined unless `file` is the path or the descriptor of a regular file. */
+/**
+ * Returns the inode for a path or file descriptor, or undefined if it doesn't refer to a regular
+ * file.
+ */
 function inodeOf(file: unknown): bigint | undefined {
   try {
     const stats =

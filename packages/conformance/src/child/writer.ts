@@ -1,5 +1,5 @@
-// The program of a child process that writes to the user's store. It receives one job, runs a
-// script for each trial of the job, and then waits to be killed.
+// Entry point for a child process that writes to the user's store. It receives a single job, runs
+// the script once per trial, and then waits to be killed.
 
 import { createHook } from "node:async_hooks";
 import { once } from "node:events";
@@ -21,15 +21,21 @@ const openers: Record<PortName, (adapter: never) => Promise<OpenStore<unknown>>>
   "durable state machine": openMachine,
 };
 
-/** The resources of Node whose callbacks are no steps, or are steps through `node:fs` already. */
+/**
+ * Async resource types that don't count as crash points, either because they don't do I/O or
+ * because the `node:fs` hooks already cover them.
+ */
 const NO_STEP = /^(PROMISE|Microtask|TickObject|Timeout|Immediate|FS|FILEHANDLE|DIRHANDLE)/;
 
-/** Undefined between trials. */
+/** The current trial's injector, or undefined if no trial is running. */
 let injector: Injector | undefined;
-/** The stores of all trials. The garbage collector would close their files, and release locks. */
+/**
+ * Keep a reference to every store. Otherwise the garbage collector could close its files and
+ * release its locks.
+ */
 const stores: OpenStore<unknown>[] = [];
 
-// This listener also keeps the process alive.
+// Exit if the parent goes away. Registering this listener also keeps the process alive until then.
 process.on("disconnect", () => process.exit());
 const job: Job = (await once(process, "message"))[0];
 await interceptFileOperations((operation) => injector?.onOperation(operation));
@@ -43,7 +49,10 @@ for (const [position, trial] of job.trials.entries()) {
 }
 injector = undefined;
 
-/** Makes a step of each response from a socket, a thread or native code, such as a database. */
+/**
+ * Treats every callback from a socket, thread or native module as a crash point, so that
+ * database-backed stores get tested too.
+ */
 function countResponses(): void {
   const sources = new Map<number, string>();
   createHook({
@@ -58,22 +67,23 @@ function countResponses(): void {
 
 async function runTrial({ location, fault }: Trial, trial: Injector): Promise<void> {
   const start = async (): Promise<OpenStore<unknown>> => {
-    // The second argument is the `step` of a durable state machine.
+    // Durable state machines take a `step` callback as their second argument.
     const adapter = await (job.port === "durable state machine"
       ? open(location, () => {})
       : open(location));
-    // The suite of the port has chosen the opener that fits this adapter.
+    // The cast is safe because each suite sets `job.port` to match its adapter type.
     const store = await openers[job.port](adapter as never);
     stores.push(store);
     return store;
   };
-  /** The store, while it has calls in flight. */
+  /** Only set while the store has calls in flight. */
   let called: OpenStore<unknown> | undefined;
   try {
     let store = await start();
     for (const [position, element] of job.script.entries()) {
       if (element === "restart") {
-        // A node ends after `close`, whatever its error is.
+        // A real node exits after `close`, so it doesn't matter which error an injected fault
+        // causes here.
         if ((await failureOf(store.close())) !== undefined && trial.hasFault) return;
         store = await start();
         await store.assertHolds(callsOf(job.script.slice(0, position)));
@@ -95,7 +105,7 @@ async function runTrial({ location, fault }: Trial, trial: Injector): Promise<vo
   }
 }
 
-/** Makes the calls at once. Waits for all of them, and then throws the first error. */
+/** Runs the calls concurrently. Waits for all of them to settle before throwing the first error. */
 async function makeCalls(
   store: OpenStore<unknown>,
   calls: readonly unknown[],

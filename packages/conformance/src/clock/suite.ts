@@ -1,4 +1,4 @@
-// The conformance suite for clocks.
+// The conformance suite for `Clock` implementations.
 
 import type { Clock } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -14,18 +14,18 @@ import {
 const { anyObject, object } = schema;
 
 export type ClockConformance = {
-  /** Shown in the titles of the tests. */
+  /** The name shown in test titles. */
   readonly name: string;
   readonly clock: Clock;
-  /** Moves a simulated clock forward. Omit it for a clock that follows real time. */
+  /** Advances a simulated clock. Omit this if the clock runs in real time. */
   readonly advance?: (ms: number) => Promise<void> | void;
 };
 
-/** Declares the tests that every `Clock` must pass. */
+/** Registers the tests that every `Clock` must pass. */
 export function clockConformance(framework: TestFramework, options: ClockConformance): void {
   checkArgument(object({ clock: anyObject }), "options", options);
   const { clock, advance } = options;
-  /** Resolves with the clock's time at the moment of the callback. */
+  /** Schedules a callback and resolves with the time at which it ran. */
   const scheduled = (atMs: number) =>
     new Promise<number>((resolve) => clock.schedule(atMs, () => resolve(clock.now())));
 

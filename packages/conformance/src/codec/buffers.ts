@@ -1,5 +1,6 @@
-// The laws for the memory of messages. Encoded bytes wait in the queues of a transport, decoded
-// entries stay in the log, and sockets and storages pass views into buffers of their own.
+// Tests how a codec handles buffers. Encoded messages sit in transport queues and decoded entries
+// stay in the log, so their memory must not be reused. Codecs must also accept views, because
+// sockets and storage adapters pass in slices of their own buffers.
 
 import type { Envelope } from "@quorate/contracts";
 import { assertEqual, assertThat, range, SeededRandom } from "../harness.ts";
@@ -44,7 +45,7 @@ function declareOwnership({ lawOf, options, seeds }: CodecSuite): void {
 
   law("leaves the input of encode as it was", (codec) => {
     for (const envelope of sampleEnvelopes()) {
-      // The samples share their bytes, so the codec gets a copy.
+      // Pass the codec a copy, because the sample envelopes share their byte arrays.
       const input = mapBytes(envelope, copyOf);
       codec.encode(input);
       assertEqual(input, envelope, "the envelope that was encoded");
@@ -75,7 +76,8 @@ function declareViews({ lawOf }: CodecSuite): void {
   law("reads one message after another from the same buffer", (codec) => {
     const envelopes = [1, 2].map((byte) => mapBytes(withData(40), (data) => data.fill(byte)));
     const buffer = new Uint8Array(65_536);
-    // Messages of the same length arrive in the same view.
+    // Reuse the same view for messages of equal length, to catch codecs that cache by object
+    // identity.
     const views = new Map<number, Uint8Array>();
     for (const envelope of [...envelopes, ...sampleEnvelopes()]) {
       const bytes = codec.encode(envelope);
@@ -105,7 +107,10 @@ function declareViews({ lawOf }: CodecSuite): void {
   });
 }
 
-/** Yields small and large messages, 9 MiB in all, so that a ring of the default maxBytes wraps. */
+/**
+ * Yields 9 MiB of small and large messages, which is enough to wrap a ring buffer sized for the
+ * default `maxBytes`.
+ */
 function* laterTraffic(seed: number): Generator<Envelope> {
   const samples = sampleEnvelopes();
   const data = new SeededRandom(seed).bytes(2 ** 18);
@@ -119,7 +124,10 @@ function viewOf(bytes: Uint8Array, offset: number): Uint8Array {
   return larger.subarray(offset, offset + bytes.length);
 }
 
-/** `slice` of a `Buffer` does not copy, so a follower could apply it unlike the leader. */
+/**
+ * Rejects subclasses such as `Buffer`, whose `slice` method doesn't copy. That difference could
+ * make a follower apply an entry differently from the leader.
+ */
 function assertPlain(data: Uint8Array): Uint8Array {
   assertThat(data.constructor === Uint8Array, "decoded data is a Uint8Array and not a subclass");
   return data;

@@ -1,12 +1,12 @@
-// Builds messages as large as a node makes them for a transport and its codec.
+// Builds the largest messages that a node would send with a given transport and codec.
 
 import type { Message } from "@quorate/contracts";
 import type { MessageCapacity } from "@quorate/contracts/internal";
 import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
 
 /**
- * Returns the largest message of each kind from n1 to n2, by its description. `content` has at
- * least `capacity.dataBytes` bytes.
+ * Returns the largest message of each kind from n1 to n2, keyed by description. `content` must be
+ * at least `capacity.dataBytes` long.
  */
 export function fullMessages(capacity: MessageCapacity, content: Uint8Array): Map<string, Message> {
   const header = { from: "n1", to: "n2", term: 2 ** 40, stamp: 2 ** 50 };

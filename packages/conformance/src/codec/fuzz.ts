@@ -1,6 +1,6 @@
-// Fuzzes a codec with corrupted input. Each input has its own seed, so one number reproduces a
-// failure. Run the fuzzer in a separate test with a memory limit: the codec suite tries only a few
-// hundred such inputs.
+// Fuzzes a codec with corrupted input. Each input is generated from its own seed, so the seed alone
+// is enough to reproduce a failure. The codec suite only tries a few hundred of these inputs, so
+// you should also run the fuzzer in a separate test with a memory limit.
 
 import { type Codec, type Envelope, messageOf, systemClock } from "@quorate/contracts";
 import { checkArgument, concatBytes, schema } from "@quorate/contracts/adapter-kit";
@@ -12,31 +12,32 @@ const { number, object, port } = schema;
 
 export type CodecFuzz = {
   readonly codec: Codec;
-  /** The number of inputs. */
+  /** The number of inputs to try. */
   readonly runs: number;
-  /** The seed of the first input. Each further input uses the next number. */
+  /** The seed for the first input. It's incremented for each subsequent input. */
   readonly seed: number;
 };
 
 export type CodecFuzzReport = {
-  /** The number of inputs that were rejected with `QUORATE_DECODE_FAILED`. */
+  /** The number of inputs that the codec rejected with `QUORATE_DECODE_FAILED`. */
   readonly rejected: number;
-  /** The number of inputs that were decoded to a well-formed message. */
+  /** The number of inputs that decoded to a well-formed message. */
   readonly accepted: number;
-  /** The longest decoding time of an input. */
+  /** The longest time taken to decode a single input. */
   readonly slowestMs: number;
 };
 
-/** Bytes at the boundaries of length and number encodings. */
+/** Byte values that tend to be edge cases in length and number encodings. */
 const edges: readonly number[] = [
   0x00, 0x01, 0x7f, 0x80, 0x81, 0xc0, 0xc1, 0xdc, 0xdd, 0xde, 0xdf, 0xfe, 0xff,
 ];
 
 /**
- * Decodes random bytes, and valid messages with changed, missing, repeated or inserted bytes.
+ * Feeds the codec random bytes, as well as valid messages in which bytes have been changed,
+ * removed, repeated or inserted.
  *
- * @throws Error for the first input that is neither rejected with `QUORATE_DECODE_FAILED` nor
- *   decoded to a well-formed message. The error contains the seed and the bytes.
+ * @throws Error if an input is neither rejected with `QUORATE_DECODE_FAILED` nor decoded to a
+ *   well-formed message. The error message includes the seed and the input bytes.
  */
 export function fuzzCodec(options: CodecFuzz): CodecFuzzReport {
   checkArgument(
@@ -60,7 +61,7 @@ export function fuzzCodec(options: CodecFuzz): CodecFuzzReport {
 function isAccepted(codec: Codec, bytes: Uint8Array, seed: number): boolean {
   try {
     const envelope = decodeOrReject(codec, bytes, "the input");
-    // An accepted message must survive another round trip unchanged.
+    // If the codec accepted the input, the resulting message must round-trip unchanged.
     if (envelope !== undefined) assertRoundTrip(codec, envelope);
     return envelope !== undefined;
   } catch (cause) {
@@ -72,8 +73,8 @@ function isAccepted(codec: Codec, bytes: Uint8Array, seed: number): boolean {
 }
 
 /**
- * Returns the envelope, or undefined if the codec rejects the bytes. Fails if the codec throws
- * another error or returns a malformed envelope.
+ * Returns the decoded envelope, or undefined if the codec throws `QUORATE_DECODE_FAILED`. Any other
+ * error, or a malformed envelope, fails the test.
  */
 export function decodeOrReject(
   codec: Codec,
@@ -99,33 +100,33 @@ export function assertRoundTrip(codec: Codec, envelope: Envelope): void {
   assertEqual(codec.decode(codec.encode(envelope)), envelope, envelope.message.type);
 }
 
-/** Returns one of the valid inputs after a random kind of corruption. */
+/** Picks one of the valid inputs and corrupts it in a random way. */
 export function corruptedInput(random: SeededRandom, valid: readonly Uint8Array[]): Uint8Array {
   const original = random.pick(valid);
   const position = random.integer(0, original.length);
   switch (random.integer(0, 5)) {
-    case 0: // a part is missing
+    case 0: // Delete a range of bytes.
       return concatBytes([
         original.subarray(0, position),
         original.subarray(position + random.integer(0, 16)),
       ]);
-    case 1: // the end of another message
+    case 1: // Splice in the tail of another message.
       return concatBytes([
         original.subarray(0, position),
         random.pick(valid).subarray(random.integer(0, position)),
       ]);
-    case 2: // a part is repeated
+    case 2: // Repeat a range of bytes.
       return concatBytes([
         original.subarray(0, position),
         original.subarray(random.integer(0, position)),
       ]);
-    case 3: // random bytes are inserted
+    case 3: // Insert random bytes.
       return concatBytes([
         original.subarray(0, position),
         random.bytes(random.integer(1, 12)),
         original.subarray(position),
       ]);
-    case 4: // only random bytes after a valid prefix
+    case 4: // Follow a valid prefix with random bytes.
       return concatBytes([
         original.subarray(0, random.integer(0, 4)),
         random.bytes(random.integer(0, 120)),
@@ -139,7 +140,7 @@ function withChangedBytes(random: SeededRandom, original: Uint8Array): Uint8Arra
   const bytes = original.slice();
   for (let count = random.integer(1, 5); count > 0; count -= 1) {
     const edge = random.pick(edges);
-    // A length has several bytes, so overwrite several bytes in a row.
+    // Length fields can span several bytes, so overwrite a run of them.
     const width = random.integer(1, 5);
     const first = random.integer(0, bytes.length - 1);
     if (random.chance(0.5)) bytes.fill(edge, first, first + width);

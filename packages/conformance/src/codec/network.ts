@@ -1,5 +1,6 @@
-// The laws for messages between different instances, on a network that loses, duplicates and
-// reorders them. One instance that reads its own messages in order would hide all shared state.
+// Tests messages sent between separate codec instances over a network that drops, duplicates and
+// reorders them. A single instance decoding its own messages in order would never reveal state
+// that's shared between messages.
 
 import { type Codec, type Envelope, messageOf } from "@quorate/contracts";
 import type { DecoderJob } from "../child/protocol.ts";
@@ -8,7 +9,6 @@ import { corruptedInput } from "./fuzz.ts";
 import { mapBytes, randomEnvelope, sampleEnvelopes, withData } from "./sample-envelopes.ts";
 import { type CodecSuite, copyOf, decodeEachAlone } from "./session.ts";
 
-/** A message on the network. */
 type Sent = { readonly envelope: Envelope; readonly bytes: Uint8Array };
 
 export function declareNetwork(suite: CodecSuite): void {
@@ -78,7 +78,7 @@ function declareDisturbances({ lawOf, options, seeds }: CodecSuite): void {
     for (const sent of sendAll(sender, traffic(seeds.seed))) {
       const truncated = sent.bytes.slice(0, random.integer(0, sent.bytes.length - 1));
       for (const garbage of [truncated, corruptedInput(random, [sent.bytes])]) {
-        // The laws of rejections check how the garbage fails.
+        // Ignore the outcome here, since the tests in rejections.ts cover how garbage is rejected.
         await failureOf(Promise.resolve().then(() => receiver.decode(garbage)));
         assertReceives(receiver, sent, "After garbage, the receiver");
       }
@@ -94,15 +94,16 @@ function declareDisturbances({ lawOf, options, seeds }: CodecSuite): void {
 }
 
 /**
- * All instances in a process share the variables of a module, so they can read each other's
- * references into a table there. The sizes of the messages reveal a table of ids or of data.
+ * Detects lookup tables kept in module-level variables. Every instance in the process can see such
+ * a table, so round trips would still succeed. Instead, check that each message is large enough to
+ * contain its own IDs and data.
  */
 function declareHiddenTables({ lawOf, seeds }: CodecSuite): void {
   lawOf("noState")("puts ids and data into every message, not into a shared table", (codec) => {
     const random = new SeededRandom(seeds.seed);
     const empty = withData(0);
     const { message } = empty;
-    // Each value has 256 random bytes, which no compression makes shorter.
+    // Each value contains 256 random bytes, so it can't be compressed.
     const id = () => String.fromCharCode(...random.bytes(256));
     const carriers: Readonly<Record<string, Envelope>> = {
       clusterName: { ...empty, clusterName: id() },
@@ -112,7 +113,8 @@ function declareHiddenTables({ lawOf, seeds }: CodecSuite): void {
       "the data of an entry": mapBytes(empty, () => random.bytes(256)),
     };
     const emptyBytes = codec.encode(empty).length;
-    // A format with fields of a fixed width is large already without the values.
+    // Cap the threshold, because in a fixed-width format even an empty message is large and doesn't
+    // grow with its values.
     const leastBytes = Math.min(emptyBytes + 128, 1024);
     for (const [field, envelope] of Object.entries(carriers)) {
       const sizes = range(1, 3).map(() => codec.encode(envelope).length);
@@ -130,14 +132,15 @@ function declareOtherProcess({ lawOf, options, seeds }: CodecSuite): void {
   const noModule = "the setup names no module that exports makeCodec (module)";
   const law = lawOf("noState", options.module === undefined ? noModule : undefined);
   law("is read by another process", async (sender) => {
-    // In this order, the child meets each reference to a table before the table's entry.
+    // Reverse the messages so that the child sees any table reference before the message that
+    // defines it.
     const sent = sendAll(sender, traffic(seeds.seed)).toReversed();
     const job: DecoderJob = {
       module: String(options.module),
       exportName: options.makeCodec.name,
       messages: sent.map(({ bytes }) => bytes),
     };
-    // Node's modules load only here, so that the other tests run in a browser too.
+    // Import Node.js modules lazily so that the remaining tests can also run in a browser.
     const { startProgram } = await import("../child/start-program.ts");
     const decoder = startProgram("decoder", job);
     let decoded: unknown;
@@ -149,7 +152,10 @@ function declareOtherProcess({ lawOf, options, seeds }: CodecSuite): void {
   });
 }
 
-/** Returns every kind of message twice, so that a codec could refer to the first, and others. */
+/**
+ * Returns each sample message twice, to tempt the codec into referring back to the first copy,
+ * followed by some random messages.
+ */
 function traffic(seed: number): Envelope[] {
   const random = new SeededRandom(seed);
   const others = range(1, 50).map(() => randomEnvelope(random));

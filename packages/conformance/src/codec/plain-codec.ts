@@ -1,5 +1,5 @@
-// A minimal codec for tests of transports. It writes a message as one line of JSON, followed by the
-// bytes of its entries.
+// A minimal codec for testing transports. Each message is encoded as one line of JSON, followed by
+// the raw bytes of its entries.
 
 import { type Codec, type Envelope, QuorateError } from "@quorate/contracts";
 import { checkArgument, concatBytes, schema } from "@quorate/contracts/adapter-kit";
@@ -7,8 +7,8 @@ import { checkArgument, concatBytes, schema } from "@quorate/contracts/adapter-k
 const { number, object, optional, text } = schema;
 
 /**
- * Creates a codec for tests of transports. It does not validate its input, so do not use it
- * elsewhere. Set `name` or `version` to test a handshake between different codecs.
+ * Creates a codec for testing transports. It doesn't validate its input, so don't use it in
+ * production. Set `name` or `version` to test a handshake between mismatched codecs.
  */
 export function plainCodec(
   details: { readonly name?: string; readonly version?: number } = {},
@@ -54,8 +54,9 @@ function decode(bytes: Uint8Array): Envelope {
 }
 
 /**
- * Writes one string, because JSON would call this function again for each element of an array. It
- * reads `this[key]`, because JSON has already converted a `Buffer` with its `toJSON`.
+ * A `JSON.stringify` replacer that encodes bytes as a single string, since returning an array would
+ * invoke the replacer again for every element. It reads `this[key]` because a `Buffer` has already
+ * been through `toJSON` by the time it arrives as `value`.
  */
 function wrapBytes(this: Record<string, unknown>, key: string, value: unknown): unknown {
   const original = this[key];

@@ -1,4 +1,4 @@
-// The laws for input that is not a message.
+// Tests that a codec rejects invalid input.
 
 import type { Codec } from "@quorate/contracts";
 import { assertThrows, forEachSeed, range, withFlippedBit } from "../harness.ts";
@@ -8,7 +8,7 @@ import type { CodecSuite } from "./session.ts";
 
 export function declareRejections({ lawOf, seeds }: CodecSuite): void {
   const law = lawOf("rejection");
-  /** Declares a test that runs `check` on the encoding of every sample. */
+  /** Registers a test that runs `check` on every encoded sample message. */
   const sampleLaw = (
     title: string,
     check: (codec: Codec, bytes: Uint8Array, type: string) => void,

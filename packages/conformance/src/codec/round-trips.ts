@@ -1,4 +1,4 @@
-// The laws for the values that a message carries.
+// Tests that every value in a message survives encoding and decoding.
 
 import type { Envelope } from "@quorate/contracts";
 import { findMalformed } from "@quorate/contracts/internal";
@@ -13,7 +13,10 @@ import {
 } from "./sample-envelopes.ts";
 import type { CodecSuite } from "./session.ts";
 
-/** Valid ids that a format may take for another type, for its own syntax, or for too long. */
+/**
+ * Valid IDs that a format might mistake for another type or for its own syntax, or might reject as
+ * too long.
+ */
 const oddIds = [
   "0",
   "007",
@@ -78,7 +81,7 @@ export function declareRoundTrips({ lawOf, options, seeds }: CodecSuite): void {
   law("encodes fields in any order, and takes an undefined field for an absent one", (codec) => {
     for (const envelope of sampleEnvelopes()) {
       const fields = Object.entries({ ...envelope.message, stamp: undefined }).toReversed();
-      // The message has the same fields.
+      // The cast is safe because only the order of the fields has changed.
       assertRoundTrip(codec, { ...envelope, message: Object.fromEntries(fields) } as Envelope);
     }
   });

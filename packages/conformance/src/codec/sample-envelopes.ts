@@ -1,5 +1,5 @@
-// Creates envelopes from the table of message fields, so that the suites cover every new field
-// automatically. There are fixed samples with common and extreme values, and random envelopes.
+// Generates test envelopes, both fixed samples with typical and extreme values and random ones.
+// They're built from the `messageFields` table, so the suites automatically cover any new field.
 
 import type { Envelope, Message, MessageType } from "@quorate/contracts";
 import {
@@ -16,10 +16,12 @@ import type { Entry, EntryKind } from "@quorate/core";
 import { range, type SeededRandom } from "../harness.ts";
 
 const largest = Number.MAX_SAFE_INTEGER;
-// The keys of the table are the types of messages; Object.keys widens them to string.
+// The table is keyed by message type, but `Object.keys` widens the keys to `string`.
 const types = Object.keys(messageFields) as readonly MessageType[];
 
-/** Sample values for each kind of field. The n-th sample of a message uses the n-th values. */
+/**
+ * Sample values for each kind of field. A message's nth sample uses the nth value from each list.
+ */
 const sampleValues: Readonly<Record<FieldKind, readonly unknown[]>> = {
   name: ["n1", "节点一", "n\u{1f980}"],
   "name?": ["n1", undefined],
@@ -39,7 +41,10 @@ const sampleValues: Readonly<Record<FieldKind, readonly unknown[]>> = {
   "rejection?": [undefined, ...voteRejections],
 };
 
-/** Returns envelopes of every message type and variant, including minimum and maximum values. */
+/**
+ * Returns sample envelopes for every message type and variant, including minimum and maximum
+ * values.
+ */
 export function sampleEnvelopes(): readonly Envelope[] {
   return types.flatMap((type) => {
     const counts = [sampleValues.name.length];
@@ -51,8 +56,8 @@ export function sampleEnvelopes(): readonly Envelope[] {
 }
 
 /**
- * Returns a random well-formed envelope. Numbers and lengths are often near the boundaries where
- * encodings change.
+ * Returns a random well-formed envelope. Numbers and lengths are biased towards the boundaries
+ * where encodings typically change width.
  */
 export function randomEnvelope(random: SeededRandom): Envelope {
   const bytes = () => random.bytes(random.pick([0, 1, 31, 32, 200, 255, 256, 300]));
@@ -78,7 +83,7 @@ export function randomEnvelope(random: SeededRandom): Envelope {
   return createEnvelope(random.pick(types), (kind) => draw[kind]());
 }
 
-/** Returns a message from n1 to n2 with one entry of `dataBytes` bytes. */
+/** Returns an append request from n1 to n2 containing a single entry of `dataBytes` bytes. */
 export function appendRequest(dataBytes: number): Message {
   const data = new Uint8Array(dataBytes);
   for (let position = 0; position < dataBytes; position += 1) {
@@ -97,7 +102,7 @@ export function appendRequest(dataBytes: number): Message {
   };
 }
 
-/** Returns the envelope of `appendRequest(dataBytes)`. */
+/** Returns `appendRequest(dataBytes)` wrapped in an envelope. */
 export function withData(dataBytes: number): Envelope {
   return envelopeOf(appendRequest(dataBytes));
 }
@@ -106,13 +111,13 @@ export function envelopeOf(message: Message): Envelope {
   return { clusterName: "c-1", incarnation: "i-1", message };
 }
 
-/** Returns an envelope of every type of message, in which `id` is each of the ids. */
+/** Returns one envelope per message type, with every ID field set to `id`. */
 export function envelopesWithId(id: string): readonly Envelope[] {
   const draw = (kind: FieldKind) => (kind.startsWith("name") ? id : sampleValues[kind][0]);
   return types.map((type) => createEnvelope(type, draw));
 }
 
-/** Returns a copy in which `convert` has replaced the bytes of each field and entry. */
+/** Deep-copies an envelope, passing every byte array through `convert`. */
 export function mapBytes(envelope: Envelope, convert: (bytes: Uint8Array) => Uint8Array): Envelope {
   const copy = (value: unknown): unknown => {
     if (value instanceof Uint8Array) return convert(value);
@@ -120,7 +125,7 @@ export function mapBytes(envelope: Envelope, convert: (bytes: Uint8Array) => Uin
     if (typeof value !== "object" || value === null) return value;
     return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, copy(field)]));
   };
-  // The copy has the same fields.
+  // The cast is safe because the copy has the same shape as the original.
   return copy(envelope) as Envelope;
 }
 
@@ -135,7 +140,7 @@ function createEnvelope(type: MessageType, draw: (kind: FieldKind) => unknown): 
   };
   const message = fill(messageFields[type], fill(headerFields, { type }));
   if (message["granted"] === true) delete message["reason"];
-  // `fill` has given each field a value of its kind.
+  // The casts are safe because `fill` has given every field a value of the right kind.
   return {
     ...fill(envelopeFields, {}),
     message: withConsecutiveEntries(message as Message),
@@ -143,8 +148,8 @@ function createEnvelope(type: MessageType, draw: (kind: FieldKind) => unknown): 
 }
 
 /**
- * Renumbers the entries so that they follow `prevLogIndex`. On input, the `term` of an entry is the
- * increase over the term of the previous entry.
+ * Renumbers the entries to follow on from `prevLogIndex`. Each input entry's `term` is treated as
+ * an increment over the previous entry's term.
  */
 function withConsecutiveEntries(message: Message): Message {
   if (message.type !== "appendRequest") return message;

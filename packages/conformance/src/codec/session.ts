@@ -1,27 +1,28 @@
-// The setup of the codec suite, and the rules that its laws check. A failure names its rule.
+// Options for the codec suite, and the rules that its tests check. Every failure message starts
+// with the rule that was violated.
 
 import { type Codec, type Envelope, messageOf } from "@quorate/contracts";
 import type { Law, Suite } from "../harness.ts";
 
 export type CodecConformance = {
-  /** Shown in the titles of the tests. */
+  /** The name shown in test titles. */
   readonly name: string;
   /**
-   * Creates a new codec, as the start of a node does. The tests call it for each sender and each
-   * receiver, so it must not return the same object twice.
+   * Creates a new codec, as a node does at startup. The tests call this once for each sender and
+   * receiver, so it must return a new object every time.
    */
   readonly makeCodec: () => Codec;
   /**
-   * The URL of a module that exports `makeCodec` under the function's own name. A child process
-   * imports it without a test runner, and decodes the messages of this process. Only that reveals
-   * every table that the instances in one process share.
+   * The URL of a module that exports `makeCodec` under that function's own name. A child process
+   * imports it, without a test runner, and decodes messages encoded by the parent. This is the only
+   * reliable way to detect state that's shared by all instances in a process.
    */
   readonly module?: string | URL;
-  /** Creates a codec that accepts messages of at most `maxBytes`, which is 4096 or more. */
+  /** Creates a codec that limits messages to `maxBytes`, which will be at least 4096. */
   readonly makeLimited: (maxBytes: number) => Codec;
-  /** The first seed of the random tests. Default 1. */
+  /** The first seed for randomized tests. Defaults to 1. */
   readonly seed?: number;
-  /** The number of envelopes in each random test. Default 300. */
+  /** The number of envelopes per randomized test. Defaults to 300. */
   readonly runs?: number;
 };
 
@@ -39,7 +40,10 @@ const rules = {
 export type CodecSuite = {
   readonly options: CodecConformance;
   readonly seeds: { readonly seed: number; readonly runs: number };
-  /** Declares the laws of a rule. Each law receives a new codec. `unless` omits them. */
+  /**
+   * Returns a function that registers tests for `rule`, each with a new codec. If `unless` is set,
+   * the tests are omitted with that reason.
+   */
   readonly lawOf: (rule: keyof typeof rules, unless?: string) => Law<Codec>;
 };
 
@@ -58,7 +62,7 @@ export function codecSuite({ lawUnless, options }: Suite<CodecConformance, Codec
   };
 }
 
-/** Decodes each message with a new instance, which has seen no other message. */
+/** Decodes each message with a fresh codec instance that hasn't seen any other messages. */
 export function decodeEachAlone(
   { makeCodec }: Pick<CodecConformance, "makeCodec">,
   messages: readonly Uint8Array[],
@@ -73,7 +77,10 @@ export function decodeEachAlone(
   });
 }
 
-/** Returns the bytes as a receiver gets them. `slice` of a `Buffer` would not copy them. */
+/**
+ * Copies the bytes, as sending them over a network would. This avoids `slice`, which doesn't make a
+ * copy when called on a `Buffer`.
+ */
 export function copyOf(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }

@@ -1,4 +1,5 @@
-// The laws for large messages. A message that a node may build but cannot send blocks all writes.
+// Tests how a codec handles large messages. If a node can build a message that it can't send, all
+// writes to the cluster will stall.
 
 import { type Codec, messageOf } from "@quorate/contracts";
 import { measureCapacity } from "@quorate/contracts/internal";
@@ -16,7 +17,7 @@ export function declareSizes({ lawOf, options, seeds }: CodecSuite): void {
 
   law("rejects messages over its limit, in both directions", (codec) => {
     const limited = options.makeLimited(4096);
-    // Random bytes exceed the limit even if the codec compresses them.
+    // Use random data so that the message exceeds the limit even if the codec compresses it.
     const large = mapBytes(withData(0), () => new SeededRandom(seeds.seed).bytes(4096));
     assertRoundTrip(limited, withData(128));
     assertThrows(() => limited.encode(large), "QUORATE_TOO_LARGE", "encoding over the limit");
@@ -33,7 +34,8 @@ export function declareSizes({ lawOf, options, seeds }: CodecSuite): void {
     try {
       bytes = codec.encode(zeros(64 * limitBytes));
     } catch {
-      // The codec has a limit for the content, so no such message can be made to try `decode`.
+      // The codec limits the uncompressed size when encoding, so there's no way to build a message
+      // to test `decode` with.
       return;
     }
     const what = "decoding compressed data of 64 times the limit";
@@ -71,7 +73,7 @@ function capacityOf(codec: Codec, maxMessageBytes: number): ReturnType<typeof me
   return measureCapacity({ codec, maxMessageBytes }, defaultLimits.maxCommandBytes);
 }
 
-/** Returns contents that are costly for escapes, for run lengths, or for compression. */
+/** Returns worst-case payloads for escaping, run-length encoding and compression. */
 function contents(length: number, seed: number): Map<string, Uint8Array> {
   const random = new SeededRandom(seed).bytes(length);
   const repeated = (...pattern: number[]) =>

@@ -1,4 +1,4 @@
-// The conformance suite for codecs.
+// The conformance suite for `Codec` adapters.
 
 import type { Codec } from "@quorate/contracts";
 import { type Check, declareSuite, type TestFramework } from "../harness.ts";
@@ -12,7 +12,7 @@ import { declareSizes } from "./sizes.ts";
 export type { CodecConformance };
 
 /**
- * Declares the tests that every `Codec` must pass.
+ * Registers the tests that every `Codec` must pass.
  *
  * @example
  * codecConformance({ describe, test }, {

@@ -1,5 +1,5 @@
-// Simulates a loss of power before each disk operation of a durable state machine, and between any
-// two calls.
+// Tests a durable state machine by simulating a power failure before each disk operation and
+// between each pair of calls.
 
 import { messageOf } from "@quorate/contracts";
 import { assertThat, inFlight } from "../harness.ts";
@@ -12,14 +12,17 @@ import {
   type Transfer,
 } from "./session.ts";
 
-/** The stage of the snapshot that the machine receives. */
+/** The stage of the snapshot that the state machine receives from the leader. */
 const RECEIVED_STAGE = 4;
 
-/** A process that crashes after a given number of steps. It records which stages may be on disk. */
+/**
+ * Simulates a process that crashes after a given number of steps, and tracks which stages might
+ * have reached the disk.
+ */
 class Life {
-  /** The last stage that was reported as durable. */
+  /** The latest stage that the state machine acknowledged as durable. */
   durableStage = 0;
-  /** The last stage that the process began to make durable. */
+  /** The latest stage that the state machine started to persist. */
   begunStage = 0;
   #stepsLeft: number;
 
@@ -46,7 +49,8 @@ class Life {
 }
 
 /**
- * Runs the same scenario once for each of its steps, crashes at that step, and checks the restart.
+ * Runs the scenario repeatedly, crashing one step later each time, and checks that the state
+ * machine always recovers.
  */
 export async function crashAtEveryStep(session: DurableSession): Promise<void> {
   const transfer = await session.transferOf(RECEIVED_STAGE);
@@ -67,8 +71,8 @@ export async function crashAtEveryStep(session: DurableSession): Promise<void> {
 }
 
 /**
- * The scenario: apply, persist during further applies, restart, receive and install a snapshot, and
- * persist again.
+ * Runs the crash scenario: apply commands, persist while applying more, restart, receive and
+ * install a snapshot, and persist again.
  */
 async function live(
   session: DurableSession,
@@ -98,7 +102,8 @@ async function live(
 }
 
 /**
- * Fails unless the machine starts at a durable position, and can then apply, persist and restart.
+ * Asserts that the state machine recovers to a durable position, and that it can still apply
+ * commands, persist them and restart.
  */
 async function checkRecovery(
   session: DurableSession,

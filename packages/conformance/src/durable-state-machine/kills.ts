@@ -1,5 +1,5 @@
-// The work of a durable state machine in a child process before it is killed: it applies commands,
-// persists its state, and receives snapshots.
+// Defines the durable state machine workload for crash tests. The child process applies commands,
+// persists its state and receives snapshots until it's killed.
 
 import type { OpenStore, Script } from "../child/protocol.ts";
 import type { Scripts } from "../child/trials.ts";
@@ -15,10 +15,13 @@ import {
   type Transfer,
 } from "./session.ts";
 
-/** The number of batches in the log of a child. */
+/** The number of batches in the child process's log. */
 export const KILLED_STAGES = 60;
 
-/** Brings the machine to a stage. Only `apply` leaves that state without making it durable. */
+/**
+ * Advances the state machine to `stage`. `persist` and `receive` make the new state durable, but
+ * `apply` doesn't.
+ */
 export type MachineCall = { readonly log: ReferenceLog; readonly stage: number } & (
   | { readonly type: "apply" | "persist" }
   | { readonly type: "receive"; readonly transfer: Transfer }

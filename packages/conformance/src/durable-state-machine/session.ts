@@ -1,5 +1,5 @@
-// The setup of the suite for durable state machines, and the steps through which a node drives such
-// a machine.
+// Options for the durable state machine suite, and helpers that drive a state machine the same way
+// a node does.
 
 import type {
   CommittedCommand,
@@ -14,37 +14,37 @@ import type { KillSetup } from "../child/protocol.ts";
 import { assertEqual, assertThat, range, type SeededRandom } from "../harness.ts";
 
 /**
- * The setup for the suite of durable state machines. `Location` identifies the place where one
- * node's machine keeps its state, for example by a path.
+ * Options for `durableStateMachineConformance`. `Location` identifies where one node's state
+ * machine stores its data, such as a path.
  */
 export type DurableStateMachineConformance<Location, Query> = KillSetup & {
-  /** Shown in the titles of the tests. */
+  /** The name shown in test titles. */
   readonly name: string;
-  /** Creates an empty location. The caller deletes it after the tests. */
+  /** Creates an empty location. You're responsible for deleting it after the tests. */
   newLocation(): Location | Promise<Location>;
   /**
-   * Returns a machine at the location, whose `snapshots` are not loaded yet.
+   * Returns a state machine for the location, without loading its `snapshots`.
    *
-   * Only a setup with `losePower` needs `step`. Its machine must call `step` before each operation
-   * that changes or syncs the disk, and omit the operation if `step` throws. `step` throws from the
-   * moment of a simulated crash.
+   * You can ignore `step` unless you provide `losePower`. In that case, the state machine must call
+   * `step` before every operation that modifies or fsyncs the disk, and skip the operation if
+   * `step` throws. Once the simulated crash has happened, every call to `step` throws.
    */
   open(location: Location, step: () => void): DurableStateMachine<Query, unknown, unknown>;
   /**
-   * Simulates a loss of power: discards data that was not synced, and releases the locks of the
-   * crashed machine.
+   * Simulates a power failure by discarding any data that wasn't fsynced and releasing the crashed
+   * state machine's locks.
    */
   losePower?(location: Location): void | Promise<void>;
   /**
-   * Creates a random command. Its only source of randomness must be `random`, which works like
-   * `Math.random`.
+   * Generates a random command. To keep failures reproducible, use only `random` as a source of
+   * randomness. It works like `Math.random`.
    */
   command(random: () => number): Uint8Array;
-  /** Queries that together cover the whole state. At least one. */
+  /** One or more queries that together cover the entire state. */
   readonly queries: readonly Query[];
-  /** The first seed of the random logs. Default 1. */
+  /** The seed for the first random log. Defaults to 1. */
   readonly seed?: number;
-  /** The number of random logs, one for each seed. Default 10. */
+  /** The number of random logs to test, each with its own seed. Defaults to 10. */
   readonly runs?: number;
 };
 
@@ -52,27 +52,31 @@ export type Setup = DurableStateMachineConformance<unknown, unknown>;
 export type Machine = DurableStateMachine<unknown, unknown, unknown>;
 type Batch = readonly CommittedCommand[];
 
-/** A random log, and what a machine returns that applies one command at a time. */
+/** A random log and its expected results, which are recorded by applying one command at a time. */
 export type ReferenceLog = {
   readonly batches: readonly Batch[];
   readonly queries: readonly unknown[];
-  /** For each stage, the results of the batch that leads to it. */
+  /** Indexed by stage. Holds the command results for the batch that produced that stage. */
   readonly results: unknown[][];
-  /** For each stage, the results of the queries. */
+  /** Indexed by stage. Holds the query results at that stage. */
   readonly queryResults: unknown[][];
 };
 
-/** A snapshot that is sent to another node. */
+/** A snapshot in transit to another node. */
 export type Transfer = { readonly position: SnapshotPosition; readonly content: Uint8Array };
 
-/** The number of batches in the log. "Stage n" is the state after n batches. */
+/**
+ * The number of batches in the log. Throughout this suite, "stage n" means the state after applying
+ * n batches.
+ */
 export const LAST_STAGE = 6;
-/** The number of log indexes that are reserved for each batch. */
+/** The number of log indexes reserved for each batch. */
 const STAGE_INDEXES = 20;
 
 /**
- * Returns the position at the end of a stage. As can happen in a real log, the entry at that
- * position is not a command. Its configuration uses every field.
+ * Returns the log position at the end of a stage. The entry at that position deliberately isn't a
+ * command, since that can happen in a real log. The configuration sets every field, to check that
+ * they're all stored.
  */
 export function positionOf(stage: number): SnapshotPosition {
   const configuration = {
@@ -94,7 +98,7 @@ export function storeOf({ snapshots }: Machine): SnapshotStore {
   return snapshots;
 }
 
-/** Stores a snapshot of the leader in two chunks, without installing it. */
+/** Writes a leader's snapshot to the store in two chunks and commits it, but doesn't install it. */
 export async function receive(machine: Machine, transfer: Transfer): Promise<StoredSnapshot> {
   const { position, content } = transfer;
   const writer = await storeOf(machine).create(position);
@@ -104,7 +108,10 @@ export async function receive(machine: Machine, transfer: Transfer): Promise<Sto
   return writer.commit({ sizeBytes: content.byteLength, checksum: crc32(content) });
 }
 
-/** The state of one test: a random log, the expected results, and the machines in use. */
+/**
+ * Holds the state for a single test: a random log, its expected results, and the state machines
+ * opened so far.
+ */
 export class DurableSession {
   readonly log: ReferenceLog;
   readonly setup: Setup;
@@ -124,7 +131,7 @@ export class DurableSession {
     this.log = { batches, queries: setup.queries, results: [], queryResults: [] };
   }
 
-  /** Records the expected command and query results of every stage. */
+  /** Records the expected command and query results for every stage. */
   async prepare(): Promise<void> {
     assertThat(this.setup.queries.length > 0, "the setup has at least one query");
     const { machine } = await this.start(await this.setup.newLocation());
@@ -136,7 +143,10 @@ export class DurableSession {
     }
   }
 
-  /** Starts a machine as a node does, and checks that it has the state of its latest snapshot. */
+  /**
+   * Starts a state machine the way a node would, and checks that its state matches its latest
+   * snapshot.
+   */
   async start(
     location: unknown,
     step = (): void => {},
@@ -155,14 +165,14 @@ export class DurableSession {
     return { machine, stage };
   }
 
-  /** Starts a machine at an empty location and applies the log up to `stage`. */
+  /** Starts a state machine at an empty location and applies the log up to `stage`. */
   async machineAt(stage: number, location?: unknown): Promise<Machine> {
     const { machine } = await this.start(location ?? (await this.setup.newLocation()));
     await this.apply(machine, { from: 0, to: stage });
     return machine;
   }
 
-  /** Applies the batches between two stages, and checks their results. */
+  /** Applies the batches between two stages and checks their results. */
   async apply(machine: Machine, { from, to }: { from: number; to: number }): Promise<void> {
     for (const stage of range(from + 1, to)) {
       const results = await machine.apply(this.log.batches[stage - 1] ?? []);
@@ -175,14 +185,14 @@ export class DurableSession {
     assertEqual(this.#queryResultsOf(machine), this.log.queryResults[stage], what);
   }
 
-  /** Returns the snapshot that a leader at `stage` sends. */
+  /** Returns the snapshot that a leader at `stage` would send. */
   async transferOf(stage: number): Promise<Transfer> {
     const leader = await this.machineAt(stage);
     await leader.persist(positionOf(stage));
     return this.read(await storeOf(leader).openLatest());
   }
 
-  /** Reads an open snapshot in chunks of random sizes, and closes it. */
+  /** Reads an open snapshot in randomly sized chunks, then closes the reader. */
   async read(reader: SnapshotReader | undefined): Promise<Transfer> {
     assertThat(reader !== undefined, "openLatest finds the persisted state");
     const { sizeBytes } = reader.snapshot;
@@ -198,11 +208,13 @@ export class DurableSession {
   }
 
   async close(): Promise<void> {
-    // Ignore failures, because the store of a crashed machine cannot reach its disk.
+    // Ignore errors, because a store can't access its disk after a simulated crash.
     await Promise.allSettled(this.#machines.map(async ({ snapshots }) => snapshots?.close()));
   }
 
-  /** Copies the results, because a machine may return parts of its state. */
+  /**
+   * Runs the queries and clones the results, since they may contain references to mutable state.
+   */
   #queryResultsOf(machine: Machine): unknown[] {
     return this.setup.queries.map((query) => structuredClone(machine.query(query)));
   }

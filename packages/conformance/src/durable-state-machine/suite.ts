@@ -1,4 +1,5 @@
-// The conformance suite for state machines that keep their own state. It calls them as a node does.
+// The conformance suite for state machines that persist their own state. It calls them in the same
+// way a node would.
 
 import { crc32 } from "@quorate/contracts/adapter-kit";
 import { CHILD_GROUP, declareKillLaws } from "../child/laws.ts";
@@ -29,13 +30,13 @@ import {
 } from "./session.ts";
 
 /**
- * Declares the tests that every `DurableStateMachine` with `snapshots` must pass. Whenever a test
- * starts a machine, it also checks that the state is exactly the state at the loaded position.
- * The machine also runs in child processes that are killed, and on a disk that fails.
+ * Registers the tests that every `DurableStateMachine` with `snapshots` must pass. Each time a test
+ * starts a state machine, it checks that the state exactly matches the loaded log position. Some
+ * tests run the state machine in a child process so that they can kill it and inject disk failures.
  *
  * @example
  * durableStateMachineConformance({ describe, test, after }, {
- *   name: "my machine",
+ *   name: "my state machine",
  *   newLocation: () => mkdtemp(join(tmpdir(), "my-machine-")),
  *   open: openMachine,
  *   module: new URL("open.js", import.meta.url), // exports `openMachine`
@@ -104,7 +105,7 @@ function declarePersisting({ law }: Suite<Setup, DurableSession>): void {
     const location = await session.setup.newLocation();
     const machine = await session.machineAt(2, location);
     const persisted = inFlight(machine.persist(positionOf(2)));
-    // A node applies commands during `persist` only if the machine asks for that.
+    // A node only applies commands during `persist` if the state machine opts in with `zeroCopy`.
     if (machine.zeroCopy !== true) await persisted;
     await session.apply(machine, { from: 2, to: 4 });
     assertEqual(stageOf(await persisted), 2, "the batches in the persisted state");

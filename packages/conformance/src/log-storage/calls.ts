@@ -1,5 +1,5 @@
-// The calls of a log storage as data, with short constructors. Tests can then make the same call on
-// a store and on the model, and print it after a failure.
+// Represents log storage calls as plain data, so that tests can apply the same call to both the
+// store and the model, and print it if something fails.
 
 import type { LogStorage, LogWrite, StoreIdentity } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -8,14 +8,14 @@ import { range } from "../harness.ts";
 
 const { object, port, text } = schema;
 
-/** A call that changes the stored data. */
+/** Describes a `LogStorage` call that modifies the store. */
 export type StorageCall =
   | { readonly type: "write"; readonly write: LogWrite }
   | { readonly type: "compact"; readonly base: EntryId }
   | { readonly type: "initialise"; readonly identity: StoreIdentity }
   | { readonly type: "writeMetadata"; readonly metadata: string };
 
-/** Calls the method of the store that `call` describes. */
+/** Invokes the store method that corresponds to `call`. */
 export function callStorage(store: LogStorage, call: StorageCall): Promise<void> {
   checkArgument(port("a log storage", "write"), "store", store);
   checkArgument(object({ type: text }), "call", call);
@@ -25,7 +25,7 @@ export function callStorage(store: LogStorage, call: StorageCall): Promise<void>
   return store.initialise(call.identity);
 }
 
-/** Describes the call briefly, for failure messages. */
+/** Returns a short description of the call for use in failure messages. */
 export function describeCall(call: StorageCall): string {
   if (call.type === "initialise" || call.type === "writeMetadata") return call.type;
   if (call.type === "compact") {
@@ -45,10 +45,13 @@ export function describeCall(call: StorageCall): string {
   return `write ${parts.join(", ") || "nothing"}`;
 }
 
-/** The first and the last index, both inclusive. */
+/** An inclusive range of log indexes. */
 export type Span = readonly [number, number];
 
-/** Creates an entry whose data is `content`. Without content, its kind defaults to `empty`. */
+/**
+ * Creates an entry with `content` as its data. The kind defaults to `command`, or to `empty` if
+ * there's no content.
+ */
 export function entry(index: number, term: number, content = "", kind?: EntryKind): Entry {
   return {
     index,
@@ -58,12 +61,12 @@ export function entry(index: number, term: number, content = "", kind?: EntryKin
   };
 }
 
-/** Creates entries of one term, with distinct data. */
+/** Creates a range of entries in the same term, each with different data. */
 export function entries(span: Span, term: number): readonly Entry[] {
   return range(...span).map((index) => entry(index, term, `t${term}-i${index}`));
 }
 
-/** Creates a write that appends entries, and optionally truncates or sets the hard state. */
+/** Builds a write that appends entries, and can also truncate the log or update the hard state. */
 export function append(
   appended: readonly Entry[],
   parts: Omit<LogWrite, "entries"> = {},
@@ -71,12 +74,12 @@ export function append(
   return { type: "write", write: { ...parts, entries: appended } };
 }
 
-/** Creates a write that truncates the log, and optionally appends entries. */
+/** Builds a write that truncates the log and then optionally appends entries. */
 export function truncate(truncateFrom: number, appended: readonly Entry[] = []): StorageCall {
   return append(appended, { truncateFrom });
 }
 
-/** Creates a write of a term and a vote, which optionally appends entries. */
+/** Builds a write that sets the term and vote, and optionally appends entries. */
 export function vote(
   term: number,
   votedFor: string | undefined,
@@ -101,7 +104,7 @@ export const someIdentity: StoreIdentity = {
 
 export const initialise: StorageCall = { type: "initialise", identity: someIdentity };
 
-/** Writes of every kind. */
+/** A sequence that exercises every kind of write. */
 export const scriptedWrites: readonly StorageCall[] = [
   vote(1, "n1"),
   append([entry(1, 1), entry(2, 1, "n1,n2,n3", "configuration")]),

@@ -1,5 +1,6 @@
-// Corrupts a log whose process was killed. Its recovery must drop an interrupted last write, and
-// must not take older corruption for such a write: it would drop all later writes in silence.
+// Tests corruption in a log whose process was killed. Recovery has to discard a torn final write,
+// but it must not mistake earlier corruption for one, because it would then silently drop every
+// write that followed.
 
 import { messageOf } from "@quorate/contracts";
 import { type KillSubject, startChild } from "../child/trials.ts";

@@ -1,5 +1,5 @@
-// Tests of a log storage against external faults: crashes, corrupted files, full and read-only
-// disks, a second process.
+// Tests how log storage handles external faults: crashes, corrupted files, full or read-only disks,
+// and access from a second process.
 
 import { type LogStorage, messageOf } from "@quorate/contracts";
 import type { Entry } from "@quorate/core";
@@ -49,7 +49,10 @@ import {
   withLog,
 } from "./model.ts";
 
-/** Writes of every kind, an identity, both kinds of compaction and a large entry. */
+/**
+ * Covers initialization, every kind of write, a large entry, and compaction both within the log and
+ * past its end.
+ */
 const script: readonly StorageCall[] = [
   initialise,
   ...scriptedWrites,
@@ -61,9 +64,12 @@ const script: readonly StorageCall[] = [
   append(entries([22, 24], 9)),
 ];
 
-/** A bound on the writes that fill a small disk. The disk is full much earlier. */
+/**
+ * An upper bound on the number of writes used to fill a small disk. The disk should fill up long
+ * before this.
+ */
 const mostWrites = 1000;
-/** More than the free space of a small disk, including reserved space. */
+/** Too large to fit on a small disk, even counting any space that the store has reserved. */
 const largeBytes = 16 * 1024 * 1024;
 
 export function declareFaultLaws(suite: LogSuite): void {
@@ -140,7 +146,7 @@ function declareFullDiskLaw({ lawWith, options }: LogSuite): void {
           "a read after a failed write",
         );
       });
-      // The failed write was not acknowledged, so it may be present or missing.
+      // The failed write was never acknowledged, so the store is free to either keep or discard it.
       const progress = { acknowledged: calls.length - 1, begun: calls.length };
       await assertRecovered(options, calls, { location, ...progress, moment: "the disk was full" });
     },
@@ -182,14 +188,14 @@ function declareSpaceLaw({ lawWith, options }: LogSuite): void {
   });
 }
 
-/** Creates a large entry. Its bytes depend on the index. */
+/** Creates a large entry filled with a byte derived from its index. */
 function filled(index: number, term: number, sizeBytes: number): Entry {
   return { index, term, kind: "command", data: new Uint8Array(sizeBytes).fill(index % 251) };
 }
 
 /**
- * Writes until a write fails, or until a store that reserves space is short of space. Appends each
- * write to `calls` before it begins.
+ * Keeps writing until a write fails or, if the store reserves space, until it reports that the disk
+ * is low. Each write is added to `calls` before it starts.
  */
 async function fillUp(store: LogStorage, calls: StorageCall[]): Promise<void> {
   const reserves = store.supports.reservesSpace === true;
@@ -204,8 +210,8 @@ async function fillUp(store: LogStorage, calls: StorageCall[]): Promise<void> {
 }
 
 /**
- * Fails unless the store equals the model after the first n calls, for some n from the number of
- * acknowledged calls to the number of begun calls.
+ * Asserts that the store matches the model after some prefix of the calls. The prefix must include
+ * every acknowledged call, and can't include any call that hadn't started.
  */
 async function assertRecovered(
   setup: Opener,
@@ -226,8 +232,8 @@ async function assertRecovered(
 }
 
 /**
- * Opens the location and compares its content with the result of the calls. Rejects with the
- * store's error, or with the difference.
+ * Opens the store and checks that it contains the result of applying `calls`. Rejects with either
+ * the store's own error or a description of the mismatch.
  */
 function verify(setup: Opener, location: unknown, calls: readonly StorageCall[]): Promise<void> {
   return withLog(setup, location, (session) =>

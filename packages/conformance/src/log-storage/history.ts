@@ -1,5 +1,5 @@
-// Tests a log storage with random histories of calls. After each history, the store must equal the
-// model. A failing history is shrunk, and then printed step by step.
+// Model-based tests for log storage. Each test runs a random sequence of calls and then checks that
+// the store matches the model. A failing sequence is shrunk before it's printed.
 
 import { messageOf } from "@quorate/contracts";
 import type { Entry } from "@quorate/core";
@@ -16,12 +16,15 @@ import {
   withLog,
 } from "./model.ts";
 
-/** The maximum number of runs for shrinking a history. It bounds the time with slow adapters. */
+/**
+ * Limits the attempts to shrink a failing history, so that it doesn't take too long with a slow
+ * adapter.
+ */
 const maxShrinkRuns = 150;
 
 /**
- * A history that failed. Each step has its own seed, so that removing a step does not change the
- * random numbers of later steps.
+ * A failing history. Each step has its own seed, so that removing one while shrinking doesn't
+ * change the random choices made by later steps.
  */
 type Failure = {
   readonly steps: readonly number[];
@@ -64,7 +67,8 @@ export function declareHistoryLaws(suite: LogSuite): void {
 }
 
 /**
- * Removes ever smaller groups of steps, and keeps each removal after which the history still fails.
+ * Minimizes a failing history by removing progressively smaller groups of steps, keeping each
+ * removal if the history still fails.
  */
 async function shrink(
   failure: Failure,
@@ -86,7 +90,10 @@ async function shrink(
   return shortest;
 }
 
-/** Runs all steps and compares the result. Appends a description of each step to `trace`. */
+/**
+ * Runs the steps and compares the store with the model. A description of each step is appended to
+ * `trace`.
+ */
 async function runHistory(
   session: LogSession,
   steps: readonly number[],
@@ -134,8 +141,8 @@ async function randomRead(
 }
 
 /**
- * Returns a compaction whose base is usually an entry of the log. Sometimes the base has another
- * term, or lies before the current base or after the last entry.
+ * Returns a random compaction. The new base usually matches an entry in the log, but sometimes it
+ * has a different term or falls outside the log at either end.
  */
 function randomCompaction(model: LogModel, random: SeededRandom): StorageCall {
   const index = random.integer(

@@ -1,4 +1,5 @@
-// The calls that a log storage makes in a child process before it is killed.
+// Defines the log storage workload for crash tests: the calls that a child process makes before
+// it's killed.
 
 import type { LogStorage } from "@quorate/contracts";
 import type { OpenStore, Script } from "../child/protocol.ts";
@@ -30,7 +31,8 @@ export async function openLog(store: LogStorage): Promise<OpenStore<StorageCall>
 
 export function logScripts(): Scripts<StorageCall> {
   const replacement = [entry(3, 3, "n1,n2", "configuration"), entry(4, 3, "four")];
-  // A database may compress its files. Random bytes still exceed a limit on their size.
+  // Use random data so that the write exceeds the file size limit even if the database compresses
+  // its files.
   const large = { ...entry(22, 5, "large"), data: new SeededRandom(1).bytes(600_000) };
   const short: Script<StorageCall> = [
     [initialise],
@@ -50,7 +52,10 @@ export function logScripts(): Scripts<StorageCall> {
   return { short, continuation: [[append([large])], ...range(1, 60).flatMap(roundOf)] };
 }
 
-/** Each call of a round changes many records, so that a random kill often interrupts one. */
+/**
+ * Every call in a round modifies many records, which makes it more likely that a random kill will
+ * land partway through one.
+ */
 function roundOf(round: number): Script<StorageCall> {
   const first = 13 + 10 * round;
   const term = 4 + 2 * round;

@@ -1,5 +1,5 @@
-// The model of the log storage suite: a log in an array. A test makes each call on the store and on
-// the model, and then compares the two.
+// The reference model for the log storage suite, which keeps the log in an array. Tests apply each
+// call to both the store and the model, then compare the two.
 
 import type { LogStorage, LogStorageSupports, StoreIdentity } from "@quorate/contracts";
 import type { Entry, EntryId, HardState } from "@quorate/core";
@@ -7,28 +7,28 @@ import { assertEqual, assertRejects, type Check, inFlight, type Suite } from "..
 import { type StorageCrash, type StoreSetup, type StoreSession, withStore } from "../stores.ts";
 import { callStorage, type Span, type StorageCall } from "./calls.ts";
 
-/** The setup for the log storage suite. */
+/** Options for `logStorageConformance`. */
 export type LogStorageConformance<Location> = StoreSetup<Location, LogStorage> & {
-  /** The expected guarantees, compared with the adapter's `supports`. */
+  /** The guarantees you expect the adapter to offer. These must match its `supports` property. */
   readonly supports: LogStorageSupports;
-  /** The first seed of the random histories. Default 1. */
+  /** The seed for the first random sequence of calls. Defaults to 1. */
   readonly seed?: number;
-  /** The number of random histories, one for each seed. Default 40. */
+  /** The number of random call sequences to test, each with its own seed. Defaults to 40. */
   readonly runs?: number;
   /**
-   * Simulates losses of power. Makes the calls on a new store, each after the previous call has
-   * resolved. Between any two disk operations, yields the location as a crash could leave it. Data
-   * that was not yet durable may be present, missing or torn.
+   * Simulates power failures. This should make the calls one at a time on a new store and, between
+   * every two disk operations, yield a location in a state that a crash could have left it in. Data
+   * that wasn't durable yet may be present, missing or torn.
    */
   crashes?(calls: readonly StorageCall[]): AsyncIterable<StorageCrash<Location>>;
 };
 
-/** An open store, and the model of its content. */
+/** An open store, along with a model of what it should contain. */
 export type LogSession = StoreSession<LogStorage> & { readonly model: LogModel };
 export type LogSuite = Suite<LogStorageConformance<unknown>, LogSession>;
 export type Opener = Pick<LogStorageConformance<unknown>, "open">;
 
-/** Runs the check with the store at this location and an empty model. */
+/** Opens the store at `location` and runs `check` with an empty model. */
 export function withLog(setup: Opener, location: unknown, check: Check<LogSession>): Promise<void> {
   return withStore(setup, location, (session) =>
     check(Object.assign(session, { model: new LogModel() })),
@@ -36,14 +36,14 @@ export function withLog(setup: Opener, location: unknown, check: Check<LogSessio
 }
 
 /**
- * The expected content of a store. The model shares no code with the adapter kit, because the suite
- * must find mistakes in the kit too.
+ * Models the expected contents of a store. It deliberately shares no code with the adapter kit, so
+ * that the suite can catch bugs in the kit too.
  */
 export class LogModel {
   identity: StoreIdentity | undefined;
   hardState: HardState = { term: 0, votedFor: undefined };
   base: EntryId = { index: 0, term: 0 };
-  /** The entries after the base. */
+  /** The entries that follow `base`. */
   entries: readonly Entry[] = [];
   metadata: string | undefined;
 
@@ -55,7 +55,7 @@ export class LogModel {
     return this.base.index + this.entries.length;
   }
 
-  /** Returns the term of an entry or of the base. */
+  /** Returns the term at `index`, which may be the base index. */
   termAt(index: number): number | undefined {
     return [this.base, ...this.entries].find((one) => one.index === index)?.term;
   }
@@ -76,23 +76,29 @@ export class LogModel {
   }
 }
 
-/** Makes the call on the store and on the model. A test may wait for the result later. */
+/**
+ * Applies a call to the model and starts it on the store. The returned promise can safely be
+ * awaited later.
+ */
 export function begin({ store, model }: LogSession, call: StorageCall): Promise<void> {
   model.take(call);
   return inFlight(callStorage(store, call));
 }
 
-/** A call, or a check such as `compare` or `restart`. */
+/** Either a storage call or a check such as `compare` or `restart`. */
 export type Step = StorageCall | ((session: LogSession) => Promise<unknown>);
 
-/** Runs each step after the previous one has resolved. */
+/** Runs the steps in order, waiting for each one to finish. */
 export async function run(session: LogSession, ...steps: readonly Step[]): Promise<void> {
   for (const step of steps) {
     await (typeof step === "function" ? step(session) : begin(session, step));
   }
 }
 
-/** Declares a test for each script. The test runs the steps, and then `restart`. */
+/**
+ * Registers one test per script. Each test runs the script's steps, then restarts the store and
+ * verifies its contents.
+ */
 export function declareScripts(
   { law }: LogSuite,
   scripts: Readonly<Record<string, readonly Step[]>>,
@@ -102,7 +108,10 @@ export function declareScripts(
   }
 }
 
-/** Fails unless the store returns the entries of the model, and no entry before them. */
+/**
+ * Asserts that the store returns the same entries as the model, and that compacted entries can't be
+ * read.
+ */
 export async function compare({
   store,
   model,
@@ -114,7 +123,7 @@ export async function compare({
   }
 }
 
-/** Fails unless both the result of `load` and the entries of the store equal the model. */
+/** Asserts that both the result of `load` and the stored entries match the model. */
 export async function compareLoaded(
   session: Pick<LogSession, "store" | "loaded" | "model">,
 ): Promise<void> {
@@ -132,7 +141,7 @@ export async function compareLoaded(
   await compare(session);
 }
 
-/** Closes the store and opens it again. Fails unless the store then equals the model. */
+/** Closes and reopens the store, then asserts that it still matches the model. */
 export async function restart(session: LogSession): Promise<void> {
   await session.reopen();
   await compareLoaded(session);

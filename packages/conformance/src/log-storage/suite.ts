@@ -1,6 +1,6 @@
-// The conformance suite for log storages, which checks the guarantees that Raft's safety needs.
-// This file has the tests of the lifetime and of reads. All tests of the suite are written with the
-// helpers in `calls.ts` and `model.ts`.
+// The conformance suite for `LogStorage` adapters, which checks the guarantees that Raft relies on
+// for safety. This file contains the lifecycle and read tests. All of the suite's tests are built
+// on the helpers in `calls.ts` and `model.ts`.
 
 import { maxMetadataBytes } from "@quorate/contracts";
 import { maxVotedForBytes } from "@quorate/contracts/adapter-kit";
@@ -46,8 +46,9 @@ import {
 import { declareCompactLaws, declareWriteLaws } from "./writes.ts";
 
 /**
- * Declares the tests that every `LogStorage` must pass. A durable store also runs in child
- * processes that are killed, and on a disk that fails. Optional parts of the setup add more faults.
+ * Registers the tests that every `LogStorage` must pass. Durable stores are also run in a child
+ * process so that the suite can kill them and inject disk failures. Optional settings enable
+ * further fault tests.
  *
  * @example
  * logStorageConformance({ describe, test, after }, {
@@ -206,8 +207,8 @@ function declareLifetimeLaws(suite: LogSuite): void {
     await restart(session);
   });
 
-  // A node that detects an outdated copy of its store records this in the metadata, and closes the
-  // store without waiting for that write.
+  // When a node finds that it's running on an outdated copy of its store, it records that in the
+  // metadata and then closes the store without waiting for the write.
   law("close waits for the metadata that were written before it", async (session) => {
     const settled = new Set<string>();
     const written = begin(session, metadata("the last note")).then(() => settled.add("metadata"));

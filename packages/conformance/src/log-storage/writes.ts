@@ -1,6 +1,6 @@
-// Tests of the calls that change a log. Writes must be atomic and ordered, and invalid writes must
-// be rejected. Thesis 3.8 lists the state that must be durable. A compaction must change only the
-// beginning of the log (thesis 5.1).
+// Tests the calls that modify the log. Writes must be atomic and applied in order, and invalid
+// writes must be rejected. Section 3.8 of the Raft thesis lists the state that must be durable.
+// Compaction must only affect the start of the log (thesis 5.1).
 
 import type { LogWrite } from "@quorate/contracts";
 import { assertEqual, assertRejects, range } from "../harness.ts";
@@ -156,7 +156,10 @@ export function declareWriteLaws(suite: LogSuite): void {
   });
 }
 
-/** Terms 2, 3 and 5, with a configuration in each part that a compaction may separate. */
+/**
+ * Spans terms 2, 3 and 5, and has two configuration entries so that a compaction can fall between
+ * them.
+ */
 const log = [
   ...entries([1, 3], 2),
   entry(4, 2, "first", "configuration"),
@@ -191,7 +194,8 @@ const compactScripts: Record<string, readonly Step[]> = {
     compact(8, 3),
     compact(30, 6),
   ],
-  // A store may change its ways beyond some size, such as to rewrite a file or to read in pages.
+  // Stores often behave differently above a certain size, for example by rewriting a file or
+  // paginating reads.
   "a log of megabytes is compacted, and keeps the later writes": [
     ...range(1, 10).map((index) => append([{ index, term: 1, kind: "command", data: large }])),
     compact(2, 1),
@@ -317,7 +321,7 @@ export function declareCompactLaws(suite: LogSuite): void {
   });
 }
 
-/** A step that makes all calls at once, and then waits for them. */
+/** Returns a step that starts all of the calls concurrently and waits for them to finish. */
 function together(...calls: readonly StorageCall[]): Step {
   return (session) => Promise.all(calls.map((call) => begin(session, call)));
 }
@@ -333,7 +337,7 @@ async function assertResolvedInOrder(
   assertEqual(resolved, [...calls.keys()], "order of resolution");
 }
 
-/** Makes a write that the store must reject. The model is left unchanged. */
+/** Asserts that the store rejects an invalid write. The write isn't applied to the model. */
 function assertRejected({ store }: LogSession, write: LogWrite): Promise<unknown> {
   return assertRejects(
     store.write(write),

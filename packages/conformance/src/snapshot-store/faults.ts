@@ -1,5 +1,5 @@
-// Tests of a snapshot store against external faults: crashes, corrupted files, full and read-only
-// disks, and a second process.
+// Tests how a snapshot store handles external faults: crashes, corrupted files, full or read-only
+// disks, and access from a second process.
 
 import { codeOf, type SnapshotStore } from "@quorate/contracts";
 import { CHILD_GROUP, declareKillLaws } from "../child/laws.ts";
@@ -25,7 +25,10 @@ import {
   writeSnapshot,
 } from "./session.ts";
 
-/** A bound on the chunks that fill a small disk. The disk is full much earlier. */
+/**
+ * An upper bound on the number of chunks used to fill a small disk. The disk should fill up long
+ * before this.
+ */
 const mostChunks = 1000;
 const older = snapshotAt(5, 20_000);
 const latest = snapshotAt(9, 100_000);
@@ -121,7 +124,7 @@ function declareFullDiskLaw({ lawWith, options }: SnapshotSuite): void {
   );
 }
 
-/** Writes a snapshot that is too large for a small disk. */
+/** Tries to write a snapshot that's too large for the small disk. */
 async function fillUp(store: SnapshotStore): Promise<void> {
   const { position, content } = snapshotAt(9, 64 * 1024);
   const writer = await store.create(position);

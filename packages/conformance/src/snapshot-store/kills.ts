@@ -1,4 +1,5 @@
-// The snapshots that a store writes in a child process before it is killed.
+// Defines the snapshot store workload for crash tests: the snapshots that a child process writes
+// before it's killed.
 
 import type { SnapshotStore } from "@quorate/contracts";
 import type { OpenStore } from "../child/protocol.ts";
@@ -23,7 +24,8 @@ export async function openSnapshots(store: SnapshotStore): Promise<OpenStore<Sna
 }
 
 export function snapshotScripts(): Scripts<SnapshotToWrite> {
-  // A database may compress its files. Random bytes still exceed a limit on their size.
+  // Use random data so that the write exceeds the file size limit even if the database compresses
+  // its files.
   const large = { ...snapshotAt(20, 0), content: new SeededRandom(1).bytes(600_000) };
   const later = range(21, 80).map((index) => [snapshotAt(index, 60_000)]);
   return {

@@ -1,4 +1,4 @@
-// The setup of the snapshot store suite, and the helpers that write and compare snapshots.
+// Options for the snapshot store suite, and helpers for writing and comparing snapshots.
 
 import type {
   SnapshotPosition,
@@ -12,16 +12,17 @@ import type { StorageCrash, StoreSetup, StoreSession } from "../stores.ts";
 
 export type SnapshotToWrite = { readonly position: SnapshotPosition; readonly content: Uint8Array };
 
-/** The setup for the snapshot store suite. */
+/** Options for `snapshotStoreConformance`. */
 export type SnapshotStoreConformance<Location> = StoreSetup<Location, SnapshotStore> & {
   /**
-   * True if a committed snapshot survives the process. The store must then survive kills, and
-   * reject a second process. Default true.
+   * Whether committed snapshots outlive the process. A durable store must survive being killed, and
+   * must prevent a second process from opening it. Defaults to true.
    */
   readonly isDurable?: boolean;
   /**
-   * Simulates losses of power. Writes the snapshots in sequence to a new store. Between any two
-   * disk operations, yields the location as a crash could leave it. `acknowledged` counts commits.
+   * Simulates power failures. This should write the snapshots to a new store in order and, between
+   * every two disk operations, yield a location in a state that a crash could have left it in.
+   * `acknowledged` is the number of completed commits.
    */
   crashes?(snapshots: readonly SnapshotToWrite[]): AsyncIterable<StorageCrash<Location>>;
 };
@@ -30,8 +31,8 @@ export type SnapshotSession = StoreSession<SnapshotStore>;
 export type SnapshotSuite = Suite<SnapshotStoreConformance<unknown>, SnapshotSession>;
 
 /**
- * Returns a snapshot in term 3. Its configuration uses every field, and its bytes depend on the
- * index and the offset.
+ * Returns a test snapshot in term 3. Its configuration sets every field, and its contents vary with
+ * both index and offset so that misplaced data is detected.
  */
 export function snapshotAt(index: number, sizeBytes: number): SnapshotToWrite {
   const records = [
@@ -51,7 +52,10 @@ export function snapshotAt(index: number, sizeBytes: number): SnapshotToWrite {
   return { position: { clusterId: `cluster-ñ-${index}`, index, term: 3, configuration }, content };
 }
 
-/** Fails unless `found` describes the snapshot. The checksum may be absent, but not wrong. */
+/**
+ * Asserts that `found` has the snapshot's metadata. The checksum is optional, but must be correct
+ * if it's present.
+ */
 export function assertDescribes(
   found: StoredSnapshot | undefined,
   { position, content }: SnapshotToWrite,
@@ -61,7 +65,7 @@ export function assertDescribes(
   assertEqual(found, { ...position, sizeBytes: content.length, ...checksum }, what);
 }
 
-/** Writes a whole snapshot in chunks, and commits it. */
+/** Writes a snapshot in chunks and commits it. */
 export async function writeSnapshot(
   store: SnapshotStore,
   { position, content }: SnapshotToWrite,
@@ -74,14 +78,14 @@ export async function writeSnapshot(
   return writer.commit();
 }
 
-/** Opens the latest snapshot. Fails if the store has no snapshot. */
+/** Opens the latest snapshot, and fails the test if there isn't one. */
 export async function openedLatest(store: SnapshotStore): Promise<SnapshotReader> {
   const reader = await store.openLatest();
   assertThat(reader !== undefined, "there is a latest snapshot");
   return reader;
 }
 
-/** Fails unless the latest snapshot has the expected description and content. */
+/** Asserts that the latest snapshot has the expected metadata and contents. */
 export async function assertLatest(store: SnapshotStore, expected: SnapshotToWrite): Promise<void> {
   const reader = await openedLatest(store);
   assertDescribes(reader.snapshot, expected, "latest snapshot");
@@ -93,7 +97,7 @@ export async function assertLatest(store: SnapshotStore, expected: SnapshotToWri
   await reader.close();
 }
 
-/** Fails unless `expected` is the latest snapshot, both now and after a restart. */
+/** Asserts that `expected` is the latest snapshot, both before and after a restart. */
 export async function assertKept(
   session: SnapshotSession,
   expected: SnapshotToWrite,

@@ -1,4 +1,4 @@
-// The conformance suite for snapshot stores.
+// The conformance suite for `SnapshotStore` adapters.
 
 import type { SnapshotStore, SnapshotWriter } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";
@@ -30,8 +30,9 @@ import {
 } from "./session.ts";
 
 /**
- * Declares the tests that every `SnapshotStore` must pass. A durable store also runs in child
- * processes that are killed, and on a disk that fails. Optional parts of the setup add more faults.
+ * Registers the tests that every `SnapshotStore` must pass. Durable stores are also run in a child
+ * process so that the suite can kill them and inject disk failures. Optional settings enable
+ * further fault tests.
  *
  * @example
  * snapshotStoreConformance({ describe, test, after }, {
@@ -359,7 +360,7 @@ function declareLifetimeLaws(suite: SnapshotSuite): void {
   });
 }
 
-/** Writes a snapshot in one chunk and returns its writer. */
+/** Writes a snapshot as a single chunk and returns the writer without committing it. */
 async function uncommitted(
   store: SnapshotStore,
   { position, content }: SnapshotToWrite,
@@ -369,7 +370,7 @@ async function uncommitted(
   return writer;
 }
 
-/** Fails unless the writer rejects every call but `abort`. */
+/** Asserts that the writer rejects every call except `abort`. */
 async function assertEnded(writer: SnapshotWriter, after: string): Promise<void> {
   await assertRejects(writer.write(first.content), "QUORATE_CLOSED", `write after ${after}`);
   await assertRejects(writer.commit(), "QUORATE_CLOSED", `commit after ${after}`);

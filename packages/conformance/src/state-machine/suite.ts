@@ -1,5 +1,5 @@
-// The conformance suite for state machines. It applies the same random log in several ways, and
-// compares the results of commands and queries, and the snapshots.
+// The conformance suite for state machines. It applies the same random log in several different
+// ways, and checks that the command results, query results and snapshots always agree.
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
 import { guardMachine, snapshotBytes, snapshotChunks } from "@quorate/contracts/internal";
@@ -14,35 +14,34 @@ import {
 } from "../harness.ts";
 
 export type StateMachineConformance<Query, QueryResult, Result> = {
-  /** Shown in the titles of the tests. */
+  /** The name shown in test titles. */
   readonly name: string;
   /** Creates an empty state machine. */
   newMachine(): StateMachine<Query, QueryResult, Result>;
   /**
-   * Creates a random command. Include commands that the machine rejects. The only source of
-   * randomness must be `random`, which works like `Math.random`.
+   * Generates a random command. Include some that the state machine will reject. To keep failures
+   * reproducible, use only `random` as a source of randomness. It works like `Math.random`.
    */
   command(random: () => number): Uint8Array;
   /**
-   * Queries that together cover the whole state. By default only results and snapshots are
-   * compared.
+   * Queries that together cover the entire state. If omitted, only command results and snapshots
+   * are compared.
    */
   readonly queries?: readonly Query[];
-  /** The first seed of the random logs. Default 1. */
+  /** The seed for the first random log. Defaults to 1. */
   readonly seed?: number;
-  /** The number of random logs, one for each seed. Default 50. */
+  /** The number of random logs to test, each with its own seed. Defaults to 50. */
   readonly runs?: number;
 };
 
-/** The maximum length of a random log. */
 const MAX_ENTRIES = 60;
 
 /**
- * Declares the tests that every `StateMachine` must pass.
+ * Registers the tests that every `StateMachine` must pass.
  *
  * @example
  * stateMachineConformance({ describe, test }, {
- *   name: "my machine",
+ *   name: "my state machine",
  *   newMachine: () => new MyMachine(),
  *   command: (random) => encode({ key: Math.floor(random() * 2) }),
  *   queries: [{ key: 0 }, { key: 1 }],
@@ -63,7 +62,7 @@ type Machine = StateMachine<unknown, unknown, unknown>;
 type Setup = StateMachineConformance<unknown, unknown, unknown>;
 type Log = readonly CommittedCommand[];
 
-/** The input of one run of a test. Each test runs once for each seed. */
+/** The input for a single test run. Every test runs once per seed. */
 type Sample = { readonly log: Log; readonly random: SeededRandom };
 
 function declareLaws({ law, options }: Suite<Setup, Sample>): void {
@@ -209,8 +208,9 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
 }
 
 /**
- * Returns a machine behind the copies that a node makes. `restore` still gets random chunks,
- * because the port promises no boundaries.
+ * Creates a state machine with the same defensive copying that a node adds. `restore` bypasses the
+ * wrapper so that it still receives randomly sized chunks, since the interface doesn't guarantee
+ * chunk boundaries.
  */
 function newMachine(options: Setup): Machine {
   const machine = options.newMachine();
@@ -218,7 +218,10 @@ function newMachine(options: Setup): Machine {
   return { ...guardMachine(machine), restore: (chunks, last) => machine.restore(chunks, last) };
 }
 
-/** Creates a random log. Its indexes have gaps, as in a log that also contains other entries. */
+/**
+ * Generates a random log. The indexes have gaps because a real log also contains entries that
+ * aren't commands.
+ */
 function randomLog(options: Setup, random: SeededRandom): Log {
   let index = 0;
   return Array.from({ length: random.integer(0, MAX_ENTRIES) }, () => {
@@ -233,7 +236,10 @@ async function applyEach(machine: Machine, log: Log): Promise<readonly unknown[]
   return results;
 }
 
-/** A node cuts only large snapshots, so a machine that needs whole records would fail late. */
+/**
+ * Splits a snapshot at random offsets. Nodes only split large snapshots, so a state machine that
+ * assumes each chunk holds whole records would otherwise work until its data grew.
+ */
 async function* inRandomChunks(bytes: Uint8Array, random: SeededRandom): AsyncIterable<Uint8Array> {
   let rest = bytes;
   while (rest.length > 0) {

@@ -1,11 +1,10 @@
-// The tests of `setPeers`: the address book limits to which nodes a transport sends, but not
-// from which nodes it receives.
+// Tests for `setPeers`. The peer list restricts which nodes a transport sends to, but not which
+// nodes it receives from.
 
 import { assertEqual, eventually, range } from "../harness.ts";
 import type { TransportSuite } from "./session.ts";
 import { assertOnlyMarkers, type TestNode } from "./test-node.ts";
 
-/** Declares the tests of the address book. */
 export function declareAddressBook(suite: TransportSuite): void {
   declareSending(suite);
   declareReceiving(suite);
@@ -32,7 +31,8 @@ function declareSending({ law }: TransportSuite): void {
 
   law("delivers a message that is sent directly after its peer was added", async ({ start }) => {
     const n1 = await start("n1");
-    // This connection attempt fails. The backoff after it must not delay the response below.
+    // Trigger a failed connection attempt. The resulting backoff must not delay the response that's
+    // sent below.
     n1.setPeers(["n2"]);
     n1.sendHeartbeats("n2", 1);
     n1.setPeers([]);
@@ -85,8 +85,8 @@ function declareReceiving({ law }: TransportSuite): void {
 }
 
 /**
- * Sends 20 messages, and fails if any arrives. After each message, `detour` waits for a delivery to
- * another node, which gives the message time to arrive.
+ * Sends 20 messages and asserts that none of them arrive. After each one, `detour` waits for a
+ * delivery to a different node, which gives the blocked message a chance to show up.
  */
 async function assertBlocked(
   from: TestNode,

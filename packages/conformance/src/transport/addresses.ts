@@ -1,5 +1,5 @@
-// The tests of the addresses in `setPeers`. Members move to other machines, and their addresses
-// come from operators and from the log, so they may be outdated or wrong.
+// Tests how a transport handles the addresses passed to `setPeers`. Members can move between hosts,
+// and their addresses come from operators and from the log, so they may be stale or simply wrong.
 
 import { codeOf } from "@quorate/contracts";
 import {
@@ -74,10 +74,13 @@ function declareMoves({ lawUnless, options }: TransportSuite): void {
   });
 }
 
-/** For each kind of unusable address, a function that may return the given unused address. */
+/**
+ * Factories for each kind of unusable address. Each one is given a free address, which it may use
+ * or ignore.
+ */
 const unusableAddresses: Readonly<Record<string, (unused: string) => string | undefined>> = {
   "an address at which nothing listens": (unused) => unused,
-  // A label of 64 characters is too long for DNS, so the lookup fails without a name server.
+  // DNS labels are limited to 63 characters, so this lookup fails without contacting a name server.
   "a host that does not resolve": () => `${"x".repeat(64)}.invalid:7100`,
   "an invalid address": () => "not an address",
   "a port out of range": () => "127.0.0.1:70000",

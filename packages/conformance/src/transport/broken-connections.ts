@@ -1,5 +1,5 @@
-// The tests of TCP connections that break. `close` ends a connection in order, but a killed process
-// resets it, and may leave half a message behind.
+// Tests how a transport handles broken TCP connections. `close` shuts a connection down cleanly,
+// but killing a process resets it and can leave a message half sent.
 
 import { appendRequest } from "../codec/sample-envelopes.ts";
 import { assertEqual, eventually, range, withDeadline } from "../harness.ts";
@@ -10,7 +10,10 @@ import type { TransportSession, TransportSuite } from "./session.ts";
 import { whyNoTcp } from "./setup.ts";
 import { assertOnlyMarkers } from "./test-node.ts";
 
-/** Both ends are in this process, whose limit of open files is 256 on macOS. */
+/**
+ * Each connection uses two file descriptors in this process, and the total has to stay under
+ * macOS's default limit of 256.
+ */
 const SILENT_CONNECTIONS = 101;
 
 export function declareBrokenConnections({ lawUnless, options }: TransportSuite): void {
@@ -43,12 +46,14 @@ export function declareBrokenConnections({ lawUnless, options }: TransportSuite)
     });
   }
 
-  // Noise on a new connection ends in the handshake, and never reaches the code behind it.
+  // Garbage on a new connection is rejected during the handshake, so it doesn't exercise the code
+  // that parses messages.
   law("continues after noise inside an established connection", async (session) => {
     const { n1, n2, relay } = await connectThroughRelay(session);
     for (const noise of noises) {
       await relay.inject(noise);
-      // The noise may look like the beginning of a long message, for which a reader would wait.
+      // Close the connection, because the garbage might look like the start of a long message and
+      // leave the receiver waiting for the rest.
       relay.endAll("close");
       await n1.reach(n2, "after noise inside a connection: a transport reconnects");
     }
@@ -110,12 +115,12 @@ export function declareBrokenConnections({ lawUnless, options }: TransportSuite)
   });
 }
 
-/** Starts n1 and n2. The connections from n1 to n2 pass through a relay. */
+/** Starts n1 and n2, routing n1's connections to n2 through a relay. */
 async function connectThroughRelay({ start, sockets }: TransportSession) {
   const n1 = await start("n1");
   n1.setPeers([]);
   const n2 = await start("n2");
-  // Otherwise a transport could send through a connection that n2 has opened.
+  // Stop n2 from dialling n1. Otherwise n1 could bypass the relay by reusing that connection.
   n2.setPeers([]);
   const relay = new Relay(sockets, n2.address);
   n1.setAddresses({ n2: await relay.listen() });

@@ -1,4 +1,4 @@
-// The tests of `discovery` through a broker: nodes find each other without any address.
+// Tests broker-based discovery, where nodes find each other without being given any addresses.
 
 import type { FoundNode } from "@quorate/contracts";
 import { assertEqual, assertRejects, assertThat, failureOf, withDeadline } from "../harness.ts";
@@ -6,10 +6,13 @@ import { discoveryOf } from "./discovery.ts";
 import type { TransportSuite } from "./session.ts";
 import type { TestNode } from "./test-node.ts";
 
-/** A single lookup may omit a slow node, or still contain a closed one. */
+/**
+ * Lookups are retried because any single one may miss a slow node or include one that has just
+ * closed.
+ */
 const MAX_LOOKUPS = 20;
 
-/** Declares the tests for a transport with `usesBroker`. */
+/** Registers the discovery tests for transports that set `usesBroker`. */
 export function declareBrokerDiscovery(suite: TransportSuite): void {
   suite.law("finds itself and nodes that are not peers, in its cluster only", async ({ start }) => {
     const n1 = await start("n1");
@@ -56,7 +59,7 @@ export function declareBrokerDiscovery(suite: TransportSuite): void {
   });
 }
 
-/** Repeats the lookup until it has `count` addresses, and identifies them. */
+/** Retries the lookup until it returns `count` addresses, then identifies the node at each one. */
 async function findNodes(node: TestNode, count: number): Promise<readonly FoundNode[]> {
   const discovery = discoveryOf(node);
   let addresses: readonly string[] = [];

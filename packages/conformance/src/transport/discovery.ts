@@ -1,11 +1,12 @@
-// The tests of `discovery`: a node learns which node listens at an address, and its own address.
+// Tests address-based discovery, which lets a node find out who is listening at an address and what
+// its own address is.
 
 import type { Discovery } from "@quorate/contracts";
 import { assertEqual, assertRejects, assertThat, failureOf, withDeadline } from "../harness.ts";
 import type { TransportSuite } from "./session.ts";
 import type { TestNode } from "./test-node.ts";
 
-/** Declares the tests of `discovery`. They need the option `hasDiscovery`. */
+/** Registers the discovery tests, which only run if the `hasDiscovery` option is set. */
 export function declareDiscovery(suite: TransportSuite): void {
   const { hasDiscovery = false } = suite.options;
   if (!hasDiscovery) {

@@ -1,4 +1,5 @@
-// The tests of data that a transport cannot decode: noise, and the messages of another codec.
+// Tests how a transport handles data that it can't decode, such as garbage or messages from a
+// different codec.
 
 import { type Codec, QuorateError, type TransportEvent } from "@quorate/contracts";
 import { plainCodec } from "../codec/plain-codec.ts";
@@ -33,8 +34,8 @@ export function declareForeignData({ lawUnless, options }: TransportSuite): void
     assertOnlyMarkers(n2, "no message is delivered from invalid data");
   });
 
-  // Without these events, a node cannot tell such a peer from a dead one. It would advise to
-  // recover the cluster, which loses writes.
+  // Without these events, a peer with the wrong codec looks the same as a dead one. The node would
+  // then advise the operator to recover the cluster, which can lose writes.
   const codecLaw = lawUnless(options.hasNoWire);
   codecLaw("names the codec if a peer uses another one", async ({ add }) => {
     const n1 = await add("n1", { codec: exclusiveCodec("codec-1", 1) }).start();
@@ -42,7 +43,7 @@ export function declareForeignData({ lawUnless, options }: TransportSuite): void
     const isReported = (): boolean => {
       n1.sendHeartbeats("n2", 1);
       n2.sendHeartbeats("n1", 1);
-      // A node forgets old garbage, so the reports must continue.
+      // Nodes eventually forget about old garbage, so the transport has to keep reporting it.
       return n1.events.some(isRejectionForCodec) || n1.events.filter(isErrorOfCodec).length > 1;
     };
     await eventually(
@@ -65,7 +66,10 @@ function isRejectionForCodec(event: TransportEvent): boolean {
   return event.isRejection === true && /codec-[12]/.test(event.detail);
 }
 
-/** Creates a codec that decodes only the messages which begin with its own mark. */
+/**
+ * Creates a codec that prefixes its messages with `mark` and rejects any that start with a
+ * different byte.
+ */
 function exclusiveCodec(name: string, mark: number): Codec {
   const plain = plainCodec({ name });
   return {

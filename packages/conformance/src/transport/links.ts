@@ -1,5 +1,5 @@
-// The tests of the events about connections. Followers send each other nothing, so only
-// `peerConnected` tells a node that a peer has restarted, perhaps with another disk.
+// Tests connection events. Followers don't send messages to each other, so `peerConnected` is the
+// only way for one to learn that another has restarted, possibly with a new data directory.
 
 import { assertThat, range } from "../harness.ts";
 import type { TransportSuite } from "./session.ts";
@@ -8,7 +8,10 @@ import { whyNoAddresses } from "./setup.ts";
 export const connected = { type: "peerConnected", peer: "n2" } as const;
 export const REDIAL_RULE = "a transport reconnects without traffic, and reports peerConnected";
 const OUTAGE_MS = 1000;
-/** A pause of 50 ms that doubles this often exceeds the deadline of a test. */
+/**
+ * Enough restarts that a 50 ms backoff would exceed the test's deadline if it doubled each time and
+ * was never reset.
+ */
 const RESTARTS = 8;
 
 export function declareLinks({ lawUnless, options }: TransportSuite): void {
@@ -65,7 +68,8 @@ export function declareLinks({ lawUnless, options }: TransportSuite): void {
       "a transport reconnects without traffic, and reports a failed attempt as peerUnreachable",
       stopPeer,
     );
-    // No event shows the further attempts, so only time can reveal a transport that gives up.
+    // Later retries don't emit events, so the only way to catch a transport that gives up is to
+    // wait a while.
     await new Promise((resolve) => {
       setTimeout(resolve, OUTAGE_MS);
     });

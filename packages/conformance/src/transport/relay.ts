@@ -1,16 +1,17 @@
-// Forwards TCP connections to a node, and breaks them as a network or a dying process does.
+// A TCP proxy that sits in front of a node and breaks connections in the same ways as a faulty
+// network or a crashing process.
 
 // oxlint-disable-next-line import/no-nodejs-modules -- only types, so browsers load nothing
 import type { Socket } from "node:net";
 import type { Sockets } from "./sockets.ts";
 
-/** `reset` makes the other end fail with ECONNRESET. `close` ends the stream in order. */
+/** `reset` causes ECONNRESET at the other end, while `close` shuts the connection down cleanly. */
 export type Ending = "reset" | "close";
 
 export class Relay {
-  /** If true, the node receives each byte in a read of its own. */
+  /** If true, data is forwarded to the node one byte at a time. */
   splitsBytes = false;
-  /** If true, the node receives nothing more, and the connections stay open. */
+  /** If true, the relay stops forwarding data to the node but leaves its connections open. */
   isStalled = false;
   readonly #sockets: Sockets;
   readonly #target: string;
@@ -22,28 +23,28 @@ export class Relay {
     this.#target = target;
   }
 
-  /** Returns the address of the relay. */
+  /** Starts listening and returns the relay's address. */
   listen(): Promise<string> {
     return this.#sockets.listen((dialler) => this.#onConnection(dialler));
   }
 
-  /** True from `cutAfter` until the connections were cut. */
+  /** True if `cutAfter` has been called but the connections haven't been cut yet. */
   get isCutPending(): boolean {
     return this.#cut !== undefined;
   }
 
-  /** Forwards this many further bytes to the node, and then ends all connections. */
+  /** Forwards another `remainingBytes` bytes to the node and then cuts all connections. */
   cutAfter(remainingBytes: number, ending: Ending): void {
     this.#cut = { remainingBytes, ending };
   }
 
-  /** Writes bytes of its own into all open connections, in both directions. */
+  /** Injects `noise` into every open connection, in both directions. */
   async inject(noise: Uint8Array): Promise<void> {
     const writes = [...this.#ends].map((end) => new Promise((done) => end.write(noise, done)));
     await Promise.all(writes);
   }
 
-  /** Ends all connections at both ends. New connections work. */
+  /** Terminates both sides of every open connection. New connections are still accepted. */
   endAll(ending: Ending): void {
     for (const socket of this.#ends) {
       if (ending === "reset" && socket.readyState === "open") socket.resetAndDestroy();
@@ -71,7 +72,7 @@ export class Relay {
     if (cut !== undefined) cut.remainingBytes -= bytes.length;
     for (let offset = 0; offset < bytes.length; offset += stepBytes) {
       node.write(bytes.subarray(offset, offset + stepBytes));
-      // The node reads during this pause.
+      // Yield to the event loop so that the node reads this write before the next one.
       await new Promise(setImmediate);
     }
     if (cut?.remainingBytes !== 0 || cut !== this.#cut) return;

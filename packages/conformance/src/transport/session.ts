@@ -1,4 +1,5 @@
-// The fixture of the transport suite: nodes on one network, each with an address of its own.
+// The fixture for the transport suite: a set of nodes on a shared network, each with its own
+// address.
 
 import type { TransportIdentity } from "@quorate/contracts";
 import { plainCodec } from "../codec/plain-codec.ts";
@@ -16,17 +17,20 @@ import { withoutUnhandledErrors } from "./unhandled-errors.ts";
 
 export type TransportSuite = Suite<TransportConformance, TransportSession>;
 
-/** Creates the nodes of one test. A node id keeps its address, unless the test gives another. */
+/**
+ * Creates the nodes for a single test. Each node ID keeps the same address across restarts unless
+ * the test overrides it.
+ */
 export type TransportSession = {
   /** Adds a node without starting its transport. */
   readonly add: (nodeId: string, place?: Partial<TransportPlace>) => TestNode;
   readonly start: (nodeId: string, identity?: Partial<TransportIdentity>) => Promise<TestNode>;
-  /** Starts n1 and n2, and waits until n1 reaches n2. */
+  /** Starts n1 and n2, and waits until n1 can deliver messages to n2. */
   readonly connect: () => Promise<readonly [TestNode, TestNode]>;
   readonly sockets: Sockets;
 };
 
-/** Returns a function that runs a check on a new network, and closes everything afterwards. */
+/** Returns a function that runs a test on a fresh network and cleans up afterwards. */
 export function sessionsOf(
   setup: TransportConformance,
 ): (check: Check<TransportSession>) => Promise<void> {
@@ -51,7 +55,7 @@ function createSession(parts: {
   readonly setup: TransportConformance;
   readonly network: TransportNetwork;
   readonly sockets: Sockets;
-  /** Receives every added node. */
+  /** Every new node is appended to this list so that the caller can close it. */
   readonly nodes: TestNode[];
   readonly untilDelivered: Surroundings["untilDelivered"];
 }): TransportSession {
@@ -67,7 +71,8 @@ function createSession(parts: {
     untilDelivered,
     addressOf: (nodeId) => (whyNoAddresses(setup) === undefined ? usualAddress(nodeId) : undefined),
     onStarted({ nodeId }) {
-      // A restart causes no call of `setPeers`, which would hide that a transport does not redial.
+      // Don't call `setPeers` when a node restarts, because that could mask a transport that fails
+      // to reconnect by itself.
       if (startedIds.includes(nodeId)) return;
       startedIds.push(nodeId);
       for (const node of nodes) node.offerPeers(startedIds);
@@ -93,8 +98,9 @@ function createSession(parts: {
 }
 
 /**
- * Returns a function that waits for a delivery. If the very first delivery fails, it fails at once
- * from then on. Otherwise a transport that delivers nothing would wait in every test, for minutes.
+ * Returns a function that waits for a message to be delivered. If the suite's very first delivery
+ * fails, all later waits fail immediately. Otherwise a completely broken transport would time out
+ * in every test, which would take minutes.
  */
 function deliveryWatch(): Surroundings["untilDelivered"] {
   let first: Promise<void> | undefined;

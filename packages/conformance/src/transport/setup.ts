@@ -1,81 +1,101 @@
-// The setup of the transport suite, and which cases its reasons leave out.
+// Options for the transport suite, and helpers that work out which tests don't apply to a given
+// transport.
 
 import type { Codec, Transport } from "@quorate/contracts";
 
-/** The values with which the suite creates one transport. */
+/** The settings that the suite supplies when it creates a transport. */
 export type TransportPlace = {
-  /** Where the transport must listen: `127.0.0.1:PORT`. The suite chooses the port. */
+  /** The address to listen on, in the form `127.0.0.1:PORT`. The suite chooses the port. */
   readonly address: string;
-  /** The codec that the transport must use. It differs between nodes in one case. */
+  /** The codec that the transport must use. One test gives each node a different codec. */
   readonly codec: Codec;
 };
 
-/** Creates the transports of one test. */
+/** Creates the transports for a single test. */
 export type TransportNetwork = {
   /**
-   * Creates a transport without starting it. Give it no peers: the suite passes their addresses
-   * to `setPeers`, as a node does.
+   * Creates a transport without starting it. Don't configure any peers, because the suite passes
+   * their addresses to `setPeers` just as a node would.
    *
-   * May be called again for the same node id, even while the previous transport runs.
+   * This may be called more than once for the same node ID, even while the previous transport is
+   * still running.
    */
   transport(nodeId: string, place: TransportPlace): Transport;
-  /** Called after each test, when all its transports are closed. */
+  /** Called after each test, once all of its transports have been closed. */
   close?(): Promise<void>;
 };
 
 /**
- * The setup of `transportConformance`. A transport over TCP needs only `name` and `newNetwork`.
- * Each `hasNo…` is a reason in words, with which the suite lists the cases that it leaves out.
+ * Options for `transportConformance`. A TCP transport only needs `name` and `newNetwork`. Each
+ * `hasNo…` option omits some tests, and its value is the reason that's printed next to them in the
+ * summary.
  */
 export type TransportConformance = {
-  /** Shown in the titles of the tests. */
+  /** The name shown in test titles. */
   readonly name: string;
   /**
-   * Creates a network for one test. The suite uses the node ids n1 to n3, and n9, which never
-   * starts. The clusters are c-1 and c-2.
+   * Creates a network for a single test. The suite uses node IDs n1 to n3, plus n9 for a node that
+   * never starts. The cluster names are c-1 and c-2.
    */
   newNetwork(): TransportNetwork | Promise<TransportNetwork>;
   /**
-   * The size of entry data that always fits into one message, in bytes. Default: `maxMessageBytes`
-   * minus 4 KiB, at most 8 MiB.
+   * The amount of entry data, in bytes, that's guaranteed to fit in a single message. Defaults to
+   * `maxMessageBytes` minus 4 KiB, capped at 8 MiB.
    */
   readonly largestDataBytes?: number;
-  /** Why the size of messages is unlimited. Leaves out the cases of limits. */
+  /** Explains why the transport has no message size limit. Omits the size limit tests. */
   readonly hasNoSizeLimit?: string;
-  /** Why there are no connections to peers. Leaves out the cases of their events. */
+  /**
+   * Explains why the transport doesn't keep connections to its peers. Omits the connection event
+   * tests.
+   */
   readonly hasNoPeerLinks?: string;
-  /** Why peers are reached by node id alone. Leaves out the cases of addresses and of TCP. */
+  /**
+   * Explains why the transport routes by node ID instead of by address. Omits the address and TCP
+   * tests.
+   */
   readonly hasNoAddresses?: string;
-  /** Why the addresses are not TCP ports. Leaves out the cases that break connections. */
+  /**
+   * Explains why the transport's addresses aren't TCP ports. Omits the tests that break
+   * connections.
+   */
   readonly hasNoTcp?: string;
-  /** Why messages never become bytes. Leaves out the cases of codecs, noise and sockets. */
+  /**
+   * Explains why the transport never serializes messages. Omits the codec, invalid data and socket
+   * tests.
+   */
   readonly hasNoWire?: string;
-  /** True for a transport with `discovery`. It adds the cases of discovery by address. */
+  /**
+   * Set this if the transport implements `discovery`, to enable the address-based discovery tests.
+   */
   readonly hasDiscovery?: boolean;
   /**
-   * True for a transport with `usesBroker`. It adds the cases of discovery through a broker, and
-   * implies `hasNoAddresses`.
+   * Set this if the transport sets `usesBroker`, to enable the broker-based discovery tests.
+   * Implies `hasNoAddresses`.
    */
   readonly usesBroker?: boolean;
   /**
-   * Sends arbitrary bytes to a started node. Default: through a TCP connection to its address.
-   * Required for a transport that receives bytes in another way.
+   * Sends arbitrary bytes to a running node. By default, the suite opens a TCP connection to the
+   * node's address, so this is required if the transport receives data any other way.
    */
   readonly sendNoise?: (
     node: { readonly nodeId: string; readonly address: string },
     bytes: Uint8Array,
   ) => Promise<void>;
-  /** Counts the open handles of transports. Default with TCP: all sockets and timers. */
+  /**
+   * Returns the number of handles that transports have open. For TCP transports, the default counts
+   * all of the process's sockets and timers.
+   */
   readonly openHandles?: () => number;
 };
 
-/** Returns why the transport has no addresses, or undefined if it has them. */
+/** Returns the reason why the transport doesn't use addresses, or undefined if it does. */
 export function whyNoAddresses(setup: TransportConformance): string | undefined {
   const ofBroker = setup.usesBroker === true ? "a broker needs no addresses of peers" : undefined;
   return setup.hasNoAddresses ?? ofBroker;
 }
 
-/** Returns why the transport listens on no TCP port, or undefined if it does. */
+/** Returns the reason why the transport doesn't listen on a TCP port, or undefined if it does. */
 export function whyNoTcp(setup: TransportConformance): string | undefined {
   return setup.hasNoTcp ?? setup.hasNoWire ?? whyNoAddresses(setup);
 }

@@ -1,4 +1,5 @@
-// The suite's own TCP sockets: free ports for the nodes, and the other ends of faulty connections.
+// Manages the suite's own TCP sockets, which it uses to reserve ports for nodes and to play the
+// remote end of faulty connections.
 
 // oxlint-disable-next-line import/no-nodejs-modules -- only types, so browsers load nothing
 import type { Server, Socket } from "node:net";
@@ -7,22 +8,22 @@ import { assertThat, range } from "../harness.ts";
 
 const HOST = "127.0.0.1";
 /**
- * The ports lie below those that the system assigns. Otherwise any outgoing connection could take
- * the port of a node before its start, or during its restart.
+ * Use ports below the ephemeral range. Otherwise an outgoing connection could take a node's port
+ * before the node starts or while it's restarting.
  */
 const FIRST_PORT = 9000;
 const BLOCK_PORTS = 10;
 const BLOCKS = 100;
 
-/** The sockets of one test. `close` ends all of them. */
+/** Tracks the sockets opened by a single test, so that `close` can clean them all up. */
 export class Sockets {
   readonly #servers: Server[] = [];
   readonly #connections = new Set<Socket>();
   #freePorts: number[] = [];
 
   /**
-   * Finds a block of free ports. Its first port stays occupied, which keeps the suites of other
-   * processes out of the block.
+   * Reserves a block of free ports. The first port in the block is kept open as a lock, which stops
+   * suites running in other processes from choosing the same block.
    */
   async reservePorts(): Promise<void> {
     const firstBlock = Math.floor(Math.random() * BLOCKS);
@@ -39,14 +40,14 @@ export class Sockets {
     throw new Error(`The suite finds no free ports on ${HOST}, from ${FIRST_PORT} on`);
   }
 
-  /** Returns an address at which nothing listens. */
+  /** Returns an unused address from the reserved block. */
   newAddress(): string {
     const port = this.#freePorts.shift();
     assertThat(port !== undefined, `a test needs fewer than ${BLOCK_PORTS} addresses`);
     return `${HOST}:${port}`;
   }
 
-  /** Listens at a new address, and returns that address. */
+  /** Starts a server on an unused address and returns the address. */
   async listen(onConnection: (socket: Socket) => void): Promise<string> {
     const address = this.newAddress();
     const server = await tryListening(portOf(address));
@@ -61,7 +62,10 @@ export class Sockets {
     return this.#track(net.connect(portOf(address), HOST));
   }
 
-  /** Sends bytes through a new connection. Resolves when they are written or rejected. */
+  /**
+   * Opens a new connection and sends `bytes`. Resolves once they've been written or the connection
+   * has closed.
+   */
   send(address: string, bytes: Uint8Array): Promise<void> {
     const socket = this.connect(address).resume();
     return new Promise((resolve) => {
@@ -78,13 +82,13 @@ export class Sockets {
   #track(socket: Socket): Socket {
     this.#connections.add(socket);
     socket.on("close", () => this.#connections.delete(socket));
-    // The transport may end a connection in any way.
+    // Ignore socket errors, since the transport is free to reset the connection.
     socket.on("error", () => {});
     return socket.setNoDelay();
   }
 }
 
-/** Counts the connections, listening ports and timers that keep this process alive. */
+/** Counts the connections, listening sockets and timers that are keeping this process alive. */
 export function countTcpHandles(): number {
   const kinds = process.getActiveResourcesInfo();
   return kinds.filter((kind) => /^(TCP|TLS|Timeout)/.test(kind)).length;
@@ -94,7 +98,7 @@ function portOf(address: string): number {
   return parseHostPort(address)?.port ?? 0;
 }
 
-/** Returns undefined if the port is in use. */
+/** Starts a server on the port, or returns undefined if the port is already in use. */
 function tryListening(port: number): Promise<Server | undefined> {
   const server = process.getBuiltinModule("node:net").createServer();
   return new Promise((resolve) => {

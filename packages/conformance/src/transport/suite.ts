@@ -1,5 +1,6 @@
-// The conformance suite for transports. A transport may lose and reorder messages, but it must
-// deliver every message while nothing fails. It must never alter or misdirect a message.
+// The conformance suite for `Transport` adapters. A transport is allowed to drop and reorder
+// messages, but it must deliver all of them when there are no failures. It must never modify a
+// message or deliver it to the wrong node.
 
 import type { DropReason, Message } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -29,10 +30,12 @@ import { countTcpHandles } from "./sockets.ts";
 import { assertOnlyMarkers, heartbeat, type TestNode, usualIdentity } from "./test-node.ts";
 
 /**
- * Declares the tests that every `Transport` must pass. They use ports of 127.0.0.1 from 9000 to
- * 9999. While a test runs, every uncaught exception or unhandled rejection fails that test.
+ * Registers the tests that every `Transport` must pass. The tests use ports 9000 to 9999 on
+ * 127.0.0.1. Any uncaught exception or unhandled rejection fails the test that's running at the
+ * time.
  *
- * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if a `hasNo…` of the setup states no reason.
+ * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if a `hasNo…` option is set to anything other
+ *   than a string giving the reason.
  * @example
  * transportConformance({ describe, test }, {
  *   name: "my transport",
@@ -101,7 +104,7 @@ function declareDelivery({ law, lawUnless, options }: TransportSuite): void {
   law("delivers messages of all lanes unchanged", async ({ connect }) => {
     const [n1, n2] = await connect();
     await openAppendLane(n1, n2);
-    // The snapshot lane may not be connected yet, and may lose messages until it is.
+    // Keep resending, because the snapshot lane may drop messages until it's connected.
     await eventually(() => {
       n1.send(snapshotChunk);
       return n2.messages.some((message) => message.type === "snapshotRequest");
@@ -139,7 +142,8 @@ function declareDelivery({ law, lawUnless, options }: TransportSuite): void {
     },
   );
 
-  // Without connections, a burst may overflow the buffer of the receiver's socket.
+  // Connectionless transports are exempt, because a burst can overflow the receiver's socket
+  // buffer.
   const burstLaw = lawUnless(options.hasNoPeerLinks);
   burstLaw("delivers the end of a burst without later traffic", async ({ connect }) => {
     const [n1, n2] = await connect();
@@ -329,7 +333,8 @@ function declarePeers({ law, lawUnless, options }: TransportSuite): void {
     const n1 = await start("n1");
     n1.setPeers([]);
     const n2 = await start("n2");
-    // A delivery is not enough: a link with several connections may not be complete yet.
+    // Wait for the event rather than for a delivery, because a link made up of several connections
+    // can deliver messages before it's fully established.
     await n1.expectEvent(connected, "an event peerConnected", () => n1.setPeers(["n2"]));
     const rule = "the end of a connection is reported with the event peerDisconnected";
     await n1.expectEvent({ type: "peerDisconnected", peer: "n2" }, rule, () => n2.close());
@@ -359,8 +364,7 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
       const dataBytes = Math.floor(Math.min(2 ** 20, n1.transport.maxMessageBytes / 2));
       const large = appendRequest(dataBytes);
       const sent = Math.ceil(2 ** 27 / dataBytes);
-      // Send all messages in one turn of the event loop, so that none can leave the queue
-      // meanwhile.
+      // Send everything in a single event loop iteration so that the queue has no chance to drain.
       for (let count = 0; count < sent; count += 1) n1.send(large);
       await untilDropped(n1, "queueFull");
       await n1.reach(n2);
@@ -374,14 +378,16 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
   const usualHandles = whyNoTcp(options) === undefined ? countTcpHandles : undefined;
   const handlesLaw = lawWith(options.openHandles ?? usualHandles, "openHandles is not set");
   handlesLaw("leaves nothing open when it is closed", async (openHandles) => {
-    // The handles of earlier tests may need a few turns of the event loop to close.
+    // Take the lowest of several samples, because handles from earlier tests may need a few event
+    // loop iterations to close.
     const counts: number[] = [];
     await eventually(() => counts.push(openHandles()) >= 10, "ten counts of the open handles");
     const before = Math.min(...counts);
     await sessionsOf(options)(async ({ connect }) => {
       const [n1, n2] = await connect();
       await n2.reach(n1);
-      // n3 and n9 do not start. The removal of n3 and `close` must end the attempts to connect.
+      // n3 and n9 never start, so the transport keeps dialling them. Removing n3 must stop its
+      // retries, and `close` must stop those for n9.
       n1.setPeers(["n2", "n3", "n9"]);
       n1.sendHeartbeats("n3", 1);
       n1.sendHeartbeats("n9", 1);
@@ -397,7 +403,10 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
   });
 }
 
-/** Sends large messages to a peer that is down, starts it, and counts those that arrive. */
+/**
+ * Sends many large messages to a peer that's down, then starts it and checks that only a limited
+ * number were queued.
+ */
 async function assertBoundedQueue(n1: TestNode, startPeer: () => Promise<TestNode>): Promise<void> {
   const megabyte = appendRequest(Math.min(2 ** 20, n1.transport.maxMessageBytes / 2));
   for (let count = 0; count < 200; count += 1) n1.send(megabyte);
@@ -415,18 +424,22 @@ async function reachEachOther(one: TestNode, other: TestNode, when?: string): Pr
   await other.reach(one, when);
 }
 
-/** Returns an append request that `plainCodec` encodes to exactly the transport's limit. */
+/** Returns an append request whose `plainCodec` encoding is exactly `maxMessageBytes` long. */
 function largestMessage({ transport: { maxMessageBytes }, nodeId }: TestNode): Message {
   const overheadOf = (dataBytes: number): number => {
     const { clusterName, incarnation } = usualIdentity(nodeId);
     const message = appendRequest(dataBytes);
     return plainCodec().encode({ clusterName, incarnation, message }).length - dataBytes;
   };
-  // The overhead includes the digits of the length, so it is measured near the final length.
+  // The overhead depends on the number of digits in the data length, so measure it again at roughly
+  // the final size.
   return appendRequest(maxMessageBytes - overheadOf(maxMessageBytes - overheadOf(0)));
 }
 
-/** Sends one-byte entries from n1 to n2 until a new entry arrives. */
+/**
+ * Makes sure that the append lane is connected, by sending one-byte entries from n1 to n2 until one
+ * arrives.
+ */
 async function openAppendLane(n1: TestNode, n2: TestNode): Promise<void> {
   const countSmall = () => n2.messages.filter((message) => entryBytes(message) === 1).length;
   const known = countSmall();
@@ -443,8 +456,8 @@ function untilDropped({ events }: TestNode, reason: DropReason): Promise<void> {
 }
 
 /**
- * Finds a received message by its type and size. The size excludes the one-byte entries of
- * `openAppendLane`, which may still arrive.
+ * Finds a received message with the same type and size as `sent`. Comparing sizes filters out any
+ * one-byte probes from `openAppendLane` that arrive late.
  */
 function findLike(node: TestNode, sent: Message): Message | undefined {
   return node
@@ -452,7 +465,9 @@ function findLike(node: TestNode, sent: Message): Message | undefined {
     .find((message) => message.type === sent.type && entryBytes(message) === entryBytes(sent));
 }
 
-/** Counts the received append requests, except those of `openAppendLane`. */
+/**
+ * Counts the append requests that a node has received, ignoring the probes from `openAppendLane`.
+ */
 function countLarge({ messages }: TestNode): number {
   return messages.filter((message) => message.type === "appendRequest" && entryBytes(message) !== 1)
     .length;

@@ -1,4 +1,5 @@
-// A node of the transport suite. It records the messages and events that its transport delivers.
+// A stand-in for a node in the transport suite, which records the messages and events that its
+// transport delivers.
 
 import {
   type Message,
@@ -11,18 +12,24 @@ import {
 import { assertThat, eventually, withDeadline } from "../harness.ts";
 
 /**
- * Heartbeats from this round on are markers, which only show that a connection works. Tests use
- * lower rounds for their own messages.
+ * Heartbeats with this round number or higher are *markers*, which are only used to probe whether a
+ * connection works. Tests use lower round numbers for their own messages.
  */
 const firstMarker = 1_000_000;
 let nextMarker = firstMarker;
 
-/** The parts of a session that its nodes use. */
+/** The parts of the session that a `TestNode` depends on. */
 export type Surroundings = {
-  /** Returns the address of a node for `setPeers`; undefined if the transport needs none. */
+  /**
+   * Returns the address to pass to `setPeers` for a node, or undefined if the transport doesn't use
+   * addresses.
+   */
   addressOf(nodeId: string): string | undefined;
   onStarted(node: TestNode): void;
-  /** Like `eventually`, for a message between two nodes. */
+  /**
+   * Like `eventually`, but fails immediately if the transport couldn't deliver the suite's first
+   * message.
+   */
   untilDelivered(condition: () => boolean, what: string): Promise<void>;
 };
 
@@ -34,17 +41,20 @@ export function usualIdentity(nodeId: string): TransportIdentity {
 
 export class TestNode {
   readonly nodeId: string;
-  /** Where the transport was told to listen. */
+  /** The address that the transport was told to listen on. */
   readonly address: string;
   readonly transport: Transport;
   readonly messages: Message[] = [];
-  /** The sender's incarnation of each message. */
+  /** The sender's incarnation for each entry in `messages`. */
   readonly incarnations: string[] = [];
   readonly events: TransportEvent[] = [];
-  /** Called during each delivery; set by tests. */
+  /** A hook that tests can set to run code during each delivery. */
   onMessage: (message: Message) => void = () => {};
   readonly #around: Surroundings;
-  /** True once the test has set the peers. Until then, every started node becomes a peer. */
+  /**
+   * True once the test has set the peers explicitly. Until then, every node that starts is added as
+   * a peer automatically.
+   */
   #hasChosenPeers = false;
 
   constructor({ nodeId, address, transport }: Parts, around: Surroundings) {
@@ -72,14 +82,14 @@ export class TestNode {
     return withDeadline(this.transport.close(), "close resolves while peers are still connected");
   }
 
-  /** Returns the rounds of the received heartbeats, in order of arrival. */
+  /** Returns the round numbers of the heartbeats received so far, in arrival order. */
   rounds(): readonly number[] {
     return this.messages.flatMap((message) =>
       message.type === "heartbeatRequest" ? [message.round] : [],
     );
   }
 
-  /** Returns the received messages without the markers. */
+  /** Returns the messages received so far, excluding markers. */
   payload(): readonly Message[] {
     return this.messages.filter(
       (message) => message.type !== "heartbeatRequest" || message.round < firstMarker,
@@ -90,7 +100,7 @@ export class TestNode {
     return this.events.filter((event) => event.type === type).length;
   }
 
-  /** Makes a change, and waits for a new event of this type about the peer. */
+  /** Calls `change`, then waits for a new event with the expected type and peer. */
   async expectEvent(
     expected: { readonly type: TransportEvent["type"]; readonly peer: string },
     rule: string,
@@ -103,18 +113,18 @@ export class TestNode {
     await eventually(() => this.events.slice(known).some(isExpected), rule);
   }
 
-  /** Makes the started nodes the peers, unless the test has chosen others. */
+  /** Sets the default peers, unless the test has already chosen its own. */
   offerPeers(nodeIds: readonly string[]): void {
     if (!this.#hasChosenPeers) this.#passPeers(this.#directoryOf(nodeIds));
   }
 
-  /** Sets the peers, each with its usual address. */
+  /** Sets the peers, using their default addresses. */
   setPeers(nodeIds: readonly string[]): void {
     this.#hasChosenPeers = true;
     this.#passPeers(this.#directoryOf(nodeIds));
   }
 
-  /** Sets the peers, each with the given address. */
+  /** Sets the peers, using the given addresses. */
   setAddresses(addresses: Readonly<Record<string, string | undefined>>): void {
     this.#hasChosenPeers = true;
     this.#passPeers(new Map(Object.entries(addresses)));
@@ -124,14 +134,15 @@ export class TestNode {
     assertReturns("send", () => this.transport.send(message));
   }
 
-  /** Sends a message on the control lane for each round. */
+  /** Sends one heartbeat per round on the control lane. */
   sendHeartbeats(to: string, ...rounds: readonly number[]): void {
     for (const round of rounds) this.send(heartbeat({ from: this.nodeId, to, round }));
   }
 
   /**
-   * Sends markers until one arrives. The connection is then open, and earlier messages have either
-   * arrived or been lost. `circumstance` completes the message of a failure.
+   * Sends markers to `peer` until one arrives. At that point the connection is known to be open,
+   * and any earlier messages have either been delivered or lost. `circumstance` is appended to the
+   * failure message.
    */
   async reach(peer: TestNode, circumstance?: string): Promise<void> {
     const first = nextMarker;
@@ -155,7 +166,7 @@ export class TestNode {
   }
 }
 
-/** Creates a message for the control lane. */
+/** Creates a heartbeat request, which travels on the control lane. */
 export function heartbeat(details: {
   readonly from: string;
   readonly to: string;
@@ -164,7 +175,7 @@ export function heartbeat(details: {
   return { type: "heartbeatRequest", term: 3, commitIndex: 5, ...details };
 }
 
-/** Fails if a node received any message but markers. */
+/** Asserts that the node hasn't received any messages other than markers. */
 export function assertOnlyMarkers(node: TestNode, expectation: string): void {
   assertThat(node.payload().length === 0, expectation);
 }

@@ -1,13 +1,17 @@
-// Catches the errors that a transport leaves unhandled. Such an error ends a node's process. A test
-// runner would report it without the rule, and often for another test.
+// Catches errors that a transport leaves unhandled, which would crash a real node. Test runners
+// catch these too, but they don't explain what the transport did wrong and often blame the wrong
+// test.
 
 import { messageOf } from "@quorate/contracts";
 
-/** One list of errors for each test in progress. */
+/** Holds one error list for each test that's currently running. */
 const watchers = new Set<unknown[]>();
 let restoreListeners: readonly (() => void)[] = [];
 
-/** Runs a test. An unhandled error fails it, and hides the failures that follow from that error. */
+/**
+ * Runs a test and fails it if there's an unhandled error. That error is reported in place of any
+ * other failure, since it's probably the root cause.
+ */
 export async function withoutUnhandledErrors(run: () => Promise<void>): Promise<void> {
   const errors: unknown[] = [];
   if (watchers.size === 0) {
@@ -15,7 +19,7 @@ export async function withoutUnhandledErrors(run: () => Promise<void>): Promise<
   }
   watchers.add(errors);
   const [result] = await Promise.allSettled([run()]);
-  // The errors of the last closed sockets arrive in the next turn of the event loop.
+  // Wait one more event loop iteration to catch errors from sockets that have only just closed.
   await new Promise(setImmediate);
   watchers.delete(errors);
   if (watchers.size === 0) restoreListeners.forEach((restore) => restore());
@@ -23,10 +27,13 @@ export async function withoutUnhandledErrors(run: () => Promise<void>): Promise<
   if (result.status === "rejected") throw result.reason;
 }
 
-/** Takes an event of the process from the test runner. Returns a function that gives it back. */
+/**
+ * Replaces the test runner's listeners for a process event. Returns a function that restores them.
+ */
 function replaceListeners(event: string): () => void {
   const emitter: NodeJS.EventEmitter = process;
-  // The list has the functions that `on` and `once` have registered.
+  // `rawListeners` includes the wrappers added by `once`, so those listeners will still only fire
+  // once after they're restored.
   const listeners = emitter.rawListeners(event) as (() => void)[];
   const record = (error: unknown) => watchers.forEach((errors) => errors.push(error));
   emitter.removeAllListeners(event).on(event, record);

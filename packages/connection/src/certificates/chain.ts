@@ -1,32 +1,36 @@
-// Builds the chains of a certificate, and decides whether the other end of a connection is trusted.
-// The check runs at the handshake and is repeated later, because authorities are replaced and
-// certificates expire.
+// Builds certificate chains and decides whether to trust the remote end of a connection. The check
+// runs during the handshake and is repeated while the connection is open, because certificates can
+// expire and CAs can be replaced.
 
 import type { X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
 import { messageOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
-/** More links than any real chain has. */
+/** The longest certificate chain we'll build, which is more than any real deployment needs. */
 const maxChainLength = 8;
-/** The most issuer certificates that are read from a peer. */
+/** The maximum number of issuer certificates to read from a peer. */
 const maxPresented = 16;
-/** Bounds the search. Certificates that sign each other form more chains than a node can check. */
+/**
+ * Limits the search for chains, because certificates that cross-sign each other can form far more
+ * chains than a node has time to check.
+ */
 const maxSearchSteps = 64;
 
-/** A path from the certificate of a node or client to its highest known issuer. */
+/** A path from a node's or client's certificate up to its highest known issuer. */
 export type Chain = {
   readonly links: readonly X509Certificate[];
-  /** Whether the last link is one of the authorities. */
+  /** True if the chain ends at a trusted CA. */
   readonly isTrusted: boolean;
 };
 
 /**
- * Returns every chain from `own` through `intermediates` to an authority. If no chain reaches an
- * authority, returns the incomplete chains.
+ * Returns every chain that leads from `own` through `intermediates` to a trusted CA, or the
+ * incomplete chains if there aren't any. There can be several chains if a CA has been renewed with
+ * the same key.
  *
- * Each link is verified by its signature, because anyone can copy an issuer's name. An authority
- * that was renewed with the same key results in several chains.
+ * Each link's signature is verified, since matching on the issuer name alone would let anyone forge
+ * a chain.
  */
 export function buildChains(
   own: X509Certificate,
@@ -35,7 +39,7 @@ export function buildChains(
 ): readonly Chain[] {
   const trusted: Chain[] = [];
   const untrusted: Chain[] = [];
-  // The certificates that expire last are tried first, in case the search reaches its bound.
+  // Try the issuers that expire latest first, in case the search is cut short by its step limit.
   const issuers = intermediates.filter(({ ca }) => ca).toSorted((a, b) => endOf(b) - endOf(a));
   let steps = 0;
   const extend = (links: readonly X509Certificate[], last: X509Certificate): void => {
@@ -55,9 +59,9 @@ export function buildChains(
 }
 
 /**
- * Returns the certificate after whose expiry none of the chains is valid, and the time of that
- * expiry. A chain that is not valid yet counts if it begins before the others end.
- * Times are in ms since 1970.
+ * Finds the certificate whose expiry will leave no valid chain, and returns its subject and expiry
+ * time. A chain that isn't valid yet is taken into account if it becomes valid before the others
+ * expire. Times are Unix timestamps in milliseconds.
  */
 export function firstToExpire(
   chains: readonly Chain[],
@@ -69,8 +73,8 @@ export function firstToExpire(
 }
 
 /**
- * Returns the chain that expires last. A chain that is not valid yet counts only if it begins
- * before an earlier chain expires.
+ * Returns the chain that expires last. A chain that isn't valid yet is only considered if it
+ * becomes valid before an earlier chain expires, leaving no gap.
  */
 function lastingChain(chains: readonly Chain[], nowMs: number): Chain {
   const byStart = chains.map(periodOf).toSorted((a, b) => a.fromMs - b.fromMs);
@@ -81,7 +85,7 @@ function lastingChain(chains: readonly Chain[], nowMs: number): Chain {
   return lasting.chain;
 }
 
-/** Returns the period in which all links are valid. */
+/** Returns the period during which every certificate in the chain is valid. */
 function periodOf(chain: Chain): { chain: Chain; fromMs: number; untilMs: number } {
   const fromMs = Math.max(...chain.links.map(({ validFrom }) => Date.parse(validFrom)));
   return { chain, fromMs, untilMs: Math.min(...chain.links.map(endOf)) };
@@ -92,8 +96,8 @@ function endOf({ validTo }: X509Certificate): number {
 }
 
 /**
- * Formats the subject or issuer of a certificate as one line. Node returns a line for each part,
- * and, contrary to its types, undefined for an empty name.
+ * Formats a certificate's subject or issuer on a single line. Node.js puts each component on its
+ * own line and, despite its type definitions, returns undefined for an empty name.
  */
 export function formatDistinguishedName(name: string | undefined): string {
   checkArgument(schema.optional(schema.string), "name", name);
@@ -107,12 +111,14 @@ function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): bool
 type Presented = {
   readonly certificate: X509Certificate;
   readonly intermediates: readonly X509Certificate[];
-  /** Signatures are checked again only when the authorities have changed. */
+  /**
+   * Caches the verified chains, so that signatures only have to be rechecked when the CAs change.
+   */
   checked?: { readonly by: readonly X509Certificate[]; readonly chains: readonly Chain[] };
 };
 
 /**
- * Checks peers against the trusted authorities. Use it for connections that were opened with
+ * Verifies peer certificates against the trusted CAs. Use this for connections opened with
  * `rejectUnauthorized: false`.
  */
 export class PeerTrust {
@@ -120,20 +126,23 @@ export class PeerTrust {
   readonly #presented: WeakMap<TLSSocket, Presented> = new WeakMap();
   #authorities: readonly X509Certificate[] = [];
 
-  /** `wallClock` returns the milliseconds since 1970. */
+  /** `wallClock` must return the current Unix time in milliseconds. */
   constructor(wallClock: () => number) {
     checkArgument(schema.callback, "wallClock", wallClock);
     this.#wallClock = wallClock;
   }
 
-  /** Replaces the authorities. Later checks of open connections use them too. */
+  /**
+   * Replaces the trusted CAs. The new list also applies the next time an existing connection is
+   * checked.
+   */
   setAuthorities(authorities: readonly X509Certificate[]): void {
     this.#authorities = authorities;
   }
 
   /**
-   * Returns why the other end is not trusted, as a sentence without a full stop. Returns undefined
-   * if it is trusted.
+   * Verifies the peer's certificate. Returns undefined if it's trusted, or otherwise a sentence
+   * (without a full stop) that explains the problem.
    */
   rejectionOf(socket: TLSSocket): string | undefined {
     const presented = this.#presentedBy(socket);
@@ -159,8 +168,8 @@ export class PeerTrust {
   }
 
   /**
-   * Returns the certificate of the other end, even if it is not trusted. The certificate is cached,
-   * because a socket of Node 22 returns it only once.
+   * Returns the peer's certificate, whether or not it's trusted. The result is cached because in
+   * Node.js 22 a socket only returns the certificate once.
    */
   certificateOf(socket: TLSSocket): X509Certificate | undefined {
     return this.#presentedBy(socket)?.certificate;
@@ -186,8 +195,8 @@ export class PeerTrust {
   }
 
   /**
-   * Describes the peer's authority if it has expired or is not valid yet. TLS receives only the
-   * valid authorities, so its own error calls such an authority unknown.
+   * Explains the problem if the peer's CA has expired or isn't valid yet. We only pass valid CAs to
+   * TLS, so its own error would misleadingly say that the issuer is unknown.
    */
   #invalidAuthorityOf(
     { certificate, intermediates }: Presented,
@@ -208,7 +217,10 @@ function whyInvalid({ validFrom, validTo }: X509Certificate, nowMs: number): str
   return undefined;
 }
 
-/** Returns the issuer certificates that the peer presented. A root is its own issuer. */
+/**
+ * Returns the issuer certificates presented by the peer. The loop needs a limit because a root
+ * certificate is its own issuer.
+ */
 function issuersOf(certificate: X509Certificate): readonly X509Certificate[] {
   const issuers: X509Certificate[] = [];
   let next: X509Certificate | undefined = certificate.issuerCertificate;

@@ -1,5 +1,5 @@
-// Checks that the certificate, the key and the authorities of a node or client match, and turns
-// them into options for `node:tls`.
+// Checks that a node's or client's certificate, private key and CAs are consistent with each other,
+// and converts them into `node:tls` options.
 
 import { constants, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
@@ -11,27 +11,33 @@ import { buildChains, firstToExpire, formatDistinguishedName } from "./chain.ts"
 import { identitiesOf } from "./identity.ts";
 
 /**
- * The paths or the contents of PEM files. Without `ca`, the other side need not present a
- * certificate.
+ * A set of PEM files, given as either paths or contents. If `ca` is omitted, the other side doesn't
+ * have to present a certificate.
  */
 export type CertificateSet = {
-  /** The trusted root or intermediate authorities. During a rotation, list both old and new. */
+  /**
+   * The root or intermediate CAs to trust. While rotating a CA, include both the old and new
+   * certificates.
+   */
   readonly ca?: string;
-  /** The certificate of this node or client and its intermediate certificates, in any order. */
+  /** This node's or client's certificate and any intermediate certificates, in any order. */
   readonly cert: string;
-  /** The private key of that certificate, not encrypted. */
+  /** The certificate's private key, which must not be encrypted. */
   readonly key: string;
 };
 
-/** The paths of the PEM files for mutual TLS. */
+/** Paths to the PEM files used for mutual TLS. */
 export type TlsFiles = Required<CertificateSet>;
 
-/** The extended key usages that TLS checks: accepting connections, and opening them. */
+/**
+ * The extended key usages that TLS checks. A certificate needs `serverAuth` to accept connections
+ * and `clientAuth` to open them.
+ */
 export type CertificateUse = "serverAuth" | "clientAuth";
 
-/** A checked set of certificates, ready for `node:tls`. */
+/** A validated set of certificates that's ready to use with `node:tls`. */
 export type Credentials = {
-  /** The options for `createServer` and `setSecureContext` of `node:tls`. */
+  /** Options to pass to `tls.createServer` and `server.setSecureContext`. */
   readonly tlsOptions: {
     readonly ca?: string[];
     readonly cert: string;
@@ -39,38 +45,39 @@ export type Credentials = {
     readonly minVersion: "TLSv1.3";
     readonly secureOptions?: number;
   };
-  /** The `secureContext` for `connect` of `node:tls`. */
+  /** The `secureContext` to pass to `tls.connect`. */
   readonly context: SecureContext;
   readonly authorities: readonly X509Certificate[];
-  /** The `quorate://` URIs in the certificate. */
+  /** The `quorate://` URIs listed in the certificate. */
   readonly identities: readonly string[];
-  /** The public facts, for logs and status. */
+  /** Non-secret details of the certificate, for logs and status reports. */
   readonly loaded: LoadedCertificate;
   /**
-   * Returns true if a certificate has since expired or become valid. The credentials must then be
-   * created again.
+   * Returns true if any certificate has expired or become valid since these credentials were
+   * created, which means they need to be recreated.
    */
   readonly isOutdated: (nowMs: number) => boolean;
   /**
-   * The certificate or authority whose expiry leaves no valid chain. The time is in ms since 1970.
+   * The certificate or CA whose expiry will leave no valid chain. `validUntilMs` is a Unix
+   * timestamp in milliseconds.
    */
   readonly firstToExpire: { readonly subject: string; readonly validUntilMs: number };
 };
 
-/** Object identifiers, from RFC 5280, section 4.2.1.12. */
+/** The object identifier for each extended key usage (RFC 5280, section 4.2.1.12). */
 const useIds: Readonly<Record<CertificateUse, string>> = {
   serverAuth: "1.3.6.1.5.5.7.3.1",
   clientAuth: "1.3.6.1.5.5.7.3.2",
 };
 
 /**
- * Checks PEM strings against each other. `sources` names them in errors, and `uses` lists what the
- * certificate is needed for. `nowMs` selects among renewed certificates; its default is
- * `Date.now()`.
+ * Validates a set of PEM strings and creates TLS credentials from them. `sources` gives the name to
+ * use for each string in error messages, and `uses` lists the extended key usages that the
+ * certificate must allow. `nowMs` is used to choose between old and renewed certificates, and
+ * defaults to `Date.now()`.
  *
- * @throws QuorateError `QUORATE_TLS_FAILED/unusable` if a string cannot be read completely, if the
- * key
- *   does not match the certificate, or if the certificate does not allow one of `uses`.
+ * @throws QuorateError `QUORATE_TLS_FAILED/unusable` if any part of a string can't be parsed, the
+ *   key doesn't match the certificate, or the certificate doesn't allow all of `uses`.
  */
 export function createCredentials(
   texts: CertificateSet,
@@ -95,7 +102,8 @@ export function createCredentials(
   const [own, ...intermediates] = readAll(cert, sources.cert);
   if (own === undefined) throw unusable(sources.cert, "there is no certificate in it");
   checkUses(own, uses, sources.cert);
-  // A resumed session presents no chain that could be checked, so mutual TLS issues no tickets.
+  // Disable session tickets for mutual TLS, because a peer that resumes a session doesn't present a
+  // certificate chain for us to verify.
   const mutualTls =
     ca === undefined ? {} : { ca: ca.map(trustAnchor), secureOptions: constants.SSL_OP_NO_TICKET };
   const tlsOptions = { ...mutualTls, cert, key, minVersion: "TLSv1.3" } as const;
@@ -141,11 +149,11 @@ function readAll(text: string, source: string): readonly X509Certificate[] {
 }
 
 /**
- * Throws if the certificate lacks one of `uses`. A certificate without extended key usages allows
- * every use.
+ * Throws unless the certificate allows all of `uses`. A certificate that doesn't list any extended
+ * key usages can be used for anything.
  */
 function checkUses(own: X509Certificate, uses: readonly CertificateUse[], source: string): void {
-  // The list may be missing, contrary to Node's types.
+  // `keyUsage` can be undefined, despite what the Node.js type definitions say.
   const allowed: readonly string[] | undefined = own.keyUsage;
   const missing = allowed === undefined ? [] : uses.filter((use) => !allowed.includes(useIds[use]));
   if (missing.length === 0) return;
@@ -158,9 +166,9 @@ function checkUses(own: X509Certificate, uses: readonly CertificateUse[], source
 }
 
 /**
- * Marks a certificate as trusted for serverAuth and clientAuth, so that OpenSSL accepts it as an
- * authority even if it is not a root. Servers of `node:tls` have no option for that. The mark is an
- * X509_CERT_AUX structure after the certificate.
+ * Marks a certificate as trusted for serverAuth and clientAuth by appending an X509_CERT_AUX
+ * structure. This makes OpenSSL accept an intermediate CA as a trust anchor, which `node:tls`
+ * servers don't have an option for.
  */
 function trustAnchor(pem: string): string {
   const base64 = Buffer.concat([new X509Certificate(pem).raw, trustMark]).toString("base64");
@@ -173,5 +181,8 @@ function trustAnchor(pem: string): string {
   ].join("\n");
 }
 
-/** In ASN.1: a sequence with the sequence of the two object identifiers. */
+/**
+ * A DER-encoded X509_CERT_AUX structure: a sequence containing a sequence of the serverAuth and
+ * clientAuth object identifiers.
+ */
 const trustMark = Buffer.from("3016301406082b0601050507030106082b06010505070302", "hex");

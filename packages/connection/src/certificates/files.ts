@@ -1,5 +1,6 @@
-// Watches certificate files. Reloads them when they change, keeps the previous certificate while
-// they are unusable, and warns before a certificate of the chain expires.
+// Watches certificate files and reloads them when they change. If the new files are unusable, the
+// previous certificate stays in use. It also warns when any certificate in the chain is about to
+// expire.
 
 import { readFile } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
@@ -18,61 +19,69 @@ const bothUses: readonly CertificateUse[] = ["serverAuth", "clientAuth"];
 
 export type CertificateFilesOptions = {
   readonly files: CertificateSet;
-  /** The option that names the files, for messages. Default `tls`. */
+  /**
+   * The name of the option that the paths came from, for use in error messages. Defaults to `tls`.
+   */
   readonly name?: string;
-  /** The uses that the certificate must allow. Default: both, which nodes need for each other. */
+  /**
+   * The extended key usages that the certificate must allow. Defaults to both, since nodes act as
+   * both client and server.
+   */
   readonly uses?: readonly CertificateUse[];
-  /** How often the files are read, in ms. Default 5000. */
+  /** How often to reload the files, in milliseconds. Defaults to 5000. */
   readonly reloadMs?: number;
   /**
-   * `onCondition` is called this many days before a certificate of the chain expires. Default 14.
+   * How many days before a certificate in the chain expires to call `onCondition`. Defaults to 14.
    */
   readonly expiryWarningDays?: number;
-  /** Returns the ms since 1970, against which validity is checked. Default `Date.now`. */
+  /**
+   * Returns the current Unix time in milliseconds, for checking certificate validity. Defaults to
+   * `Date.now`.
+   */
   readonly wallClock?: () => number;
-  /** Default: the system's monotonic clock. */
+  /** The clock used to schedule reloads. Defaults to the system's monotonic clock. */
   readonly clock?: Clock;
 };
 
-/** The callbacks of `CertificateFiles`. All are synchronous. */
+/** Callbacks for `CertificateFiles`, all of which are synchronous. */
 export type CertificateFilesEvents = {
   /**
-   * May throw to reject a certificate, for example of another node. The previous certificate then
-   * stays in use.
+   * Validates a newly loaded certificate. Throw to reject it (for example, if it belongs to another
+   * node) and keep using the previous one.
    */
   check?(credentials: Credentials): void;
-  /** Called with the credentials that new connections must use. */
+  /** Called after each successful load, with the credentials to use for new connections. */
   onLoaded(credentials: Credentials, texts: CertificateSet): void;
   /**
-   * Called once for each condition: a certificate expires soon or has expired, or changed files are
-   * unusable.
+   * Called when a certificate is about to expire or has expired, or when the files have changed and
+   * can no longer be used. Each problem is only reported once.
    */
   onCondition(condition: Condition): void;
   /**
-   * Called after each periodic read of the files, even if they are unchanged or unusable.
+   * Called after every periodic reload, even if the files are unchanged or unusable.
    *
    * @internal
    */
   onFilesRead?(): void;
 };
 
-/** Watches one set of files, from `start` until `close`. */
+/** Watches a set of certificate files from when `start` is called until `close`. */
 export class CertificateFiles {
   readonly #options: Required<CertificateFilesOptions>;
   readonly #events: CertificateFilesEvents;
-  /** The names of the files in errors, such as `tls.cert (n1.pem)`. */
+  /** How each file is described in error messages, such as `tls.cert (n1.pem)`. */
   readonly #sources: CertificateSet;
   #inUse: { readonly texts: CertificateSet; readonly credentials: Credentials } | undefined;
   #cancel: () => void = () => {};
   #isClosed = false;
-  /** The last condition, so that each is reported once. */
+  /** The most recently reported condition, used to avoid reporting it repeatedly. */
   #reported: string | undefined;
   /**
-   * The problem of the last read. It is reported only if it occurs twice, because the files may
-   * just be being replaced.
+   * The error from the last reload. We only report an error after seeing it twice in a row, because
+   * we may have read the files while they were being replaced.
    */
   #suspected: string | undefined;
-  /** True from the report of unusable files until the next load. */
+  /** Set when the files are reported as unusable, and cleared by the next successful load. */
   #isUnusable = false;
 
   constructor(options: CertificateFilesOptions, events: CertificateFilesEvents) {
@@ -97,8 +106,8 @@ export class CertificateFiles {
   }
 
   /**
-   * Reads the files, resolves with their contents, and starts to watch them. Rejects with
-   * `QUORATE_TLS_FAILED/unusable`, or with the error of `check`.
+   * Loads the files, starts watching them, and resolves with their contents. Rejects with
+   * `QUORATE_TLS_FAILED/unusable` or with any error thrown by `check`.
    */
   async start(): Promise<CertificateSet> {
     const texts = await this.#read();
@@ -107,7 +116,7 @@ export class CertificateFiles {
     return texts;
   }
 
-  /** Stops reading the files. Idempotent. */
+  /** Stops watching the files. It's safe to call this more than once. */
   close(): void {
     this.#isClosed = true;
     this.#cancel();
@@ -124,7 +133,8 @@ export class CertificateFiles {
       if (this.#isClosed) return;
       const isOutdated = this.#inUse?.credentials.isOutdated(this.#options.wallClock()) === true;
       const hasChanged = !isDeepStrictEqual(texts, this.#inUse?.texts);
-      // Only `onLoaded` ends the condition, even if the previous files were put back.
+      // After reporting the files as unusable, reload them even if the previous contents have
+      // simply been restored, because only `onLoaded` clears the condition.
       if (isOutdated || hasChanged || this.#isUnusable) this.#use(texts);
       this.#suspected = undefined;
     } catch (error) {
@@ -138,8 +148,8 @@ export class CertificateFiles {
 
   async #read(): Promise<CertificateSet> {
     const { ca, cert, key } = this.#options.files;
-    // The files are read one after the other, so that the error always names the first unreadable
-    // file.
+    // Read the files sequentially so that, if several are unreadable, the error always refers to
+    // the same one.
     const caText = ca === undefined ? undefined : await read(ca, this.#sources.ca ?? ca);
     const certText = await read(cert, this.#sources.cert);
     const own = { cert: certText, key: await read(key, this.#sources.key) };

@@ -1,6 +1,6 @@
-// A certificate identifies a node by the URI quorate://<cluster>/<node> among its subject
-// alternative names. Host names and the common name are ignored, so a node that moves keeps its
-// certificate.
+// A node's certificate identifies it with a subject alternative name of the form
+// quorate://<cluster>/<node>. Hostnames and the common name are ignored, so a node can move to
+// another host without needing a new certificate.
 
 import type { X509Certificate } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
@@ -11,10 +11,11 @@ const scheme = "quorate://";
 const certificateSchema = schema.port("an X509Certificate", "checkIssued");
 
 /**
- * Returns the URI that identifies a node in its certificate. Letters, digits, "-", "_", "." and
- * "~" are unchanged; every other byte of a name in UTF-8 is percent-encoded.
+ * Returns the URI that identifies a node in its certificate. The cluster name and node ID are
+ * percent-encoded as UTF-8, except for letters, digits, "-", "_", "." and "~".
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if a name is empty or not well-formed Unicode.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if either name is empty or isn't well-formed
+ *   Unicode.
  */
 export function certificateIdentity(server: {
   readonly clusterName: string;
@@ -28,10 +29,11 @@ export function certificateIdentity(server: {
   return `${scheme}${segment(server.clusterName)}/${segment(server.nodeId)}`;
 }
 
-/** Returns the `quorate://` URIs in a certificate. */
+/** Returns the `quorate://` URIs among a certificate's subject alternative names. */
 export function identitiesOf(certificate: X509Certificate): readonly string[] {
   checkArgument(certificateSchema, "certificate", certificate);
-  // Node escapes the commas inside a value, so one value cannot be mistaken for two.
+  // Splitting on commas is safe because Node.js escapes any commas within a value, so one name
+  // can't masquerade as two.
   const names = (certificate.subjectAltName ?? "").split(", ");
   return names
     .filter((name) => name.startsWith(`URI:${scheme}`))

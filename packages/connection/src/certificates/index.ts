@@ -1,4 +1,5 @@
-// Loads, watches and checks certificates, and names the node of a certificate. Needs Node.
+// Utilities for loading, watching and verifying certificates, and for finding out which node a
+// certificate belongs to. This entry point requires Node.js.
 
 export { formatDistinguishedName, PeerTrust } from "./chain.ts";
 export { createCredentials } from "./credentials.ts";

@@ -1,18 +1,22 @@
-// Decides on macOS whether the process that has created a claim still runs.
+// Checks whether the process that created a lock claim is still running. Only used on macOS.
 //
-// The id alone is no proof, because another process gets it later. That process would keep the
-// directory locked for as long as it runs. But it has started after the claim was created.
+// Checking the process ID isn't enough, because IDs get reused and an unrelated process would then
+// keep the directory locked until it exits. We detect reuse by checking whether the process started
+// after the claim was created.
 
 import { stat } from "node:fs/promises";
 import { promisify } from "node:util";
 import { codeOf } from "@quorate/contracts";
 
-/** Some file systems round their times to this. */
+/** Some file systems only store timestamps with two-second granularity. */
 const TOLERANCE_MS = 2000;
 
-/** In doubt, the result is true. It compares two recorded times, and never the present time. */
+/**
+ * Returns true if the claim's creator may still be running, erring on the side of true. Compares
+ * the process start time with the file's mtime, so the result doesn't depend on the current time.
+ */
 export async function creatorMayLive(path: string, creatorId: number): Promise<boolean> {
-  // This process runs, so the queues of its own sockets are not full.
+  // Our own process clearly isn't suspended, so its sockets can't have a full listen backlog.
   if (creatorId === process.pid || !exists(creatorId)) return false;
   const claim = await stat(path).catch(() => undefined);
   if (claim === undefined) return false;
@@ -28,7 +32,7 @@ function exists(processId: number): boolean {
   }
 }
 
-/** Returns the start of a process in milliseconds since 1970. */
+/** Returns a process's start time in milliseconds since the Unix epoch. */
 async function startOf(processId: number): Promise<number | undefined> {
   const { execFile } = await import("node:child_process");
   const env = { ...process.env, LC_ALL: "C", TZ: "UTC" };

@@ -1,24 +1,30 @@
-// The part of the directory lock that depends on the operating system. A claim is a file that shows
-// whether the process that created it is still alive.
+// The interface to the platform-specific part of the directory lock. A *claim* is a file that other
+// processes can probe to find out whether its creator is still alive.
 
 import { unlink } from "node:fs/promises";
 
-/** `held` if the process has the lock, and `announced` if it may still withdraw its claim. */
+/** A claim is `announced` while its process may still back off, and `held` once it has the lock. */
 export type ClaimState = "announced" | "held";
 
 export type Claims = {
-  /** The ending of a claim's name, without the dot. */
+  /** The file extension for claims, without the dot. */
   readonly ending: string;
   /**
-   * Creates a claim that lives until `remove`, or until this process ends. The claim must be alive
-   * from the moment at which `path` exists, or another process would remove it as dead.
+   * Creates a claim that stays alive until `remove` is called or this process exits. The claim must
+   * be alive as soon as `path` exists, otherwise another process could delete it as stale.
    */
   create(path: string, state: () => ClaimState): Promise<{ remove(): Promise<void> }>;
-  /** In doubt, the result is not `dead`: the process of the claim may still write to the log. */
+  /**
+   * Returns the state of a claim. Must only return `dead` when it's certain, because a live owner
+   * could still be writing to the log.
+   */
   probe(path: string, creatorId: number): Promise<ClaimState | "dead">;
 };
 
-/** Never rejects, because the file of a dead claim does not lock the directory. */
+/**
+ * Deletes a claim file. Errors are ignored, since a leftover file doesn't keep the directory
+ * locked.
+ */
 export function removeClaimFile(path: string): Promise<void> {
   return unlink(path).catch(() => undefined);
 }

@@ -1,12 +1,12 @@
-// The claims of the directory lock on Windows, where Node has no sockets in directories. A claim is
-// an empty file that its process keeps open without sharing it.
+// Implements lock claims on Windows, where Node.js can't create sockets in the file system. Each
+// claim is an empty file that its owner keeps open in exclusive mode.
 
 import { constants } from "node:fs";
 import { open, readFile } from "node:fs/promises";
 import { codeOf } from "@quorate/contracts";
 import { type Claims, removeClaimFile } from "./claims.ts";
 
-/** With this flag of libuv, every other attempt to open the file fails with `EBUSY`. */
+/** A libuv flag that makes any other attempt to open the file fail with `EBUSY`. */
 const UV_FS_O_EXLOCK = 0x10000000;
 
 export const fileClaims: Claims = {
@@ -26,7 +26,8 @@ export const fileClaims: Claims = {
       await readFile(path);
       return "dead";
     } catch (error) {
-      // A file cannot report whether its process has the lock, so a rival retries for a while.
+      // A file can't tell us whether its owner actually holds the lock, so report `announced`,
+      // which makes the caller retry for a while.
       return codeOf(error) === "ENOENT" ? "dead" : "announced";
     }
   },

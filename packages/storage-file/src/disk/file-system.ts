@@ -1,5 +1,5 @@
-// The file operations that the log and the snapshots use, and the durable steps built from them.
-// `FileSystem` is an interface so that tests can replace the disk with one that fails and crashes.
+// The file operations used by the log and the snapshot store, plus crash-safe helpers built on
+// them. `FileSystem` is an interface so that tests can simulate disk errors and crashes.
 
 import { constants, fdatasync, fsync, statSync, write } from "node:fs";
 import { type FileHandle, mkdir, open, readdir, rename, statfs, unlink } from "node:fs/promises";
@@ -9,69 +9,71 @@ import { codeOf } from "@quorate/contracts";
 import { type StatFile, storageFailed } from "@quorate/contracts/adapter-kit";
 import { type DirectoryLock, findHolder, lockDirectory, type LockName } from "./lock.ts";
 
-/** An open file. A read or write is never partial: it completes or rejects. */
+/** An open file. There are no short reads or writes: each call either completes or rejects. */
 export type OpenFile = {
-  /** Fills `target` from `position` on. Returns the number of bytes read. */
+  /** Reads into `target`, starting at file offset `position`. Returns the number of bytes read. */
   read(target: Uint8Array, position: number): Promise<number>;
   write(bytes: Uint8Array, position: number): Promise<void>;
-  /** Cuts the file, or extends it with zeros. Like a write, this is durable after a sync. */
+  /** Shrinks the file or extends it with zeros. The new size isn't durable until the next fsync. */
   truncate(sizeBytes: number): Promise<void>;
-  /** Makes the written data durable, with the metadata that is necessary to read it again. */
+  /**
+   * Flushes the file's data to disk, along with any metadata needed to read it back (fdatasync).
+   */
   datasync(): Promise<void>;
-  /** Makes the written data and all metadata of the file durable. */
+  /** Flushes the file's data and all of its metadata to disk (fsync). */
   sync(): Promise<void>;
   sizeBytes(): Promise<number>;
   close(): Promise<void>;
 };
 
 /**
- * How a file is opened.
+ * How to open a file.
  *
  * - `read` and `write` open an existing file.
- * - `create` creates the file, accessible only to this user, or empties an existing file.
- * - `writeThrough` is for a file that is synced after every write. If the system can write and sync
- *   in one call, it does, and `datasync` then covers only the writes of this handle. So opening the
- *   file syncs it once, in case a previous process crashed before its sync. Do not close the file
- *   while a write is in progress.
+ * - `create` creates a file that only the current user can access, or truncates an existing one.
+ * - `writeThrough` is for files that are flushed after every write. Where the OS supports it, the
+ *   write and the flush are a single system call, so `datasync` only covers writes made through
+ *   this handle. The file is therefore flushed once on open, in case a previous process crashed
+ *   with unflushed writes. Don't close the file while a write is in progress.
  */
 export type OpenMode = "read" | "write" | "writeThrough" | "create";
 
 export type FileSystem = {
   open(path: string, mode: OpenMode): Promise<OpenFile>;
   list(directory: string): Promise<readonly string[]>;
-  /** Creates the directory and its missing parents durably, accessible only to this user. */
+  /** Durably creates the directory and any missing parents. Only the current user gets access. */
   makeDirectory(path: string): Promise<void>;
   rename(step: { readonly from: string; readonly to: string }): Promise<void>;
   remove(path: string): Promise<void>;
-  /** Makes the creation, renaming and removal of files durable. Does nothing on Windows. */
+  /** Fsyncs a directory so that creates, renames and deletes are durable. A no-op on Windows. */
   syncDirectory(path: string): Promise<void>;
   /**
-   * Locks the directory for one store. A log and a snapshot store can share a directory, because
-   * their locks have different names.
+   * Takes the named lock on a directory. The log and the snapshot store use different lock names so
+   * that they can share a directory.
    */
   lock(directory: string, name: LockName): Promise<DirectoryLock>;
-  /** Describes the holder of the lock; undefined if the directory is not locked. */
+  /** Returns a description of the lock holder, or undefined if the directory isn't locked. */
   holder(directory: string, name: LockName): Promise<string | undefined>;
-  /** Returns the space that this user may still fill. A simulated disk may omit it. */
+  /** Returns the disk space available to the current user. Optional for simulated disks. */
   freeBytes?(directory: string): Promise<number>;
-  /** A simulated disk may omit it. */
+  /** Optional for simulated disks. */
   readonly stat?: StatFile;
 };
 
-/** The directory of a store, and the file system that contains it. */
+/** A store's directory and the file system it's on. */
 export type Place = { readonly fileSystem: FileSystem; readonly directory: string };
 export type LockedPlace = Place & { readonly lock: DirectoryLock };
 
-/** Bytes and their position in a file. */
 export type FilePart = {
   readonly path: string;
   readonly position: number;
   readonly bytes: Uint8Array;
 };
 
-// A separate sync needs a second round trip to the thread pool, which is half the cost of a small
-// write. On Linux, O_DSYNC is as safe as fdatasync and saves that trip. On other systems O_DSYNC
-// may stop at the disk's cache, where a loss of power would destroy the data.
+// Calling fdatasync separately takes a second round trip to the thread pool, which accounts for
+// half the cost of a small write. On Linux, O_DSYNC avoids that and is just as safe. We don't use
+// it on other platforms because the data may only reach the drive's cache and be lost in a power
+// failure.
 const writesThrough = process.platform === "linux";
 const flags: Readonly<Record<OpenMode, string | number>> = {
   read: "r",
@@ -80,14 +82,14 @@ const flags: Readonly<Record<OpenMode, string | number>> = {
   create: "w+",
 };
 
-// Yarn's Plug'n'Play replaces Node's file handles with its own, which cannot sync.
+// Yarn Plug'n'Play replaces Node.js file handles with its own, which don't support fsync.
 const isYarn = process.versions["pnp"] !== undefined;
 
-/** Other users of the machine must not read the data of a cluster. */
+/** Prevent other users on the host from reading the cluster's data. */
 const PRIVATE_FILE_PERMISSIONS = 0o600;
 const PRIVATE_DIRECTORY_PERMISSIONS = 0o700;
 
-/** The file system of the machine. */
+/** The real file system, backed by `node:fs`. */
 export const nodeFileSystem: FileSystem = {
   open: openFile,
   list: async (directory) => readdir(directory),
@@ -104,7 +106,7 @@ export const nodeFileSystem: FileSystem = {
   },
 };
 
-/** Creates and locks a directory, and runs `load`. Releases the lock if `load` fails. */
+/** Creates and locks a directory, then calls `load`. Releases the lock if `load` fails. */
 export async function loadLocked<Loaded>(
   place: Place,
   name: LockName,
@@ -119,7 +121,7 @@ export async function loadLocked<Loaded>(
 }
 
 /**
- * Throws if the lock's file was removed, because a second store may then write to the directory.
+ * Throws if the lock file has been deleted, since another store could now write to the directory.
  */
 export async function checkLock({ lock }: LockedPlace): Promise<void> {
   if (!(await lock.isHeld())) {
@@ -127,7 +129,7 @@ export async function checkLock({ lock }: LockedPlace): Promise<void> {
   }
 }
 
-/** Keeps a file open while `work` runs. */
+/** Opens a file, passes it to `work`, and closes it afterwards even if `work` fails. */
 export async function withFile<Result>(
   fileSystem: FileSystem,
   { path, mode }: { readonly path: string; readonly mode: OpenMode },
@@ -141,7 +143,9 @@ export async function withFile<Result>(
   }
 }
 
-/** Returns the bytes of a file, at most `maxBytes`. Rejects with `QUORATE_STORAGE_FAILED`. */
+/**
+ * Reads up to `maxBytes` from the start of a file. Rejects with `QUORATE_STORAGE_FAILED` on error.
+ */
 export function readFile(
   fileSystem: FileSystem,
   path: string,
@@ -154,7 +158,7 @@ export function readFile(
   );
 }
 
-/** Returns `length` bytes, or fewer at the end of the file. */
+/** Reads `length` bytes, or fewer if the end of the file is reached first. */
 export async function readBytes(
   file: OpenFile,
   span: { readonly position: number; readonly length: number },
@@ -163,7 +167,10 @@ export async function readBytes(
   return bytes.subarray(0, await file.read(bytes, span.position));
 }
 
-/** Creates a file durably from its parts. After a crash, the file is complete or does not exist. */
+/**
+ * Atomically and durably creates a file from `parts`. A crash never leaves a partial file at
+ * `path`.
+ */
 export async function createFile(
   fileSystem: FileSystem,
   path: string,
@@ -177,23 +184,23 @@ export async function createFile(
         await file.write(part, position);
         position += part.length;
       }
-      // Sync before the rename, or a loss of power could leave the final name on an incomplete
-      // file.
+      // Fsync before renaming. Otherwise a power failure could leave an incomplete file under the
+      // final name.
       await file.sync();
     });
     await fileSystem.rename({ from: temporary, to: path });
   } catch (error) {
-    // If the disk is full, this frees the space of the incomplete file.
+    // Delete the partial file to get its space back, in case the disk is full.
     await fileSystem.remove(temporary).catch(() => undefined);
     throw error;
   }
-  // Until the directory is synced, a loss of power can undo the rename.
+  // Fsync the directory too, or a power failure could undo the rename.
   await fileSystem.syncDirectory(dirname(path));
 }
 
 /**
- * Replaces bytes inside a file and syncs them. This needs no disk space. It is not atomic: a crash
- * can leave a mix of old and new bytes.
+ * Overwrites part of a file in place and flushes it, which works even when the disk is full. This
+ * isn't atomic, so a crash can leave a mix of old and new bytes.
  */
 export function overwrite(
   fileSystem: FileSystem,
@@ -205,7 +212,7 @@ export function overwrite(
   });
 }
 
-/** Returns a handler for a rejection, which throws `QUORATE_STORAGE_FAILED`. */
+/** Returns a `catch` handler that rethrows the error as `QUORATE_STORAGE_FAILED`. */
 export function failedTo(details: {
   readonly action: string;
   readonly path: string;
@@ -215,7 +222,10 @@ export function failedTo(details: {
   };
 }
 
-/** Returns the numbers that the pattern's first group captures in the names, ascending. */
+/**
+ * Extracts a number from each name using the pattern's first group, and sorts them in ascending
+ * order.
+ */
 export function numbersIn(names: readonly string[], pattern: RegExp): readonly number[] {
   const numbers = names.flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number);
   return numbers.toSorted((left, right) => left - right);
@@ -263,8 +273,8 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
 }
 
 /**
- * Writes to the file descriptor and returns the number of bytes written. This is cheaper than
- * `FileHandle.write`, but `FileHandle.close` does not wait for it.
+ * Writes straight to the file descriptor and returns the number of bytes written. This is faster
+ * than `FileHandle.write`, but note that `FileHandle.close` won't wait for the write to finish.
  */
 function writeDirectly({ fd }: FileHandle, bytes: Uint8Array, position: number): Promise<number> {
   return new Promise((resolve, reject) => {
@@ -277,15 +287,16 @@ function writeDirectly({ fd }: FileHandle, bytes: Uint8Array, position: number):
 async function makeDirectory(path: string): Promise<void> {
   const options = { recursive: true, mode: PRIVATE_DIRECTORY_PERMISSIONS } as const;
   const firstMade = (await mkdir(path, options).catch(throwRealCause)) ?? path;
-  // Until its parent is synced, a loss of power can remove a new directory with all its files. Sync
-  // the parent even if the directory existed: its creator may have crashed before that sync.
+  // A new directory and everything in it can vanish in a power failure until its parent is fsynced.
+  // Do this even if the directory already existed, since the process that created it may have
+  // crashed before the fsync.
   for (
     let made = path;
     made.length >= firstMade.length && made !== dirname(made);
     made = dirname(made)
   ) {
     await syncDirectory(dirname(made)).catch((error: unknown) => {
-      // Ignore a parent that is not readable, or whose file system does not support a sync.
+      // Skip parent directories that we can't read or that are on a file system without fsync.
       if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) {
         throw error;
       }
@@ -293,20 +304,24 @@ async function makeDirectory(path: string): Promise<void> {
   }
 }
 
-/** Node reports EROFS, EDQUOT and EIO of a recursive `mkdir` as ENOENT. A plain one names them. */
+/**
+ * A recursive `mkdir` in Node.js reports EROFS, EDQUOT and EIO as ENOENT, so retry non-recursively
+ * to get the real error.
+ */
 async function throwRealCause(error: NodeJS.ErrnoException): Promise<never> {
   if (error.code !== "ENOENT" || error.path === undefined) throw error;
   try {
     await mkdir(error.path, PRIVATE_DIRECTORY_PERMISSIONS);
   } catch (cause) {
-    // For a broken symbolic link, ENOENT is right.
+    // EEXIST means the path is a broken symlink, in which case the original ENOENT was correct.
     if (codeOf(cause) !== "EEXIST") throw cause;
   }
   throw error;
 }
 
 async function syncDirectory(path: string): Promise<void> {
-  // Windows rejects this sync with EPERM. There, a loss of power can undo the latest renames.
+  // Fsyncing a directory fails with EPERM on Windows, so a power failure there can undo recent
+  // renames.
   if (process.platform === "win32") return;
   await withFile(nodeFileSystem, { path, mode: "read" }, (directory) => directory.sync());
 }

@@ -1,10 +1,11 @@
-// Locks a directory, so that two processes never write to the same log.
+// Locks a directory so that two processes can never write to the same log.
 //
-// A process puts a claim into the directory, and has the lock if it finds no live claim of another
-// process. The system ends a claim with its process, so a crash never leaves a stale lock.
+// To take the lock, a process creates a claim file in the directory and then checks that no other
+// process has a live claim. The OS invalidates a claim when its process exits, so a crash never
+// leaves a stale lock behind.
 //
-// The lock works across containers on one kernel, but not between machines that share a network
-// file system.
+// This works across containers that share a kernel, but not across hosts that share a network file
+// system.
 
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -16,23 +17,22 @@ import { type ClaimState, removeClaimFile } from "./claims.ts";
 import { fileClaims } from "./file-claims.ts";
 import { socketClaims } from "./socket-claims.ts";
 
-/** The lock on a directory. */
 export type DirectoryLock = {
-  /** The file of the lock. A simulated disk has none. */
+  /** The path of the lock file. Undefined on simulated disks. */
   readonly path?: string;
-  /** Returns false if the lock's file was removed, for example by hand. */
+  /** Returns false if the lock file has been deleted, for example by an operator. */
   isHeld(): Promise<boolean>;
   release(): Promise<void>;
 };
 
 /**
- * The locked part of the directory: the log, the snapshots, the socket of a SQLite driver, or all
- * of it for a service with another storage.
+ * Identifies what a lock protects: the log, the snapshots, a SQLite driver's socket, or the whole
+ * directory for a service that uses a different storage adapter.
  */
 export type LockName = "lock" | "snapshot-lock" | "driver-lock" | "service-lock";
 
 type Claim = DirectoryLock & { readonly name: string; state: ClaimState };
-/** Selects the files of one lock. */
+/** Identifies the claim files that belong to one lock. */
 type Selection = {
   readonly directory: string;
   readonly lockName: LockName;
@@ -42,10 +42,12 @@ type Selection = {
 const claims = process.platform === "win32" ? fileClaims : socketClaims;
 const giveUpAfterMs = 600;
 
-/** Locks the directory, or rejects with `QUORATE_DATA_LOCKED` within a second. */
+/**
+ * Locks the directory. Rejects with `QUORATE_DATA_LOCKED` within a second if it's already locked.
+ */
 export async function lockDirectory(directory: string, lockName: LockName): Promise<DirectoryLock> {
-  // Each process creates its claim, and only then looks for other claims. Of two processes, the
-  // later one always finds the earlier one. So at most one process finds no rival.
+  // Create our own claim before looking for others. If two processes race, the later one is then
+  // guaranteed to see the earlier one's claim, so they can't both take the lock.
   const startedAt = performance.now();
   for (;;) {
     const claim = await announce(directory, lockName);
@@ -55,7 +57,7 @@ export async function lockDirectory(directory: string, lockName: LockName): Prom
     });
     if (rival === undefined) return claim;
     await claim.release();
-    // If two processes find each other, both withdraw and try again after a random delay.
+    // If two processes see each other's claims, both back off and retry after a random delay.
     if (rival.state === "held" || performance.now() - startedAt > giveUpAfterMs) {
       throw dataLocked({ directory, holder: rival.holder });
     }
@@ -64,8 +66,8 @@ export async function lockDirectory(directory: string, lockName: LockName): Prom
 }
 
 /**
- * Describes the holder of the lock, or returns undefined if the directory is not locked. Changes
- * nothing.
+ * Returns a description of the lock holder, or undefined if the directory isn't locked. Doesn't
+ * modify the directory.
  */
 export async function findHolder(
   directory: string,
@@ -95,8 +97,8 @@ async function announce(directory: string, lockName: LockName): Promise<Claim> {
 }
 
 /**
- * Marks the claim as held, or returns another process that holds or requests the lock. Removes the
- * claims of dead processes.
+ * Marks our claim as held, unless another process holds or is trying to take the lock, in which
+ * case that process's claim is returned. Deletes any stale claims it comes across.
  */
 async function acquire(directory: string, lockName: LockName, own: Claim) {
   for await (const other of probeAll({ directory, lockName, ending: claims.ending }, own.name)) {
@@ -104,14 +106,13 @@ async function acquire(directory: string, lockName: LockName, own: Claim) {
     await removeClaimFile(other.path);
   }
   own.state = "held";
-  // A process that crashes while it creates its claim leaves a temporary file.
+  // Clean up temporary files left by processes that crashed while creating a claim.
   for await (const { path, state } of probeAll({ directory, lockName, ending: "tmp" })) {
     if (state === "dead") await removeClaimFile(path);
   }
   return undefined;
 }
 
-/** Probes the claims one after the other, and yields their states. */
 async function* probeAll({ directory, lockName, ending }: Selection, skippedName?: string) {
   const pattern = new RegExp(`^${lockName}-(\\d+)-[0-9a-f]+\\.${ending}$`);
   for (const name of await readdir(directory)) {

@@ -1,5 +1,5 @@
-// The claims of the directory lock on Linux and macOS. A claim is a listening Unix socket, which
-// replies to a connection with its state. The socket of a dead process rejects the connection.
+// Implements lock claims on Linux and macOS. Each claim is a listening Unix socket that responds to
+// connections with its state. Once the owner has exited, connections are refused.
 
 import { once } from "node:events";
 import { rename } from "node:fs/promises";
@@ -16,8 +16,9 @@ export const socketClaims: Claims = {
   create,
   async probe(path, creatorId) {
     const state = await withSocketPath(path, probe);
-    // macOS also rejects a connection if the queue of the socket is full. Repeated starts beside a
-    // suspended process fill that queue, and the next start would take the lock from it.
+    // macOS also refuses connections when the listen backlog is full. If the owner is suspended,
+    // repeated attempts to start another node would fill the backlog and eventually steal the lock,
+    // so check that the owner has really exited.
     const isInDoubt = state === "dead" && process.platform === "darwin";
     return isInDoubt && (await creatorMayLive(path, creatorId)) ? "held" : state;
   },
@@ -28,20 +29,20 @@ async function create(path: string, state: () => ClaimState) {
     socket.on("error", () => socket.destroy());
     socket.unref().end(state());
   });
-  // A connection that cannot be accepted must not end the process.
+  // Don't crash the process if accepting a connection fails.
   server.on("error", () => {});
-  // The file of a socket exists before the socket listens. Under its final name, it would look dead
-  // for that moment.
+  // The socket file appears slightly before the socket starts listening. Bind to a temporary name
+  // and then rename it, so that other processes can't mistake the claim for a stale one in between.
   const temporary = path.replace(/sock$/, "tmp");
   try {
     await withSocketPath(temporary, async (socketPath) => {
-      // `exclusive` makes a worker of node:cluster listen itself. Otherwise the primary would
-      // listen: it cannot resolve a path with the worker's descriptor, and its socket would outlive
-      // the worker.
+      // Without `exclusive`, a node:cluster worker would ask the primary to listen on its behalf.
+      // The primary can't resolve a path that contains the worker's file descriptor, and its socket
+      // would outlive the worker.
       server.listen({ path: socketPath, exclusive: true });
       await once(server, "listening");
     });
-    // The lock must not keep the process alive.
+    // Don't let the lock keep the process alive.
     server.unref();
     await rename(temporary, path);
   } catch (error) {

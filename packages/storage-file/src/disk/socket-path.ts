@@ -1,17 +1,16 @@
-// Reaches a Unix socket in a directory of any depth. The path of a socket is limited to 104 bytes
-// on macOS and 108 bytes on Linux, so a long directory gets a short second name.
+// Works around the length limit on Unix socket paths (104 bytes on macOS, 108 on Linux) by
+// temporarily giving the socket's directory a shorter alias.
 
 import { mkdtemp, open, rmdir, symlink, unlink } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { storageFailed } from "@quorate/contracts/adapter-kit";
 
-/** A second name of a directory. */
 type Alias = { readonly path: string; remove(): Promise<void> };
 
-/** The longest socket path that every system accepts. */
+/** A socket path length that's safe on every platform. */
 const maxSocketPathBytes = 100;
 
-/** Calls `use` with a path to the same file that is short enough to listen on or connect to. */
+/** Calls `use` with an equivalent of `path` that's short enough to listen on or connect to. */
 export async function withSocketPath<Result>(
   path: string,
   use: (socketPath: string) => Promise<Result>,
@@ -26,15 +25,15 @@ export async function withSocketPath<Result>(
   }
 }
 
-/** Writes nothing, so it also works in a container whose /tmp is read-only. */
+/** Going through /proc doesn't write to disk, so this works in containers with a read-only /tmp. */
 async function aliasByDescriptor(directory: string): Promise<Alias> {
   const handle = await open(directory, "r");
   return { path: `/proc/self/fd/${handle.fd}`, remove: () => handle.close() };
 }
 
 /**
- * Creates a symbolic link in a private folder, where no other user can redirect it. The folder is
- * not in `os.tmpdir()`, because that path alone takes half of the limit on macOS.
+ * Creates the symlink inside a private directory so that other users can't redirect it. We use /tmp
+ * because on macOS, `os.tmpdir()` alone would use up half of the path length limit.
  */
 async function aliasByLink(directory: string): Promise<Alias> {
   const notLinked = (cause: unknown): never => {
@@ -44,7 +43,7 @@ async function aliasByLink(directory: string): Promise<Alias> {
   const folder = await mkdtemp("/tmp/quorate-link-").catch(notLinked);
   const path = join(folder, "data");
   const remove = async (): Promise<void> => {
-    // A link that stays behind is harmless, and must not fail the store.
+    // A leftover symlink is harmless, so don't fail the store if cleanup fails.
     await unlink(path).catch(() => undefined);
     await rmdir(folder).catch(() => undefined);
   };

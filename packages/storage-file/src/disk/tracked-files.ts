@@ -1,5 +1,6 @@
-// Keeps the list of a store's files, so that the changes of another program can be told from the
-// store's own. A store opens each of its files when it loads, and later files arrive by a rename.
+// Tracks which files a store owns, so that we can detect when another program deletes or replaces
+// one. Intercepting `open` and `rename` is enough, because a store opens all of its existing files
+// on load and creates new ones by renaming them into place.
 
 import { StoreFiles } from "@quorate/contracts/adapter-kit";
 import type { FileSystem } from "./file-system.ts";
@@ -16,7 +17,8 @@ export function trackingFiles(inner: FileSystem): TrackedFileSystem {
     findLostFile: () => files.findLost(),
     async lock(directory, name) {
       const lock = await inner.lock(directory, name);
-      // Without the file of the lock, a second process could write to the directory.
+      // Track the lock file too, since deleting it would let a second process write to the
+      // directory.
       if (lock.path !== undefined) files.add(lock.path);
       return lock;
     },
@@ -30,7 +32,8 @@ export function trackingFiles(inner: FileSystem): TrackedFileSystem {
       files.add(step.to);
     },
     remove(path) {
-      // The removal of a lost file fails, and the node must still find the cause.
+      // If a file has gone missing, removing it will fail. Keep tracking it so that the node can
+      // still report the underlying cause.
       if (files.findLost() === undefined) files.forget(path);
       return inner.remove(path);
     },

@@ -1,12 +1,16 @@
-// Lets a store outlast a lack of file descriptors.
+// Lets a store survive temporarily running out of file descriptors.
 //
-// The creation of a file still fails, because its caller postpones that work as on a full disk.
-// Every other step waits: it may be the second half of a change that cannot be undone.
+// Most operations wait for a descriptor to become available, because they may be the second half of
+// a change that can't be rolled back. Creating a file still fails immediately, since callers
+// already postpone that work, just as they do when the disk is full.
 
 import { whenDescriptorIsFree } from "@quorate/contracts/adapter-kit";
 import type { FileSystem } from "./file-system.ts";
 
-/** The waiting ends with the system's error when `closing` aborts. */
+/**
+ * Wraps `inner` to wait for descriptors. If `closing` aborts, waiting calls reject with the OS
+ * error.
+ */
 export function waitingForDescriptors(inner: FileSystem, closing: AbortSignal): FileSystem {
   return {
     ...inner,

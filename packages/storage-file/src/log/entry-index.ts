@@ -1,17 +1,18 @@
-// The in-memory index of the log: the term of each entry and its location on disk. Recovery builds
-// the index, the writer updates it, and the reader looks entries up in it.
+// An in-memory index of each log entry's term and location on disk. It's built during recovery,
+// kept up to date by the writer, and used by the reader to find entries.
 //
-// An entry takes eight bytes in a typed array, so a long log causes no work for the garbage
-// collector.
+// Locations are stored in typed arrays, at eight bytes per entry, so that a long log doesn't add to
+// garbage collection time.
 
 import type { EntryId, LogSummary } from "@quorate/contracts";
 
 const entriesPerChunk = 8192;
-/** Stands for a segment that compaction has deleted. The ids of real segments begin at 1. */
+/** A placeholder ID for segments deleted by compaction. Real segment IDs start at 1. */
 const deletedSegmentId = 0;
 
 /**
- * Consecutive entries with the same term in the same segment. A run ends where the next run begins.
+ * A sequence of consecutive entries that share a term and a segment. Each run extends to the start
+ * of the next one.
  */
 export type Run = {
   readonly firstIndex: number;
@@ -19,23 +20,22 @@ export type Run = {
   readonly segmentId: number;
 };
 
-/** An entry and its location on disk. */
 export type EntryLocation = {
   readonly term: number;
   readonly segmentId: number;
-  /** Offset of the entry's record in the segment. */
+  /** The byte offset of the entry's record within the segment. */
   readonly offset: number;
   readonly dataBytes: number;
 };
 
 export class EntryIndex {
-  /** Two numbers for each entry, its offset and its data length, in chunks of 8,192 entries. */
+  /** Holds an (offset, data length) pair for each entry, in chunks of 8,192 entries. */
   readonly #chunks = new Map<number, Uint32Array>();
   #runs: Run[] = [];
   #base: EntryId = { index: 0, term: 0 };
   #lastIndex = 0;
 
-  /** The entry that precedes the first entry of the log. */
+  /** The entry just before the first entry in the log. */
   get base(): EntryId {
     return this.#base;
   }
@@ -44,7 +44,7 @@ export class EntryIndex {
     return this.#lastIndex;
   }
 
-  /** Term of the last entry, or of the base if the log is empty. */
+  /** The term of the last entry, or the base's term if the log is empty. */
   get lastTerm(): number {
     return this.#runs.at(-1)?.term ?? this.#base.term;
   }
@@ -57,14 +57,14 @@ export class EntryIndex {
   }
 
   /**
-   * The segment of the first entry, or undefined if the log is empty. Earlier segments are no
-   * longer needed.
+   * The segment containing the first entry, or undefined if the log is empty. Any earlier segments
+   * are no longer needed.
    */
   get firstSegmentId(): number | undefined {
     return this.#runs[0]?.segmentId;
   }
 
-  /** Returns the range of entries in a segment, or undefined if it has none. */
+  /** Returns the range of entries stored in a segment, or undefined if there aren't any. */
   entriesIn(
     segmentId: number,
   ): { readonly firstIndex: number; readonly lastIndex: number } | undefined {
@@ -72,26 +72,29 @@ export class EntryIndex {
     return run && { firstIndex: run.firstIndex, lastIndex: this.#lastIndexUpTo(segmentId) };
   }
 
-  /** Returns the runs that begin at or before an index. */
+  /** Returns the runs that start at or before `index`. */
   runsUpTo(index: number): readonly Run[] {
     return this.#runs.slice(0, this.#countRunsUpTo(index));
   }
 
   /**
-   * The entry that precedes the first readable entry. It is after `base` only if segments were
-   * deleted and no replayed record has compacted their entries yet.
+   * The entry just before the first readable one. This is normally the same as `base`, but can be
+   * later if segments were deleted and replay hasn't yet reached the compaction record that covers
+   * them.
    */
   get readableBase(): EntryId {
     const index = this.#lastIndexUpTo(deletedSegmentId);
     return { index, term: this.termAt(index) };
   }
 
-  /** Whether the last entry was in a deleted segment. If so, `lastTerm` is only a lower bound. */
+  /**
+   * True if the last entry's segment has been deleted, in which case `lastTerm` is only a lower
+   * bound.
+   */
   get isLastEntryDeleted(): boolean {
     return this.#runs.at(-1)?.segmentId === deletedSegmentId;
   }
 
-  /** Adds the entry after the last one. */
   append({ term, segmentId, offset, dataBytes }: EntryLocation): void {
     const index = this.#lastIndex + 1;
     const run = this.#runs.at(-1);
@@ -111,8 +114,9 @@ export class EntryIndex {
   }
 
   /**
-   * Extends an empty log up to `tip` with entries whose segments were deleted. Only the term of
-   * `tip` is known, so the entries before `tip` get the term of the base as a lower bound.
+   * Fills an empty log with placeholders up to `tip`, for entries whose segments have been deleted.
+   * Since we only know the term of `tip`, the earlier placeholders use the base's term as a lower
+   * bound.
    */
   assumeUpTo(tip: EntryId): void {
     const firstIndex = this.#base.index + 1;
@@ -124,7 +128,7 @@ export class EntryIndex {
     this.#lastIndex = tip.index;
   }
 
-  /** Removes the entry at this index and all after it. The index must be higher than the base. */
+  /** Removes all entries from `index` onwards. `index` must be greater than the base index. */
   truncateFrom(index: number): void {
     this.#lastIndex = Math.min(this.#lastIndex, index - 1);
     this.#runs.length = this.#countRunsUpTo(index - 1);
@@ -132,8 +136,8 @@ export class EntryIndex {
   }
 
   /**
-   * Removes the entries up to and including `base`. If none remains, the log continues after
-   * `base`.
+   * Removes entries up to and including `base`. If that empties the log, the next entry appended
+   * will follow `base`.
    */
   compactTo(base: EntryId): void {
     this.#base = base;
@@ -145,17 +149,16 @@ export class EntryIndex {
     this.#dropUnusedChunks();
   }
 
-  /** Returns the term of an entry of the log, or of the base. */
+  /** Returns the term at `index`, which must be in the log or be the base index. */
   termAt(index: number): number {
     return this.#runs[this.#countRunsUpTo(index) - 1]?.term ?? this.#base.term;
   }
 
-  /** Returns whether the log contains an entry with this index and term. */
+  /** Returns true if the log contains an entry with this index and term. */
   has({ index, term }: EntryId): boolean {
     return index > this.#base.index && index <= this.#lastIndex && this.termAt(index) === term;
   }
 
-  /** Returns the location of an entry of the log. */
   locationOf(index: number): EntryLocation {
     const chunk = this.#chunks.get(chunkNumberOf(index));
     const position = positionOf(index);
@@ -168,13 +171,13 @@ export class EntryIndex {
     };
   }
 
-  /** Returns the index of the last entry in this segment or in an earlier segment. */
+  /** Returns the index of the last entry stored in this segment or an earlier one. */
   #lastIndexUpTo(segmentId: number): number {
     const later = this.#runs.find((run) => run.segmentId > segmentId);
     return later === undefined ? this.#lastIndex : later.firstIndex - 1;
   }
 
-  /** Counts the runs that begin at or before an index, by binary search. */
+  /** Uses binary search to count the runs that start at or before `index`. */
   #countRunsUpTo(index: number): number {
     let low = 0;
     let high = this.#runs.length;

@@ -1,7 +1,8 @@
-// Implements the port `LogStorage` in a directory. Start reading here: `load` locks the directory
-// and recovers the log (recovery.ts), `write` goes to log-writer.ts, and `read` to log-reader.ts.
+// Implements `LogStorage` using files in a directory. This is the best place to start reading:
+// `load` locks the directory and recovers the log (recovery.ts), while `write` and `read` delegate
+// to log-writer.ts and log-reader.ts.
 //
-// After a failure of the disk, every call rejects until the directory is opened again.
+// After a disk failure, every call rejects until the directory is reopened.
 
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
@@ -57,20 +58,20 @@ import {
 } from "./segment-files.ts";
 
 /**
- * Returns a durable log storage in a directory, for one node. `load` creates and locks the
- * directory.
+ * Returns a durable, file-based log storage for one node. The directory is created and locked when
+ * `load` is called.
  *
- * A resolved `write` survives a crash of the process and a loss of power, provided that the disk
- * keeps the data that it has reported as synced.
+ * Once `write` resolves, the data will survive a process crash or power failure, as long as the
+ * disk honours fsync.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of its bounds.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range.
  */
 export function fileLogStorage(options: FileLogStorageOptions): LogStorage {
   const origin = { meta: import.meta, file: "file-log-storage", export: "fileLogStorage", options };
   return portable(openFileLogStorage(options, nodeFileSystem), origin);
 }
 
-/** Like `fileLogStorage`, but on the given file system. Tests use it to inject faults. */
+/** Like `fileLogStorage`, but takes a custom file system so that tests can inject faults. */
 export function openFileLogStorage(
   options: FileLogStorageOptions,
   fileSystem: FileSystem,
@@ -78,7 +79,6 @@ export function openFileLogStorage(
   return new FileLogStorage(checkOptions(options), fileSystem);
 }
 
-/** The state after a successful `load`. */
 type LoadedLog = {
   readonly stored: StoredState;
   readonly place: LogPlace;
@@ -92,15 +92,15 @@ class FileLogStorage implements LogStorage {
   readonly #settings: LogSettings;
   readonly #fileSystem: TrackedFileSystem;
   readonly #lifecycle: StoreLifecycle<LoadedLog>;
-  // The reads in progress. A segment is not deleted while a read may still open it.
+  // In-flight reads, tracked so that we don't delete a segment that one of them is about to open.
   readonly #reads = new Set<Promise<unknown>>();
   #identity: StoreIdentity | undefined;
   #initialising: Promise<void> | undefined;
-  /** The oldest existing segment. */
+  /** The oldest segment that's still on disk. */
   #firstSegmentId = 1;
   /**
-   * The deletion of compacted segments. The promise stays rejected after a failure, because
-   * deleting a later segment would leave a gap in the log.
+   * Serializes the deletion of compacted segments. If one deletion fails, this promise stays
+   * rejected, because going on to delete later segments would leave a gap in the log.
    */
   #removal = Promise.resolve();
 
@@ -110,7 +110,7 @@ class FileLogStorage implements LogStorage {
     this.#fileSystem = trackingFiles(waitingForDescriptors(fileSystem, this.#lifecycle.signal));
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "FileLogStorage";
   }
@@ -138,15 +138,15 @@ class FileLogStorage implements LogStorage {
     const { writer, place } = this.#lifecycle.use();
     if (this.#identity !== undefined) throw alreadyInitialised(this.#identity);
     this.#identity = identity;
-    // Create the first segment before the identity. Otherwise a crash between the two steps would
-    // leave an identity without a log, which `load` rejects as a lost log.
+    // Create the first segment before writing the identity. Otherwise a crash in between would
+    // leave an identity with no log, and `load` would conclude that the log had been lost.
     this.#initialising = writer
       .ensureSegment()
       .then(() => writeIdentity(place, { identity, logId: hexOf(place.logId) }));
     await this.#initialising.catch((cause: unknown) => Promise.reject(this.#fail(cause)));
   }
 
-  // This method is not `async`, so that all writes of a group share one promise.
+  // Deliberately not `async`, so that all the writes in a group can share a single promise.
   write(write: LogWrite): Promise<void> {
     try {
       const { writer, index } = this.#lifecycle.use();
@@ -228,8 +228,8 @@ class FileLogStorage implements LogStorage {
     let storedMetadata: string | undefined;
     try {
       storedMetadata = await metadata.read(names);
-      // Make the recovered state durable before it is reported. The slot may lack the last vote, if
-      // the process crashed between writing the log and writing the slot.
+      // Make the recovered state durable before returning it. If the previous process crashed
+      // between writing the log and writing the slot, the slot may be missing the latest vote.
       await slots.persistAgain();
     } catch (error) {
       await Promise.all([metadata.close(), slots.close()]);
@@ -245,9 +245,9 @@ class FileLogStorage implements LogStorage {
     this.#identity = identity?.identity;
     this.#firstSegmentId = log?.firstSegmentId ?? 1;
     this.#removeSegments(place, writer.neededSegmentId);
-    // Append the record of an early compaction if the log lacks it. Do not wait: the record may
-    // need disk space, and the slot has already made the compaction durable. A failure reaches
-    // `onFailure`.
+    // If the slot has an early compaction that's missing from the log, append its record now. Don't
+    // wait, because the append may block on disk space and the slot already makes the compaction
+    // durable. Errors are reported through `onFailure`.
     if (slot !== undefined) void writer.compact(slot.base);
     const kept = configurations.filter((entry) => index.has(entry));
     const stored = {
@@ -261,14 +261,13 @@ class FileLogStorage implements LogStorage {
   }
 
   /**
-   * Removes the remains of a crash, and makes the recovered log durable.
+   * Cleans up after a crash and makes the recovered log durable.
    *
-   * Data that can be read may exist only in the page cache: the previous process may have crashed
-   * between a write and its sync. If this node acknowledged such entries and then lost power,
-   * they would be gone.
+   * If the previous process crashed between a write and its fsync, the entries we just read may
+   * exist only in the page cache. We could then acknowledge them and lose them in a power failure.
    *
-   * A new sync is not enough. After a failed sync, Linux marks the pages as clean and never writes
-   * them. So the last group is written again.
+   * Simply calling fsync again isn't enough, because after a failed fsync Linux marks the pages
+   * clean and never writes them out. Instead, we rewrite the last group.
    */
   async #repair(
     place: LockedPlace,
@@ -279,15 +278,15 @@ class FileLogStorage implements LogStorage {
     for (const name of names) {
       if (unfinishedSegmentName.test(name)) await fileSystem.remove(join(directory, name));
     }
-    // A segment may have been renamed just before the crash. Without this sync, a loss of power
-    // could undo the rename and remove the entries that are written to the segment from now on.
+    // A segment may have been renamed into place just before the crash. Fsync the directory, or a
+    // power failure could undo the rename and take any entries we append to that segment with it.
     await fileSystem.syncDirectory(directory);
     if (log === undefined) return;
     if (log.lastGroup !== undefined) await overwrite(fileSystem, log.lastGroup);
     const { segment, offset } = log.end;
     if (log.tornBytes > 0) {
-      // Erase the torn write. Otherwise a shorter write at the same offset would leave parts of it
-      // in place, and the next recovery could mistake them for later batches.
+      // Zero out the torn write. Otherwise a shorter write at the same offset would only partly
+      // cover it, and the next recovery could mistake the remainder for later batches.
       await overwrite(fileSystem, {
         path: segment.path,
         position: offset,
@@ -300,8 +299,8 @@ class FileLogStorage implements LogStorage {
         bytes: log.tornBytes,
       });
     }
-    // Keep only one spare segment. On a full disk, the other spares could occupy the space that is
-    // needed to create them again. The newest is deleted first, so that a crash leaves no gap.
+    // Keep only one spare segment, because on a full disk the extra spares could be taking up the
+    // space needed to recreate them. Delete the newest first so that a crash can't leave a gap.
     for (const segmentId of numbersIn(names, segmentName).toReversed()) {
       if (segmentId > segment.segmentId + 1) await removeSegment(place, segmentId);
     }
@@ -310,8 +309,8 @@ class FileLogStorage implements LogStorage {
   /**
    * Deletes the segments before `neededId` in the background, oldest first.
    *
-   * Each deletion is durable before the next begins. Otherwise a loss of power could bring back an
-   * older segment without its successor, and recovery would reject the gap as corruption.
+   * Each deletion is made durable before the next one starts. Otherwise a power failure could bring
+   * back an older segment but not its successor, and recovery would report the gap as corruption.
    */
   #removeSegments(place: LockedPlace, neededId: number): void {
     const remove = async (): Promise<void> => {
@@ -324,7 +323,7 @@ class FileLogStorage implements LogStorage {
     this.#removal.catch((cause: unknown) => this.#fail(cause));
   }
 
-  /** Fails the store, and rejects the calls that wait for disk space. Returns their error. */
+  /** Marks the store as failed, rejects any calls waiting for disk space, and returns the error. */
   #fail(cause: unknown): Error {
     this.#lifecycle.loaded?.writer.supply.close();
     return this.#lifecycle.fail(cause);

@@ -1,34 +1,34 @@
-// Creates the files that an open log needs: its segments and its metadata.
+// Creates segment and metadata files for an open log.
 //
-// A full disk does not fail the log. The supply reports the shortage and retries, and the calls
-// that need the file wait until there is space. A lack of file descriptors is treated alike.
+// Running out of disk space or file descriptors isn't fatal. `FileSupply` reports the problem and
+// keeps retrying, and any calls that need the file wait until it has been created.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { codeOf } from "@quorate/contracts";
 
-/** Delay before a file that did not fit on the disk is created again. */
+/** How long to wait before retrying when there isn't enough space to create a file. */
 const tryAgainMs = 250;
 
 /** A file that may not exist yet. */
 export type PlannedFile = {
   readonly path: string;
   /**
-   * Creates the file, or rejects with `QUORATE_STORAGE_FULL` if there is no space. Undefined once
-   * the file exists or is no longer needed.
+   * Creates the file, rejecting with `QUORATE_STORAGE_FULL` if the disk is full. Set to undefined
+   * once the file exists or is no longer needed.
    */
   create?: (() => Promise<void>) | undefined;
-  /** The call of `create` that is in progress, if any. */
+  /** The in-flight `create` call, if any. */
   creating?: Promise<void> | undefined;
 };
 
 /**
- * Creates the file durably, unless it exists. After a failure, the next call tries again with a new
- * file.
+ * Durably creates the file if it doesn't exist yet. If that fails, the next call starts again from
+ * scratch.
  */
 export async function ensureFile(file: PlannedFile): Promise<void> {
   const attempt = async (): Promise<void> => {
     await file.create?.();
-    // Dropping the function also frees the previous segment, which its closure refers to.
+    // Clearing `create` also lets the previous segment, which it closes over, be garbage collected.
     file.create = undefined;
   };
   file.creating ??= attempt().finally(() => {
@@ -39,45 +39,46 @@ export async function ensureFile(file: PlannedFile): Promise<void> {
 
 type SupplyObserver = {
   /**
-   * A shortage of space has begun, or a file could not be created ahead of time for another reason.
+   * Called when the disk first runs out of space, or when preallocating a file fails for some other
+   * reason.
    */
   onFailed(error: unknown): void;
-  /** The shortage has ended with the creation of this file. */
+  /** Called when space is available again. `file` is the last waiting file to have been created. */
   onSpaceReturned(file: PlannedFile): void;
 };
 
 export class FileSupply {
   readonly #observer: SupplyObserver;
-  /** The files that are being created, or wait for space. */
+  /** Files that are being created or are waiting for disk space. */
   readonly #pending = new Set<PlannedFile>();
   #isDiskLow = false;
   readonly #closing = new AbortController();
-  /** Resolves at the next attempt; shared by all waiting files. */
+  /** The retry delay, shared by all waiting files. */
   #pause: Promise<void> | undefined;
 
   constructor(observer: SupplyObserver) {
     this.#observer = observer;
   }
 
-  /** Whether the disk has no space for a file. */
+  /** True while a file can't be created because the disk is full. */
   get isDiskLow(): boolean {
     return this.#isDiskLow;
   }
 
-  /** Creates a file ahead of time. */
+  /** Starts creating a file in the background, before it's needed. */
   prepare(file: PlannedFile): void {
     this.provide(file).catch((error: unknown) => {
       if (isForLackOfSpace(error)) return;
-      // The error is not a full disk, so stop retrying. The call that needs the file makes one more
-      // attempt, and fails the store if the error remains.
+      // Only a full disk is worth retrying here. For any other error, the call that eventually
+      // needs the file will try once more, and fail the store if the error persists.
       this.#isDiskLow = false;
       this.#observer.onFailed(error);
     });
   }
 
   /**
-   * Resolves when the file exists. Waits for disk space until `close`, and calls `freeSpace` before
-   * each pause.
+   * Resolves once the file exists. If the disk is full, keeps retrying until `close` is called, and
+   * calls `freeSpace` before each retry delay.
    */
   async provide(file: PlannedFile, freeSpace?: () => Promise<void>): Promise<void> {
     if (file.create === undefined) return;
@@ -90,7 +91,7 @@ export class FileSupply {
     this.#observer.onSpaceReturned(file);
   }
 
-  /** Stops waiting for disk space: pending files fail. */
+  /** Stops retrying, so that any calls still waiting for disk space reject. */
   close(): void {
     this.#closing.abort();
   }

@@ -1,9 +1,9 @@
-// Encodes and decodes segment headers, batches and records, as
-// docs/reference/log-format.md describes them. This file does no IO. All numbers are
-// little-endian.
+// Encodes and decodes segment headers, batches and records, without doing any I/O. The format is
+// described in docs/reference/log-format.md. All integers are little-endian.
 //
-// The checksum of each record continues the checksum before it. So a record is valid only at its
-// own position in its own log, and bytes left over from a torn write cannot pass as a new record.
+// Checksums are chained: each record's CRC is seeded with the previous one. A record is therefore
+// only valid at its original position in its original log, so leftovers from a torn write can't be
+// mistaken for a new record.
 
 import { crc32 } from "node:zlib";
 import type { EntryKind } from "@quorate/contracts";
@@ -11,37 +11,37 @@ import { beginsWith, CRC_BYTES, getUint53, setUint53, viewOf } from "../bytes.ts
 
 export const FORMAT_VERSION = 2;
 
-/** The header has a page of its own, so that a torn write of a batch cannot corrupt the header. */
+/** The segment header takes up a whole page so that a torn batch write can't corrupt it. */
 export const SEGMENT_HEADER_BYTES = 4096;
 export const BATCH_HEADER_BYTES = 52;
 const RECORD_HEADER_BYTES = 24;
-/** Bytes of a record without its data. */
+/** The size of a record, excluding its data. */
 export const RECORD_OVERHEAD_BYTES: number = RECORD_HEADER_BYTES + CRC_BYTES;
 export const LOG_ID_BYTES = 16;
 
-/** The kinds of batches. A `write` comes from a caller. The store adds the other kinds itself. */
+/** Only `write` batches come from callers. The store generates the other kinds itself. */
 export const batchKinds = { write: 1, seal: 2, end: 3, checkpoint: 4 } as const;
 
-/** The kinds of records. The first three are entries. */
+/** The first three record kinds are log entries; the rest are bookkeeping. */
 export const recordKinds = {
   empty: 1,
   command: 2,
   configuration: 3,
-  /** The term; the data is the id of the candidate that received the vote. */
+  /** The current term and vote. The record's data is the ID of the candidate we voted for. */
   vote: 16,
-  /** A term without a vote. */
+  /** The current term, when we haven't voted in it. */
   noVote: 17,
   // Removes the entry at the record's index and all later entries.
   truncateFrom: 18,
-  /** In a checkpoint: the entry that precedes the first entry of the log. */
+  /** Part of a checkpoint. Identifies the entry just before the first entry in the log. */
   base: 19,
-  /** In a checkpoint: the last entry of the log when the segment began. */
+  /** Part of a checkpoint. Identifies the last entry in the log when the segment was started. */
   tip: 20,
-  /** Moves the base of the log to the record's index and term. */
+  /** Advances the log's base to the record's index and term. */
   compaction: 21,
 } as const;
 
-/** The kind of entry in a record, by the kind of the record. Other records are not entries. */
+/** Maps record kinds to entry kinds. Records that aren't log entries are omitted. */
 export const entryKinds: Readonly<Record<number, EntryKind>> = {
   [recordKinds.empty]: "empty",
   [recordKinds.command]: "command",
@@ -51,27 +51,29 @@ export const entryKinds: Readonly<Record<number, EntryKind>> = {
 export type SegmentHeader = {
   readonly version: number;
   readonly segmentId: number;
-  /** Size of the file, which is written completely before the segment is used. */
+  /** The size of the file, which is fully preallocated before the segment is used. */
   readonly sizeBytes: number;
-  /** A random id, chosen when the log is created. It exposes a segment copied from another log. */
+  /**
+   * A random ID assigned when the log is created, used to detect segments copied from another log.
+   */
   readonly logId: Uint8Array;
 };
 
 export type BatchHeader = {
   readonly kind: number;
   readonly recordCount: number;
-  /** Size of the records that follow. */
+  /** The total size of the records that follow this header. */
   readonly bodyBytes: number;
   readonly segmentId: number;
-  /** Offset of this header in the segment. */
+  /** The byte offset of this header within the segment. */
   readonly offset: number;
-  /** Final checksum of the previous batch; 0 for the first batch of a log. */
+  /** The last checksum in the previous batch, or 0 for the log's first batch. */
   readonly previousCrc: number;
-  /** The number of the batch in the log, counted from 1. */
+  /** The batch's sequence number within the log, starting at 1. */
   readonly sequence: number;
   /**
-   * The number of the last batch that was durable when this batch was written. If a batch up to
-   * that number is invalid, the cause is corruption and not a crash.
+   * The sequence number of the last batch known to be durable when this one was written. If any
+   * batch up to that number is invalid, it must have been corrupted rather than torn by a crash.
    */
   readonly durableSequence: number;
 };
@@ -83,9 +85,9 @@ export type LogRecord = {
   readonly data: Uint8Array;
 };
 
-/** A position in bytes. `view` covers the same bytes. */
+/** A position in a buffer. `view` must cover the same memory as `bytes`. */
 type Cursor = { readonly bytes: Uint8Array; readonly view: DataView; readonly at: number };
-// Describes the bytes that were found instead, for the field `found` of an error.
+// Describes what was found instead of valid data, for use in an error's `found` field.
 type Problem = { readonly problem: string };
 
 const segmentMagic = Buffer.from("QUORATE\n");
@@ -95,7 +97,7 @@ const batchMagicNumber = 0x487cba51;
 const segmentHeaderCrcAt = 48;
 const batchHeaderCrcAt = BATCH_HEADER_BYTES - CRC_BYTES;
 
-/** Returns the header of a segment, and the seed for the checksums of its batches. */
+/** Encodes a segment header. Also returns the seed for the segment's batch checksums. */
 export function encodeSegmentHeader(header: SegmentHeader): {
   readonly bytes: Uint8Array;
   readonly seed: number;
@@ -113,7 +115,7 @@ export function encodeSegmentHeader(header: SegmentHeader): {
   return { bytes, seed };
 }
 
-/** Decodes the header of a segment and returns it with its seed, or returns the problem. */
+/** Decodes a segment header and its checksum seed. Returns a `Problem` if the header is invalid. */
 export function decodeSegmentHeader(
   bytes: Uint8Array,
 ): { readonly header: SegmentHeader; readonly seed: number } | Problem {
@@ -133,7 +135,9 @@ export function decodeSegmentHeader(
   return { header, seed };
 }
 
-/** Writes a batch header at `at`. Returns its checksum, which the first record continues. */
+/**
+ * Writes a batch header at `at` and returns its checksum, which seeds the first record's checksum.
+ */
 export function putBatchHeader(
   { bytes, view, at }: Cursor,
   header: BatchHeader,
@@ -154,8 +158,8 @@ export function putBatchHeader(
 }
 
 /**
- * Returns the batch header at `at` if it is valid at this position of this segment, or returns the
- * problem.
+ * Decodes the batch header at `at`. Returns a `Problem` if the header is invalid or was written for
+ * a different segment or offset.
  */
 export function getBatchHeader(
   { bytes, view, at }: Cursor,
@@ -204,9 +208,9 @@ export function putRecord(
 }
 
 /**
- * Returns the record at `at`, or undefined if it extends beyond `end` or fails its checksum.
+ * Decodes the record at `at`. Returns undefined if it runs past `end` or has a bad checksum.
  *
- * The four bytes before `at` must hold the previous checksum. The record's data is a view of
+ * The four bytes before `at` must contain the previous checksum. The returned data is a view into
  * `bytes`, not a copy.
  */
 export function getRecord({ bytes, view, at }: Cursor, end: number): LogRecord | undefined {

@@ -1,14 +1,14 @@
-// A second copy of term and vote, in `hard-state.bin`.
+// Keeps a second copy of the term and vote in `hard-state.bin`.
 //
-// Suppose the last write of the log holds a vote, and the disk corrupts it. Recovery cannot tell
-// this from a write that a crash has torn. It would drop the vote, and the node could vote twice
-// in one term. A slot prevents that: it is written after the vote is durable in the log and before
-// the write is acknowledged, so it proves that the log must contain the vote.
+// If the disk corrupts the last write in the log, recovery can't distinguish that from a write torn
+// by a crash, and discards it. Should that write contain a vote, the node could then vote twice in
+// the same term. To prevent this, we write a *slot* after the vote is durable in the log but before
+// acknowledging it. The slot proves to recovery that the log must contain the vote.
 //
-// There are two slots, written alternately, so that a crash during a write leaves one intact.
+// We alternate between two slots so that a crash in the middle of a write always leaves one intact.
 //
-// Writing a slot needs no disk space. So the slots also record an "early compaction", whose record
-// cannot be appended to the log because the disk is full.
+// Since overwriting a slot doesn't need any free space, slots are also used to record an *early
+// compaction*: one whose record can't be appended to the log because the disk is full.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
@@ -22,40 +22,45 @@ import type { RecoveredLog } from "./recovery.ts";
 
 export const hardStateFileName = "hard-state.bin";
 const SLOTS_VERSION = 1;
-/** Each slot has a page of its own, so that a torn write of one slot cannot corrupt the other. */
+/** Each slot gets its own page so that a torn write to one can't corrupt the other. */
 const pageBytes = 4096;
 const baseAt = 40 + LOG_ID_BYTES;
 const nameAt = baseAt + 16;
 const crcAt = nameAt + maxVotedForBytes;
 const slotBytes = crcAt + 4;
 const magic = Buffer.from("QUOSLOT\n");
-/** The length field of a slot without a vote. */
+/** Stored in place of the candidate ID's length when there's no vote. */
 const noVote = 0xffffffff;
 
-/** The contents of a slot: term and vote, which became durable in batch `sequence` of this log. */
+/** Records that a term and vote became durable in batch `sequence` of the log `logId`. */
 export type HardStateSlot = {
   readonly logId: Uint8Array;
   readonly hardState: HardState;
-  /** The number of the batch that holds this term and vote, or 0 if the log has no such batch. */
+  /** The sequence number of the batch containing this term and vote, or 0 if there isn't one. */
   readonly sequence: number;
-  /** The base of the last early compaction, which the log may lack. Index 0 if there was none. */
+  /**
+   * The base from the latest early compaction, which may not be in the log yet. The index is 0 if
+   * there hasn't been one.
+   */
   readonly base: EntryId;
-  /** Counts the writes of slots from 1. The valid slot with the higher generation is the newest. */
+  /**
+   * Starts at 1 and increases with each slot write. The valid slot with the higher generation wins.
+   */
   readonly generation: number;
-  /** Position of the slot in the file, 0 or 1. */
+  /** Which of the file's two slots this is (0 or 1). */
   readonly position: number;
 };
 
-/** Writes the slots of an open log. */
+/** Updates the hard state slots while the log is open. */
 export class HardStateSlots {
   readonly #place: Place;
   readonly #file: KeptFile;
   readonly #logId: Uint8Array;
   #newest: HardStateSlot | undefined;
-  /** The index up to which both slots are known to record a compaction. */
+  /** The highest compaction index known to be recorded in both slots. */
   #recordedIndex = 0;
 
-  /** `newest` is the result of `readHardStateSlots`. */
+  /** `newest` should be the slot returned by `readHardStateSlots`. */
   constructor(place: Place, logId: Uint8Array, newest: HardStateSlot | undefined) {
     this.#place = place;
     this.#file = new KeptFile(place.fileSystem, join(place.directory, hardStateFileName));
@@ -64,9 +69,9 @@ export class HardStateSlots {
   }
 
   /**
-   * Writes term and vote over the older slot, unless the newest slot already has them. Batch
-   * `sequence`, which holds them in the log, must be durable. Otherwise a crash could leave a slot
-   * that is ahead of the log, and recovery would report corruption.
+   * Overwrites the older slot with the term and vote, unless the newer slot already matches. The
+   * log batch containing them (`sequence`) must already be durable. Otherwise a crash could leave
+   * the slot ahead of the log, which recovery would report as corruption.
    */
   async record(hardState: HardState, sequence: number): Promise<void> {
     const newest = this.#newest;
@@ -80,11 +85,11 @@ export class HardStateSlots {
   }
 
   /**
-   * Persists an early compaction up to `base`, which must be a durable entry of the log. The
-   * segments before that entry may be deleted afterwards.
+   * Persists an early compaction up to `base`, which must be a durable log entry. Once this
+   * resolves, it's safe to delete the segments before that entry.
    *
-   * Both slots are written, because the log has no record of this base yet. With only one copy,
-   * corruption of that slot would make the deleted segments look lost.
+   * We write both slots because the log doesn't have a record of the new base yet. If the only copy
+   * were corrupted, recovery would think the deleted segments had been lost.
    */
   async recordBase(base: EntryId): Promise<void> {
     const newest = this.#newest;
@@ -96,8 +101,8 @@ export class HardStateSlots {
   }
 
   /**
-   * Writes the newest slot again, because the previous process may have crashed before syncing it.
-   * Otherwise a loss of power during the next write, to the other slot, could destroy both slots.
+   * Rewrites the newest slot, in case the previous process crashed before flushing it. Otherwise a
+   * power failure while we're writing the other slot could destroy both.
    */
   async persistAgain(): Promise<void> {
     if (this.#newest !== undefined) await this.#store(this.#newest);
@@ -125,7 +130,7 @@ export class HardStateSlots {
     this.#newest = slot;
   }
 
-  /** The file has its full size from the start, so that a vote needs no space. */
+  /** Allocates both slots up front so that the node can still vote when the disk is full. */
   async #create(firstSlot: Uint8Array): Promise<void> {
     const content = Buffer.concat([firstSlot], 2 * pageBytes);
     await createFile(this.#place.fileSystem, this.#file.path, [content]);
@@ -134,10 +139,10 @@ export class HardStateSlots {
 }
 
 /**
- * Returns the newest valid slot, or undefined if the file does not exist.
+ * Returns the newest valid slot, or undefined if the file doesn't exist.
  *
- * Throws `QUORATE_LOG_CORRUPT` if neither slot is valid. A crash can tear only the slot that is
- * being written, so two invalid slots mean corruption.
+ * Throws `QUORATE_LOG_CORRUPT` if neither slot is valid, since a crash can only tear the one slot
+ * that was being written.
  */
 export async function readHardStateSlots(
   { fileSystem, directory }: Place,
@@ -159,10 +164,12 @@ export async function readHardStateSlots(
 }
 
 /**
- * Throws `QUORATE_LOG_CORRUPT` if the log lacks the term and vote that the slot records, or if the
- * slots are missing or belong to another log. A node that forgot its vote could vote twice.
+ * Throws `QUORATE_LOG_CORRUPT` if the log is missing the term and vote recorded in the slot, since
+ * a node that forgets its vote could vote twice. Also throws if the slots are missing or belong to
+ * a different log.
  *
- * The log may be ahead of the slot: the process may have crashed between the two writes.
+ * It's fine for the log to be ahead of the slot, which happens after a crash between the two
+ * writes.
  */
 export function checkLogAgainstSlot(
   place: Place,
@@ -212,7 +219,7 @@ function encodeSlot({ hardState, sequence, base, generation, logId }: HardStateS
 }
 
 /**
- * Returns undefined if the slot is not valid. Throws if a later version of the program wrote it.
+ * Decodes one slot, returning undefined if it's invalid. Throws if it uses a newer format version.
  */
 function decodeSlot(file: Uint8Array, position: number, path: string): HardStateSlot | undefined {
   const bytes = file.subarray(position * pageBytes, position * pageBytes + slotBytes);

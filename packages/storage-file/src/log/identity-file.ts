@@ -1,5 +1,5 @@
-// The file `raft-log.file`, which holds the identity of the store and the id of its log. It is
-// written once and atomically, so a crash leaves a complete identity or none.
+// Reads and writes `raft-log.file`, which holds the store's identity and its log ID. The file is
+// written once, atomically, so a crash can't leave a partial identity.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
@@ -11,11 +11,11 @@ import type { RecoveredLog } from "./recovery.ts";
 import { segmentPath } from "./segment-files.ts";
 
 export const storageKind = "file";
-/** The name of this file also tells other kinds of storage that the directory is taken. */
+/** This file doubles as a marker that tells other storage adapters the directory is taken. */
 const identityFileName = markerFileName(storageKind);
 const IDENTITY_VERSION = 1;
 
-/** An identity, and the id of its log as a hexadecimal string. */
+/** The contents of the identity file. `logId` is hex-encoded. */
 type StoredIdentity = { readonly identity: StoreIdentity; readonly logId: string };
 
 export async function writeIdentity(
@@ -31,7 +31,7 @@ export async function writeIdentity(
   );
 }
 
-/** Returns the stored identity, or undefined if the store was not initialised. */
+/** Returns the stored identity, or undefined if the store hasn't been initialized. */
 export async function readIdentity(
   place: Place,
   names: readonly string[],
@@ -51,13 +51,14 @@ export async function readIdentity(
       found: "other content",
     });
   }
-  // The checksum proves that `writeIdentity` wrote this content.
+  // The cast is safe because the checksum shows that `writeIdentity` wrote this content.
   return JSON.parse(content) as StoredIdentity;
 }
 
 /**
- * Throws `QUORATE_LOG_CORRUPT` unless the directory holds the log that the identity names. With an
- * empty or foreign log, the node would rejoin under its old identity without its entries.
+ * Throws `QUORATE_LOG_CORRUPT` if the log named in the identity file is missing or has been
+ * replaced by another. Otherwise the node would rejoin the cluster under its old identity without
+ * its entries.
  */
 export function checkLogAgainstIdentity(
   place: Place,
@@ -76,7 +77,7 @@ export function checkLogAgainstIdentity(
   });
 }
 
-/** Returns the fields of a JSON object, or no fields if the bytes are not JSON. */
+/** Parses a JSON object, returning an empty object if the input isn't valid JSON. */
 function parse(bytes: Uint8Array): Record<string, unknown> {
   try {
     return { ...JSON.parse(new TextDecoder().decode(bytes)) };

@@ -1,7 +1,8 @@
-// Reads entries from the segments, or from the writer's queue if they are not on disk yet.
+// Reads entries from the segment files, or from the write queue if they haven't reached the disk
+// yet.
 //
-// Each record is verified against its checksum and the index. Otherwise a leader would replicate
-// data that the disk has corrupted since `load`.
+// Every record is checked against its checksum and the in-memory index, so that a leader never
+// replicates data that was corrupted on disk after `load`.
 
 import type { Entry, LogRange } from "@quorate/contracts";
 import { checkRange, logCorrupt } from "@quorate/contracts/adapter-kit";
@@ -13,28 +14,28 @@ import type { LogWriter } from "./log-writer.ts";
 import { segmentPath } from "./segment-files.ts";
 import type { WriteGroup } from "./write-group.ts";
 
-/** Entries at most this many bytes apart are read in one operation. */
+/** Entries separated by no more than this many bytes are fetched in a single read. */
 const readThroughBytes = 4096;
 
-/** A log, with its writer if it is open. */
+/** The log to read from. `writer` is only set if the log is open for writing. */
 type Source = { readonly place: Place; readonly index: EntryIndex; readonly writer?: LogWriter };
 
-/** Entries that lie close together in one segment, and are read in one operation. */
+/** A range of entries that are close enough together in one segment to fetch in a single read. */
 type Span = {
   readonly segmentId: number;
   readonly firstIndex: number;
   readonly locations: EntryLocation[];
   readonly start: number;
   end: number;
-  // The queued group that holds the entries. Undefined if they are on disk.
+  // The queued write group containing these entries, or undefined if they're already on disk.
   readonly group: WriteGroup | undefined;
 };
 
-/** Returns the entries of a range, as of the time of the call. */
+/** Returns the entries in `range` as they were at the time of the call. */
 export async function readEntries(source: Source, range: LogRange): Promise<readonly Entry[]> {
   checkRange(source.index, range);
-  // Locate the entries and copy the queued bytes before the first await. After it, a write may have
-  // truncated the index or reused a group's buffer.
+  // Locate the entries and copy any queued bytes before the first `await`, because a concurrent
+  // write could then truncate the index or reuse a group's buffer.
   const spans = findSpans(source, range);
   const queued = spans.map(({ group, start, end }) =>
     group?.bytes.slice(start - group.start, end - group.start),
@@ -64,7 +65,8 @@ function findSpans({ index, writer }: Source, range: LogRange): readonly Span[] 
       span.locations.push(location);
       span.end = end;
     } else {
-      // Include the four bytes before the record: its checksum continues the checksum stored there.
+      // Start four bytes early to pick up the previous checksum, which seeds this record's
+      // checksum.
       const start = location.offset - CRC_BYTES;
       spans.push({
         segmentId: location.segmentId,

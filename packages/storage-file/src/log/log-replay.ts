@@ -1,29 +1,29 @@
-// Rebuilds the state of a log from its records during recovery: the index of the entries, term,
-// vote and configurations. Each record is also checked against the records before it.
+// Replays records during recovery to rebuild the entry index, term, vote and configurations. Also
+// checks that each record is consistent with the ones before it.
 
 import type { Entry, EntryKind, HardState } from "@quorate/contracts";
 import { EntryIndex } from "./entry-index.ts";
 import { entryKinds, type LogRecord, recordKinds } from "./format.ts";
 
-/** A record of a complete batch, with its location and the number of its batch. */
+/** A record from a complete batch, along with its location and the batch's sequence number. */
 export type ScannedRecord = LogRecord &
   Readonly<Record<"segmentId" | "offset" | "sequence", number>>;
 
 export class LogReplay {
   readonly index: EntryIndex = new EntryIndex();
   hardState: HardState = { term: 0, votedFor: undefined };
-  /** Number of the last batch with term and vote, or 0. */
+  /** The sequence number of the last batch that contained a term and vote, or 0 if none did. */
   hardStateSequence = 0;
   configurations: Entry[] = [];
   /**
-   * The checkpoint record that must come next. Set only at the start of a log whose first segments
-   * were deleted.
+   * The checkpoint record we expect next. This is only set at the start of replay, and only if the
+   * log's earliest segments have been deleted.
    */
   adopts: "base" | "tip" | undefined;
 
   /**
-   * Replays the next record. Returns a problem if it is inconsistent with the preceding ones,
-   * otherwise undefined.
+   * Replays the next record. Returns a description of the problem if the record is inconsistent
+   * with earlier ones, or undefined on success.
    */
   take(record: ScannedRecord): string | undefined {
     if (this.adopts !== undefined) return this.#adopt(record);
@@ -66,8 +66,8 @@ export class LogReplay {
   }
 
   /**
-   * Takes base and tip from the checkpoint of the first remaining segment. They are not checked,
-   * because the segments that they could be compared with were deleted.
+   * Initializes the base and tip from the checkpoint in the oldest remaining segment. We have to
+   * trust these values, because the earlier segments we'd verify them against have been deleted.
    */
   #adopt({ kind, index, term }: ScannedRecord): string | undefined {
     if (this.adopts === "base" && kind === recordKinds.base) {
@@ -91,7 +91,7 @@ export class LogReplay {
     if (index !== lastIndex + 1) return `entry ${index} after entry ${lastIndex}`;
     if (term < lastTerm) return `an entry of term ${term} after one of term ${lastTerm}`;
     this.index.append({ term, segmentId, offset, dataBytes: data.length });
-    // Copy the data, so that the segment's bytes can be freed.
+    // Copy the data so that we don't keep the whole segment's buffer alive.
     if (kind === "configuration") {
       this.configurations.push({ index, term, kind, data: data.slice() });
     }

@@ -1,11 +1,12 @@
-// Appends to the log in call order, with group commit. Each call is encoded at once as a batch in a
-// group (write-group.ts). While one group is written and synced, new calls join the next group.
+// Appends to the log in call order, using group commit. Each call is immediately encoded as a batch
+// and added to a group (see write-group.ts). While one group is being written and fsynced, new
+// calls accumulate in the next.
 //
-// Only one group is in flight at a time, so a crash can tear only the last group. Recovery relies
-// on this to tell a torn write from corruption.
+// Because only one group is in flight at a time, a crash can only tear the last group. Recovery
+// relies on this to distinguish torn writes from corruption.
 //
-// A batch and a seal are parts of the file format here. They are unrelated to the
-// leader's sealed batches of calls.
+// Here, "batch" and "seal" refer to the file format. They have nothing to do with the leader's
+// sealed batches of calls.
 
 import {
   type Entry,
@@ -32,12 +33,12 @@ import type { RecoveredLog } from "./recovery.ts";
 import { type LogPlace, planSegment, type Segment } from "./segment-files.ts";
 import { type LogEnd, WriteGroup } from "./write-group.ts";
 
-/** Space for a seal and an end batch is kept free after every batch. */
+/** Space to keep free in each segment so that a seal and an end batch always fit. */
 const reservedBytes = 2 * BATCH_HEADER_BYTES;
-/** An upper bound on the size of a checkpoint, the first batch of a segment. */
+/** An upper bound on the size of the checkpoint batch at the start of each segment. */
 const checkpointBytes = 1024 + BATCH_HEADER_BYTES;
 const segmentGranuleBytes = 4096;
-/** Offsets in a segment are 32-bit numbers. This limit leaves a wide margin. */
+/** Keeps segment offsets well within the 32 bits that the format allows. */
 const maxWriteBytes = 1024 * 1024 * 1024;
 const noData = new Uint8Array(0);
 
@@ -46,24 +47,24 @@ type WriterParts = {
   readonly settings: LogSettings;
   readonly index: EntryIndex;
   readonly slots: HardStateSlots;
-  /** Called once if the disk fails. Returns the error with which the queued writes reject. */
+  /** Called once if the disk fails. Returns the error to reject queued writes with. */
   readonly onFailure: (cause: unknown) => unknown;
-  /** Called when the segments before `neededSegmentId` may be deleted. */
+  /** Called when it's safe to delete the segments before `neededSegmentId`. */
   readonly onCompacted: (neededSegmentId: number) => void;
 };
 
 export class LogWriter {
   readonly supply: FileSupply;
-  /** The free space of the disk when the current segment was opened, if it is known. */
+  /** Free disk space as of when the current segment was opened, if known. */
   freeBytes: number | undefined;
   readonly #parts: WriterParts;
-  // The state of the log after all queued writes.
+  // These fields describe the log as it will be once all queued writes complete.
   #hardState: HardState;
   #end: LogEnd;
   #isSealed: boolean;
-  // The next segment, if it was prepared ahead of time.
+  // The next segment, if we've started preallocating it.
   #next: Segment | undefined;
-  /** The queued groups in order. While `#isWriting` is true, the first group is in flight. */
+  /** Queued groups, oldest first. While `#isWriting` is true, the first one is in flight. */
   readonly #groups: WriteGroup[] = [];
   #queuedBytes = 0;
   #isWriting = false;
@@ -92,16 +93,16 @@ export class LogWriter {
     this.#next = log?.spare;
   }
 
-  /** The oldest segment that the log needs after all queued writes. */
+  /** The oldest segment that will still be needed once all queued writes complete. */
   get neededSegmentId(): number {
     return this.#parts.index.firstSegmentId ?? this.#end.segment.segmentId;
   }
 
   /**
-   * Queues the write and updates the index. Resolves when this write and all earlier writes are
-   * durable. The caller must have checked that the write fits the log.
+   * Queues a write and updates the index. Resolves once this write and all earlier ones are
+   * durable. The caller is responsible for checking that the write is consistent with the log.
    *
-   * Throws `QUORATE_TOO_LARGE` or `QUORATE_BUSY` before anything is changed.
+   * If this throws `QUORATE_TOO_LARGE` or `QUORATE_BUSY`, the log is left unchanged.
    */
   write({ hardState, truncateFrom, entries }: LogWrite): Promise<void> {
     const { index, settings } = this.#parts;
@@ -113,14 +114,14 @@ export class LogWriter {
     if (bodyBytes > maxWriteBytes) {
       throw writeTooLarge({ bytes: bodyBytes, maxBytes: maxWriteBytes });
     }
-    // Always accept a write into an empty queue: otherwise a write above the limit could never
-    // succeed.
+    // Always accept a write when the queue is empty. Otherwise a single write larger than the limit
+    // could never succeed.
     const { maxQueuedBytes } = settings;
     if (this.#queuedBytes > 0 && this.#queuedBytes + bodyBytes > maxQueuedBytes) {
       throw queueFull({ queuedBytes: this.#queuedBytes, maxQueuedBytes });
     }
-    // Add the batch before changing the index and the hard state. If the batch begins a new
-    // segment, the checkpoint of that segment must describe the log before this write.
+    // Add the batch before updating the index and hard state. If the batch starts a new segment,
+    // that segment's checkpoint has to describe the log as it was before this write.
     const group = this.#addBatch(batchKinds.write, records, {
       entryCount: entries.length,
       bodyBytes,
@@ -134,13 +135,13 @@ export class LogWriter {
     return group.durable.promise;
   }
 
-  /** Moves the base of the log. Resolves when the compaction and all earlier writes are durable. */
+  /** Advances the log's base. Resolves once the compaction and all earlier writes are durable. */
   compact(base: EntryId): Promise<void> {
     const { index, onCompacted } = this.#parts;
     if (base.index <= index.base.index) return this.#flushed();
     const firstIndex = index.base.index + 1;
-    // If the log does not contain the new base, none of its entries may be kept. Record that as a
-    // truncation in the same batch, so that replay does not have to repeat the decision.
+    // If the new base isn't in the log, all existing entries must be discarded. Write an explicit
+    // truncation record in the same batch so that replay doesn't have to work this out again.
     const isEmptying = !index.has(base) && index.lastIndex >= firstIndex;
     const truncation = isEmptying ? [marker("truncateFrom", { index: firstIndex, term: 0 })] : [];
     const group = this.#addBatch(batchKinds.write, [...truncation, marker("compaction", base)]);
@@ -150,9 +151,9 @@ export class LogWriter {
     ];
     if (isEmptying) index.truncateFrom(firstIndex);
     index.compactTo(base);
-    // Determine the needed segment now, not when the compaction is durable. By then a later call
-    // may have changed the index without being durable, and a crash would bring back entries whose
-    // segment was deleted.
+    // Capture the oldest needed segment now, rather than once the compaction is durable. By then
+    // the index may reflect later calls that aren't durable yet, and a crash could bring back
+    // entries whose segment we'd already deleted.
     const { neededSegmentId } = this;
     group.durable.promise.then(
       () => onCompacted(neededSegmentId),
@@ -162,20 +163,23 @@ export class LogWriter {
   }
 
   /**
-   * Appends a seal, an empty batch which proves that all earlier batches were durable. Without a
-   * seal, recovery would mistake corruption of the last write for a torn write and drop the write.
+   * Appends a seal: an empty batch that proves all earlier batches were durable. Without one,
+   * recovery would mistake corruption in the last write for a torn write and discard it.
    *
-   * Does nothing while writes are queued.
+   * Does nothing if there are queued writes.
    */
   async seal(): Promise<void> {
-    // A batch proves only the groups before its own, so a seal must not share a group with a write.
+    // A batch only proves that earlier groups were durable, so a seal can't share a group with a
+    // write.
     if (this.#groups.length > 0 || this.#isSealed || this.#hasFailed || this.#end.sequence === 0) {
       return;
     }
     await this.#addBatch(batchKinds.seal, []).durable.promise;
   }
 
-  /** Returns the queued group with the record at this location, or undefined if it is on disk. */
+  /**
+   * Returns the queued group containing this record, or undefined if the record is already on disk.
+   */
   findGroup({ segmentId, offset }: EntryLocation): WriteGroup | undefined {
     return this.#groups.find(
       (group) =>
@@ -183,14 +187,15 @@ export class LogWriter {
     );
   }
 
-  /** Resolves when the last segment of the log has a file. */
+  /** Creates the file for the log's last segment if it doesn't exist yet. */
   ensureSegment(): Promise<void> {
     return ensureFile(this.#end.segment);
   }
 
   /**
-   * Waits for the queued writes, seals the log and closes the file. Writes that wait for disk space
-   * fail. Never rejects, because failures are reported to the callers of `write`.
+   * Waits for queued writes, seals the log and closes the file. Any writes that are waiting for
+   * disk space are rejected. This method itself never rejects, since errors are reported to the
+   * callers of `write`.
    */
   async close(): Promise<void> {
     this.supply.close();
@@ -202,14 +207,14 @@ export class LogWriter {
     await this.#parts.slots.close();
   }
 
-  /** Resolves when everything in the queue is durable. */
+  /** Resolves once everything currently queued is durable. */
   #flushed(): Promise<void> {
     return this.#groups.at(-1)?.durable.promise ?? Promise.resolve();
   }
 
   /**
-   * Queues a batch with these records. The caller then adds `entryCount` entries, which `bodyBytes`
-   * includes.
+   * Queues a batch containing `records`. The caller must then add `entryCount` entries to the
+   * returned group, and `bodyBytes` must include their size.
    */
   #addBatch(
     kind: number,
@@ -242,8 +247,8 @@ export class LogWriter {
   }
 
   /**
-   * Begins a segment with a checkpoint, so that it can be read after compaction has deleted the
-   * previous ones.
+   * Writes a checkpoint at the start of a segment, so that the segment can still be replayed after
+   * compaction deletes the earlier ones.
    */
   #addCheckpoint(): void {
     const { base, lastIndex, lastTerm } = this.#parts.index;
@@ -255,7 +260,10 @@ export class LogWriter {
     ]);
   }
 
-  /** Ends the segment if the batch does not fit, and prepares the next one before it is needed. */
+  /**
+   * Rolls over to a new segment if the batch won't fit. Also starts preallocating the next segment
+   * once the current one is half full.
+   */
   #makeRoom(batchBytes: number): void {
     const { offset, segment } = this.#end;
     const usedBytes =
@@ -267,8 +275,8 @@ export class LogWriter {
     const next = this.#prepareNext(
       SEGMENT_HEADER_BYTES + checkpointBytes + batchBytes + reservedBytes,
     );
-    // The end batch must wait for the next file, perhaps on a full disk. Give the end batch a group
-    // of its own, so that the earlier writes do not wait with it.
+    // The end batch can't be written until the next segment file exists, which could take a long
+    // time if the disk is full. Put it in its own group so that it doesn't hold up earlier writes.
     const before = this.#groups.at(-1);
     if (before !== undefined && next.create !== undefined) before.isClosed = true;
     const last = this.#addBatch(batchKinds.end, []);
@@ -282,7 +290,7 @@ export class LogWriter {
     this.#next = undefined;
   }
 
-  // Returns a next segment of at least this size, and starts to create its file if necessary.
+  // Returns a next segment of at least `neededBytes`, and starts creating its file if necessary.
   #prepareNext(neededBytes: number): Segment {
     if (this.#next !== undefined && this.#next.sizeBytes >= neededBytes) return this.#next;
     const { place, settings } = this.#parts;
@@ -298,7 +306,10 @@ export class LogWriter {
     return this.#next;
   }
 
-  /** Reports that a file could not be created. About half a segment is usually still free then. */
+  /**
+   * Warns that a file couldn't be created. At this point, about half a segment is usually still
+   * free.
+   */
   #warn(error: unknown): void {
     const { path, reason } = isQuorateError(error) ? error.details : { path: "", reason: error };
     const remainingBytes = Math.max(0, this.#end.segment.sizeBytes - this.#end.offset);
@@ -313,7 +324,7 @@ export class LogWriter {
     this.#parts.settings.onEvent({ type: "nextSegmentFailed", ...details });
   }
 
-  // Returns the group that accepts the next batch, and begins a new group if necessary.
+  // Returns the group to add the next batch to, starting a new one if necessary.
   #openGroup(): WriteGroup {
     const last = this.#groups.at(-1);
     const isBeingWritten = this.#isWriting && this.#groups.length === 1;
@@ -324,7 +335,7 @@ export class LogWriter {
     return group;
   }
 
-  /** Starts writing on the next tick, so that all writes of the current tick share one sync. */
+  /** Defers writing until the next tick so that all writes made in this tick share one fsync. */
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
@@ -352,8 +363,8 @@ export class LogWriter {
 
   async #writeGroup(group: WriteGroup): Promise<void> {
     const { segment, hardState } = group;
-    // Create the next segment before the end batch is written. Otherwise a crash could leave an end
-    // batch without a next segment, which recovery rejects as a lost segment.
+    // Create the next segment before writing the end batch. Otherwise a crash could leave an end
+    // batch with no segment after it, and recovery would conclude that a segment had been lost.
     if (group.next !== undefined) {
       await this.supply.provide(group.next, () => this.#compactEarly(segment));
     }
@@ -364,19 +375,20 @@ export class LogWriter {
     } catch (cause) {
       throw storageFailed({ action: "write and sync", path: segment.path, cause });
     }
-    // The slot is written after the log is synced. A slot that survived a crash without its batch
-    // would make recovery report a lost vote.
+    // Only write the slot once the log has been flushed. If the slot survived a crash but its batch
+    // didn't, recovery would report a lost vote.
     if (hardState !== undefined) {
       await this.#parts.slots.record(hardState.value, hardState.sequence);
     }
   }
 
   /**
-   * Frees disk space while the end batch of the segment `full` waits for the next segment.
+   * Tries to free disk space while the `full` segment's end batch is waiting for the next segment
+   * to be created.
    *
-   * A queued compaction would free space, but its record is behind the end batch and cannot be
-   * written. To end this deadlock, the slots record the part of the compaction that covers durable
-   * entries. The segments before that part can then be deleted.
+   * A queued compaction would free some space, but its record is stuck behind the end batch. To
+   * break the deadlock, we use the hard state slots to record the part of the compaction that
+   * covers durable entries, which makes it safe to delete the earlier segments.
    */
   async #compactEarly(full: Segment): Promise<void> {
     const runs = this.#groups.flatMap(({ compactedRuns }) => compactedRuns ?? []);
@@ -399,7 +411,10 @@ export class LogWriter {
     return file;
   }
 
-  /** No write depends on the result, so a slow or failed measurement must not affect a write. */
+  /**
+   * Updates `freeBytes` in the background, so that a slow or failed measurement can't affect
+   * writes.
+   */
   async #measureFreeSpace(): Promise<void> {
     const { fileSystem, directory } = this.#parts.place;
     this.freeBytes = await fileSystem.freeBytes?.(directory).catch(() => undefined);
@@ -408,8 +423,8 @@ export class LogWriter {
   /**
    * Rejects all queued writes and stops the writer.
    *
-   * A failed sync is never retried. The kernel may have discarded the data that it could not write,
-   * so a second sync could succeed although the entries are not on disk.
+   * Never retry a failed fsync. The kernel may have dropped the dirty pages, so a second fsync
+   * could succeed even though the entries never reached the disk.
    */
   #fail(cause: unknown): void {
     this.#hasFailed = true;
@@ -426,7 +441,7 @@ export class LogWriter {
   }
 }
 
-/** Returns a record without data. */
+/** Builds a record that has an index and term but no data. */
 function marker(kind: keyof typeof recordKinds, { index, term }: EntryId): LogRecord {
   return { kind: recordKinds[kind], index, term, data: noData };
 }

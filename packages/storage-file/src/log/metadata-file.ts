@@ -1,7 +1,7 @@
-// The file `metadata.bin`, which holds the metadata that a node keeps beside its log.
+// Reads and writes `metadata.bin`, which holds the metadata a node stores alongside its log.
 //
-// The file has two equal copies, which are overwritten one after the other. A crash tears at most
-// one copy, and only the first write needs disk space.
+// The file contains two identical copies, which are overwritten one at a time so that a crash can
+// tear at most one of them. Only the first write needs free disk space.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
@@ -24,15 +24,15 @@ const headerBytes = 20;
 const checksumAt = 16;
 const copyBytes = 64 * 1024;
 
-/** Reads and writes the metadata of a locked directory. */
+/** Reads and writes the metadata file. The caller must hold the directory lock. */
 export class MetadataFile {
   readonly #place: Place;
   readonly #file: KeptFile;
   readonly #supply: FileSupply;
   #exists = false;
   /**
-   * The last queued write. The promise stays rejected after a failure: the failed write may have
-   * torn one copy, and a later write could tear the other copy.
+   * The most recently queued write. After a failure this promise stays rejected, because the failed
+   * write may have torn one copy and a later write could tear the other.
    */
   #latest: Promise<void> = Promise.resolve();
 
@@ -43,10 +43,10 @@ export class MetadataFile {
   }
 
   /**
-   * Returns the metadata, or undefined if there is none.
+   * Returns the stored metadata, or undefined if there isn't any.
    *
-   * Also writes both copies again. A crash may have left one copy torn or unsynced, and a second
-   * crash during the next write would then destroy the only good copy.
+   * This also rewrites both copies. If a crash left one copy torn or unflushed, a second crash
+   * during the next write could otherwise destroy the only good one.
    */
   async read(names: readonly string[]): Promise<string | undefined> {
     const metadata = await readMetadata(this.#place, names);
@@ -56,7 +56,7 @@ export class MetadataFile {
     return metadata;
   }
 
-  /** Writes in call order; resolves when the metadata is durable. */
+  /** Resolves once the metadata is durable. Concurrent writes are applied in call order. */
   async write(metadata: string): Promise<void> {
     const bytes = encode(metadata);
     const textBytes = bytes.length - headerBytes;
@@ -69,7 +69,7 @@ export class MetadataFile {
     return this.#latest;
   }
 
-  /** Waits for the writes in progress. Never rejects. */
+  /** Waits for in-flight writes and closes the file. Never rejects. */
   async close(): Promise<void> {
     await this.#latest.catch(() => undefined);
     await this.#file.close();
@@ -97,7 +97,7 @@ export class MetadataFile {
   }
 }
 
-/** Returns the metadata of a directory, or undefined if there is none. Changes nothing. */
+/** Reads the metadata without modifying the file. Returns undefined if there isn't any. */
 export async function readMetadata(
   { fileSystem, directory }: Place,
   names: readonly string[],
@@ -126,7 +126,7 @@ function encode(metadata: string): Uint8Array {
   return bytes;
 }
 
-/** Returns the metadata in one copy, or undefined if the copy is torn or corrupted. */
+/** Decodes one copy of the metadata. Returns undefined if that copy is torn or corrupt. */
 function decode(copy: Uint8Array, path: string): string | undefined {
   if (copy.length < headerBytes || !beginsWith(copy, magic)) return undefined;
   const view = viewOf(copy);
@@ -139,7 +139,7 @@ function decode(copy: Uint8Array, path: string): string | undefined {
   return new TextDecoder().decode(bytes.subarray(headerBytes));
 }
 
-/** Returns the checksum of a copy. It covers all bytes except the checksum's own field. */
+/** Computes the checksum of one copy, covering everything except the checksum field itself. */
 function checksumOf(bytes: Uint8Array): number {
   return crc32(bytes.subarray(headerBytes), crc32(bytes.subarray(0, checksumAt)));
 }

@@ -1,8 +1,9 @@
-// Reads the segments of a log at the start, and decides where the log ends.
+// Reads the log's segments on startup and determines where the log ends.
 //
-// A crash can tear the last write, which was never acknowledged and may be dropped. Any other
-// invalid data is corruption, and is rejected: dropping it could lose acknowledged entries.
-// `measureTornWrite` tells the two apart. This file only reads; file-log-storage.ts repairs.
+// A crash can tear the last write, but that write was never acknowledged, so it's safe to discard.
+// Any other invalid data is reported as corruption, because discarding it could lose acknowledged
+// entries. See `measureTornWrite` for how we tell the two apart. Nothing here modifies the log;
+// repairs are done in file-log-storage.ts.
 
 import { formatUnsupported, logCorrupt } from "@quorate/contracts/adapter-kit";
 import { type FilePart, numbersIn, type Place, readFile } from "../disk/file-system.ts";
@@ -26,15 +27,17 @@ import type { LogEnd } from "./write-group.ts";
 
 export type RecoveredLog = {
   readonly logId: Uint8Array;
-  /** The oldest existing segment. */
+  /** The oldest segment that's still on disk. */
   readonly firstSegmentId: number;
   readonly replay: LogReplay;
   readonly end: SegmentScan;
-  /** The last group that was written. Only this group may still be unsynced after a crash. */
+  /**
+   * The last group written, which is the only one that might not have been flushed before a crash.
+   */
   readonly lastGroup: FilePart | undefined;
-  /** The next segment, if its file exists. */
+  /** The next segment, if it has already been preallocated. */
   readonly spare: Segment | undefined;
-  /** Number of bytes that a torn write left after the end of the log. */
+  /** The number of bytes left after the end of the log by a torn write. */
   readonly tornBytes: number;
 };
 
@@ -45,16 +48,14 @@ type OpenedSegment = {
 };
 
 /**
- * One pass over the segments of a directory. If `run` finds corruption, the fields describe the log
- * up to the corruption.
+ * Makes a single pass over a directory's segments. If `run` throws because of corruption, the
+ * public fields still describe the log up to that point.
  */
 export class Recovery {
   readonly replay: LogReplay = new LogReplay();
-  /** The ids of all segment files, ascending. */
+  /** The IDs of all segment files, in ascending order. */
   readonly segmentIds: readonly number[];
-  /**
-   * The segments that were read, by id. A spare segment was created ahead of time and is unused.
-   */
+  /** The segments read so far, keyed by ID. A `spare` segment is preallocated but still unused. */
   readonly segments: Map<
     number,
     { sizeBytes: number; usedBytes: number; state: "used" | "spare" }
@@ -67,8 +68,8 @@ export class Recovery {
   }
 
   /**
-   * Replays all segments. Returns undefined if there are none, and throws `QUORATE_LOG_CORRUPT` if
-   * the log is corrupted. `slotBaseIndex` is the index of the newest slot's `base`.
+   * Replays all segments, or returns undefined if there aren't any. Throws `QUORATE_LOG_CORRUPT` if
+   * the log is corrupt. `slotBaseIndex` is the base index from the newest hard state slot.
    */
   async run(slotBaseIndex = 0): Promise<RecoveredLog | undefined> {
     const { replay, segmentIds } = this;
@@ -92,8 +93,8 @@ export class Recovery {
           usedBytes: SEGMENT_HEADER_BYTES,
           state: "spare",
         });
-        // A segment is used only after the previous segment's end batch is durable. So if this
-        // segment has content, no crash explains the missing end batch.
+        // We never write to a segment until the previous segment's end batch is durable. If this
+        // one contains data, the end batch must have been lost to corruption rather than a crash.
         const isUsed = endOfContent(bytes, SEGMENT_HEADER_BYTES) > SEGMENT_HEADER_BYTES;
         if (isUsed) {
           throw corruptionAt(
@@ -101,7 +102,7 @@ export class Recovery {
             `${end.problem}, although segment ${segmentId} continues the log`,
           );
         }
-        // A long queue may have created several spare segments. Only the first spare is reused.
+        // A long write queue can leave several spare segments behind, but we only reuse the first.
         spare ??= segment;
         continue;
       }
@@ -119,8 +120,8 @@ export class Recovery {
     if (end.lastKind === batchKinds.end) {
       throw this.#missing(end.segment.segmentId + 1, "the end of the log");
     }
-    // A segment is deleted only after a compaction of all its entries is durable, in the log or in
-    // the slots. If neither has such a compaction, the segment was lost.
+    // A segment is only deleted once a compaction covering all of its entries is durable, either in
+    // the log or in the slots. If neither records one, the segment has been lost.
     const { base, readableBase } = replay.index;
     if (readableBase.index > base.index && readableBase.index >= slotBaseIndex) {
       throw this.#missing(
@@ -132,10 +133,11 @@ export class Recovery {
   }
 
   /**
-   * Returns the checksum and the batch number that the first existing segment continues.
+   * Returns the checksum and batch sequence number that the oldest remaining segment continues
+   * from.
    *
-   * If earlier segments were deleted, this segment must begin with a valid checkpoint. No crash can
-   * have torn the checkpoint, because it was durable before the deletion.
+   * If earlier segments have been deleted, this one must start with a valid checkpoint. A crash
+   * can't have torn the checkpoint, because it was durable before they were deleted.
    */
   #begin({ segment, bytes }: OpenedSegment): Pick<LogEnd, "crc" | "sequence"> {
     if (segment.segmentId === 1) return { crc: 0, sequence: 0 };
@@ -181,16 +183,17 @@ export class Recovery {
 }
 
 /**
- * Returns the number of bytes that a torn write left after the last valid batch. Throws
- * `QUORATE_LOG_CORRUPT` if the bytes there are corruption and not a torn write.
+ * Returns the number of bytes left by a torn write after the last valid batch. Throws
+ * `QUORATE_LOG_CORRUPT` if those bytes turn out to be corruption instead.
  *
- * Each batch header names the last batch that was durable when it was written. Suppose batch 7 is
- * invalid. If a later header says that batch 7 was durable, no crash can have torn it, and its
- * write may have been acknowledged. Without such a header, batch 7 counts as part of the last
- * group, which a crash may tear anywhere. A seal provides such a header for the last group.
+ * Each batch header records the last batch that was durable when it was written. Suppose batch 7 is
+ * invalid. If a later header says batch 7 was durable, then a crash can't have torn it, and it may
+ * already have been acknowledged. If there's no such header, we assume batch 7 was part of the last
+ * group, any part of which can be torn by a crash. Seals exist to provide that later header for the
+ * last group.
  */
 function measureTornWrite(bytes: Uint8Array, end: SegmentScan): number {
-  // A crash cannot cause inconsistent content with correct checksums.
+  // A crash can't produce a batch that has valid checksums but contradicts the log.
   if (end.isInconsistent === true) throw corruptionAt(end, `${end.problem}`);
   const proof = findProofOfDurability(bytes, end);
   if (proof === undefined) return endOfContent(bytes, end.offset) - end.offset;

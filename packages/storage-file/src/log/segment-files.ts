@@ -1,8 +1,9 @@
-// Names, creates and deletes the segment files of a log.
+// Names, creates and deletes log segment files.
 //
-// A segment is filled with zeros to its full size and synced before it gets its final name. So a
-// crash never leaves a short segment, and a short segment is always corruption. It also makes
-// appending cheap: the file's size does not change, so a sync writes no metadata.
+// Each segment is zero-filled to its full size and fsynced before being renamed into place. A crash
+// can therefore never leave a short segment, so we can always treat one as corruption.
+// Preallocating also makes appends cheaper, because the file size never changes and flushing
+// doesn't have to write any metadata.
 
 import { join } from "node:path";
 import { asStorageFailure, creationFailed } from "@quorate/contracts/adapter-kit";
@@ -14,15 +15,15 @@ export const segmentName: RegExp = /^segment-(\d{10})\.log$/;
 export const unfinishedSegmentName: RegExp = /^segment-\d{10}\.log\.tmp$/;
 const zeros = new Uint8Array(512 * 1024);
 
-/** A segment whose file may not exist yet. Its batches can be encoded before the file exists. */
+/** A log segment. Batches can be encoded for a segment before its file has been created. */
 export type Segment = PlannedFile & {
   readonly segmentId: number;
   readonly sizeBytes: number;
-  /** Initial value of the checksums of its batches. */
+  /** The initial CRC value for this segment's batch checksums. */
   readonly seed: number;
 };
 
-/** The directory of a log. */
+/** A locked log directory, along with the log's ID. */
 export type LogPlace = LockedPlace & { readonly logId: Uint8Array };
 
 export function segmentPath({ directory }: Place, segmentId: number): string {
@@ -30,10 +31,11 @@ export function segmentPath({ directory }: Place, segmentId: number): string {
 }
 
 /**
- * Returns the segment after `previous`, without creating its file yet.
+ * Returns the segment that follows `previous`, without creating its file yet.
  *
- * The file is created after the file of `previous`, so that a crash never leaves a gap between
- * segments. `replaced` is an unused segment with the same name that turned out to be too small.
+ * The file won't be created until the previous segment's file exists, so that a crash can't leave a
+ * gap. Pass `replaced` when this segment supersedes an unused one with the same ID that turned out
+ * to be too small.
  */
 export function planSegment(
   place: LogPlace,
@@ -44,8 +46,8 @@ export function planSegment(
   },
 ): Segment {
   const { sizeBytes, previous, replaced } = plan;
-  // Cancel the replaced segment. Otherwise its retry after a full disk would put an empty file over
-  // this segment and its entries.
+  // Cancel creation of the segment we're replacing. If it's waiting for disk space, a later retry
+  // would otherwise overwrite this segment and its entries with an empty file.
   if (replaced !== undefined) replaced.create = undefined;
   const segmentId = (previous?.segmentId ?? 0) + 1;
   const path = segmentPath(place, segmentId);
@@ -69,7 +71,8 @@ export function planSegment(
 }
 
 /**
- * Deletes a segment and syncs the directory, so that a loss of power cannot bring the file back.
+ * Deletes a segment, then fsyncs the directory so that the file can't reappear after a power
+ * failure.
  */
 export async function removeSegment(place: LockedPlace, segmentId: number): Promise<void> {
   const path = segmentPath(place, segmentId);

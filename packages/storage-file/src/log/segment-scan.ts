@@ -1,5 +1,5 @@
-// Scans the bytes of one segment and finds where its valid batches end. recovery.ts decides whether
-// the bytes after that point are a torn write or corruption.
+// Scans a single segment to find where its valid batches end. It's up to recovery.ts to decide
+// whether anything after that point is a torn write or corruption.
 
 import { CRC_BYTES, viewOf } from "../bytes.ts";
 import {
@@ -16,21 +16,24 @@ import type { LogEnd } from "./write-group.ts";
 
 const zeros = new Uint8Array(4096);
 
-/** The end of the valid batches of a segment. */
+/** Describes where a segment's valid batches end, and why the scan stopped there. */
 export type SegmentScan = LogEnd & {
-  /** Kind of the last valid batch of this segment, if there is one. */
+  /** The kind of the last valid batch in this segment, if any. */
   readonly lastKind?: number;
-  /** Offset of the last group that has a valid batch, if there is one. */
+  /** The starting offset of the last group that contains a valid batch, if any. */
   readonly groupOffset?: number;
-  /** Why the bytes at `offset` are not the next batch. Undefined after an end batch. */
+  /**
+   * Why the bytes at `offset` aren't a valid next batch. Undefined if the scan reached an end
+   * batch.
+   */
   readonly problem?: string;
-  /** The next batch has correct checksums, but contradicts the log. */
+  /** True if the next batch has valid checksums but contradicts the log so far. */
   readonly isInconsistent?: boolean;
 };
 
 /**
- * Replays the batches of a segment. Stops after the end batch, or at the first batch that is
- * invalid or contradicts the log.
+ * Replays a segment's batches, stopping after the end batch or at the first batch that's invalid or
+ * contradicts the log.
  */
 export function scanSegment(bytes: Uint8Array, start: LogEnd, replay: LogReplay): SegmentScan {
   let scan: SegmentScan = start;
@@ -47,8 +50,8 @@ export function scanSegment(bytes: Uint8Array, start: LogEnd, replay: LogReplay)
 }
 
 /**
- * Searches the bytes after `end` for a batch header which proves that the invalid batch at `end`
- * was durable. The search is by magic number, because the invalid batch's length may be wrong.
+ * Looks past `end` for a batch header proving that the invalid batch at `end` was once durable. We
+ * scan for the magic number because the invalid batch's length field can't be trusted.
  */
 export function findProofOfDurability(bytes: Uint8Array, end: LogEnd): BatchHeader | undefined {
   const view = viewOf(bytes);
@@ -64,11 +67,13 @@ export function findProofOfDurability(bytes: Uint8Array, end: LogEnd): BatchHead
   return undefined;
 }
 
-/** Returns the offset after the last nonzero byte, or `from` if only zeros follow `from`. */
+/**
+ * Returns the offset just past the last nonzero byte, or `from` if the rest of the buffer is zeros.
+ */
 export function endOfContent(bytes: Uint8Array, from: number): number {
   const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let end = bytes.length;
-  // Skip zeros page by page: most of a segment may be empty.
+  // Most of the segment may be empty, so skip trailing zeros a page at a time.
   for (let page = end - zeros.length; page >= from; page = end - zeros.length) {
     if (all.compare(zeros, 0, zeros.length, page, end) !== 0) break;
     end = page;
@@ -78,8 +83,8 @@ export function endOfContent(bytes: Uint8Array, from: number): number {
 }
 
 /**
- * Reads the batch at `before.offset`. Returns a problem unless it is complete and continues the
- * log.
+ * Reads the batch at `before.offset`. Returns a problem if the batch is incomplete or doesn't
+ * follow on from the previous one.
  */
 function readBatch(
   bytes: Uint8Array,

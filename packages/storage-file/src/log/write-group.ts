@@ -1,7 +1,8 @@
-// The unit of group commit: batches that go to disk with one write and one sync.
+// A write group is the unit of group commit: a set of batches that go to disk in a single write and
+// fsync.
 //
-// A batch is encoded when it is added, so the bytes are ready as soon as the previous group is
-// durable. All writes of a group share one promise.
+// Batches are encoded as they're added, so the group is ready to write as soon as the previous one
+// is durable. All the writes in a group share one promise.
 
 import type { HardState } from "@quorate/contracts";
 import type { Run } from "./entry-index.ts";
@@ -16,48 +17,56 @@ import {
 } from "./format.ts";
 import type { Segment } from "./segment-files.ts";
 
-/** A group accepts no further batch above this size. */
+/** A group stops accepting batches once it reaches this size. */
 const groupFullBytes = 4 * 1024 * 1024;
 const smallestBufferBytes = 64 * 1024;
 
-/** The end of a log: the values that the next batch continues. */
+/** The position and checksum state at the end of the log, which the next batch continues from. */
 export type LogEnd = {
   readonly segment: Segment;
-  /** Offset of the next batch. */
+  /** The offset where the next batch will be written. */
   readonly offset: number;
-  /** Final checksum of the last batch, or 0. */
+  /** The last checksum in the last batch, or 0 if there are no batches. */
   readonly crc: number;
-  /** Number of the last batch, or 0. */
+  /** The last batch's sequence number, or 0 if there are no batches. */
   readonly sequence: number;
 };
 
 /**
- * The encoded batches of one group. As a `LogEnd`, it is the end of the log after these batches.
+ * Buffers the encoded batches for one group. Its `LogEnd` fields describe where the log will end
+ * once the group has been written.
  */
 export class WriteGroup implements LogEnd {
   readonly segment: Segment;
   offset: number;
   crc: number;
   sequence: number;
-  /** Offset of the group in the segment. */
+  /** The offset in the segment where this group starts. */
   readonly start: number;
-  /** The next segment, if the group ends its own segment. That file must exist before the write. */
-  next: Segment | undefined;
-  /** The last term and vote in the group, with the number of their batch. They go to a slot. */
-  hardState: { readonly value: HardState; readonly sequence: number } | undefined;
   /**
-   * The runs whose first entry a compaction in this group removes. An early compaction uses them.
+   * Set if this group ends its segment. The next segment's file must exist before we write the
+   * group.
    */
+  next: Segment | undefined;
+  /**
+   * The group's latest term and vote and the batch they're in, to be copied to a hard state slot.
+   */
+  hardState: { readonly value: HardState; readonly sequence: number } | undefined;
+  /** Runs whose first entry is removed by a compaction in this group. Used for early compaction. */
   compactedRuns: readonly Run[] | undefined;
-  /** Set if the next batch must begin a new group. */
+  /** Set this to force the next batch into a new group. */
   isClosed = false;
   readonly durable: PromiseWithResolvers<void> = Promise.withResolvers();
-  /** The last batch that is durable before the group is written. */
+  /**
+   * The sequence number of the last batch that will be durable by the time this group is written.
+   */
   readonly #durableSequence: number;
   #bytes: Uint8Array;
   #view: DataView;
 
-  /** Begins a group at `before`. `bytes` may be the `reusableBuffer` of an earlier group. */
+  /**
+   * Starts a group at `before`. To avoid an allocation, pass an earlier group's `reusableBuffer`.
+   */
   constructor(before: LogEnd, bytes: Uint8Array = new Uint8Array(smallestBufferBytes)) {
     this.segment = before.segment;
     this.offset = before.offset;
@@ -67,7 +76,7 @@ export class WriteGroup implements LogEnd {
     this.#durableSequence = before.sequence;
     this.#bytes = bytes;
     this.#view = viewOf(bytes);
-    // Avoid an unhandled rejection: no caller waits for a group that holds only an end batch.
+    // Nobody awaits a group that only contains an end batch, so prevent an unhandled rejection.
     this.durable.promise.catch(() => undefined);
   }
 
@@ -79,17 +88,19 @@ export class WriteGroup implements LogEnd {
     return this.isClosed || this.next !== undefined || this.sizeBytes >= groupFullBytes;
   }
 
-  /** A view of the encoded batches, valid until the buffer is reused. */
+  /** A view of the encoded batches. Only valid until another group reuses the buffer. */
   get bytes(): Uint8Array {
     return this.#bytes.subarray(0, this.sizeBytes);
   }
 
-  /** The buffer, unless it is too large to keep. */
+  /**
+   * The buffer for a later group to reuse, or undefined if it has grown too large to keep around.
+   */
   get reusableBuffer(): Uint8Array | undefined {
     return this.#bytes.length <= 2 * groupFullBytes ? this.#bytes : undefined;
   }
 
-  /** Begins a batch; exactly `recordCount` records must follow. */
+  /** Writes a batch header. The caller must then call `addRecord` exactly `recordCount` times. */
   beginBatch({
     kind,
     recordCount,

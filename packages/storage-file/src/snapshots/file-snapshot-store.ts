@@ -1,7 +1,7 @@
-// Implements the port `SnapshotStore` in a directory, usually the directory of the log. This file
-// has the order of writes, syncs and renames. snapshot-file.ts has the format.
+// Implements `SnapshotStore` using files in a directory, usually the same one as the log. This
+// module orders the writes, fsyncs and renames; see snapshot-file.ts for the file format.
 //
-// After a failure of the disk, every call rejects until the directory is opened again.
+// After a disk failure, every call rejects until the directory is reopened.
 
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
@@ -41,20 +41,20 @@ import {
 
 export type FileSnapshotStoreOptions = {
   /**
-   * The directory of the snapshots, created if it does not exist. Each node needs its own
-   * directory. It may be the directory of the node's log.
+   * Where to store snapshots. Created if it doesn't exist. Each node needs its own directory, but
+   * it can be the same one as that node's log.
    */
   readonly directory: string;
 };
 
 /**
- * Returns a durable snapshot store in a directory, for one node. `load` creates and locks the
- * directory.
+ * Returns a durable, file-based snapshot store for one node. The directory is created and locked
+ * when `load` is called.
  *
- * A snapshot whose `commit` has resolved survives a crash of the process and a loss of power,
- * provided that the disk keeps the data that it has reported as synced.
+ * Once `commit` resolves, the snapshot will survive a process crash or power failure, as long as
+ * the disk honours fsync.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of its bounds.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is invalid.
  */
 export function fileSnapshotStore(options: FileSnapshotStoreOptions): SnapshotStore {
   const origin = {
@@ -66,7 +66,7 @@ export function fileSnapshotStore(options: FileSnapshotStoreOptions): SnapshotSt
   return portable(openFileSnapshotStore(options, nodeFileSystem), origin);
 }
 
-/** Like `fileSnapshotStore`, but on the given file system. Tests use it to inject faults. */
+/** Like `fileSnapshotStore`, but takes a custom file system so that tests can inject faults. */
 export function openFileSnapshotStore(
   options: FileSnapshotStoreOptions,
   fileSystem: FileSystem,
@@ -88,8 +88,8 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
     const path = snapshotPath(place, finished.stored.index);
     await checkLock(place);
     await fileSystem.rename({ from: finished.path, to: path });
-    // Sync the rename before the older snapshot is deleted. Otherwise a loss of power could keep
-    // the deletion and undo the rename, and the node would have no snapshot.
+    // Make the rename durable before deleting the old snapshot. Otherwise a power failure could
+    // persist the delete but not the rename, leaving the node without any snapshot.
     await fileSystem.syncDirectory(directory);
     latest = { ...finished, path };
     if (older !== undefined) await fileSystem.remove(older.path);
@@ -97,8 +97,8 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
   return {
     found: latest?.stored,
     blockBytes: BLOCK_BYTES,
-    // The file has a temporary name until it is complete, so `load` never takes a snapshot that a
-    // crash has interrupted. The header is written last, because it has the size and the checksum.
+    // Write to a temporary name so that `load` can never pick up a snapshot that was interrupted by
+    // a crash. The header is written last because it contains the final size and checksum.
     async begin(position) {
       begun += 1;
       const path = snapshotPath(place, position.index, `-${begun}.tmp`);
@@ -116,8 +116,8 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
             .catch(notWritten),
         async finish(stored) {
           await file.write(encodeSnapshotHeader(stored, id), 0).catch(notWritten);
-          // Sync before the rename, or a loss of power could leave the final name on an incomplete
-          // file.
+          // Fsync before renaming. Otherwise a power failure could leave an incomplete file under
+          // the final name.
           await file.sync();
           await file.close();
         },
@@ -125,8 +125,8 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
         discard: () => Promise.allSettled([file.close()]).then(() => fileSystem.remove(path)),
       };
     },
-    // The reader keeps the file open, so it can continue after a newer snapshot has deleted the
-    // file.
+    // Each reader holds the file open, so it can keep reading even after a newer snapshot is
+    // installed and the file is deleted.
     async open() {
       const snapshot = latest;
       if (snapshot === undefined) return undefined;
@@ -142,7 +142,7 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
   };
 }
 
-/** Verifies the latest snapshot, then deletes unfinished and older ones. */
+/** Verifies the latest snapshot, then deletes any older or partially written ones. */
 async function recover(place: LockedPlace): Promise<SnapshotFile | undefined> {
   const { fileSystem, directory } = place;
   const names = await fileSystem.list(directory);
@@ -150,8 +150,9 @@ async function recover(place: LockedPlace): Promise<SnapshotFile | undefined> {
   const latestIndex = indexes.at(-1);
   const latest = latestIndex === undefined ? undefined : await openSnapshotFile(place, latestIndex);
   if (latest !== undefined) await verifySnapshotFile(fileSystem, latest);
-  // The process may have crashed between renaming the latest snapshot and syncing the directory.
-  // Sync now, or a loss of power could undo that rename after the older snapshots are deleted.
+  // The previous process may have crashed after renaming the latest snapshot but before fsyncing
+  // the directory. Fsync it now, or a power failure could undo the rename after we've deleted the
+  // older snapshots.
   await fileSystem.syncDirectory(directory);
   for (const name of names) {
     if (unfinishedSnapshotName.test(name)) await fileSystem.remove(join(directory, name));

@@ -1,8 +1,8 @@
-// Encodes and reads snapshot files (docs/reference/log-format.md): a header, then the content in
-// blocks.
+// Encodes and reads snapshot files, which consist of a header followed by blocks of content. See
+// docs/reference/log-format.md for details.
 //
-// Each block has its own checksum, so a read verifies its bytes without reading the whole file.
-// Otherwise a leader could send a follower data that the disk has corrupted since `load`.
+// Each block has its own checksum, so we can verify any range without reading the whole file. This
+// stops a leader from sending followers data that was corrupted on disk after `load`.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
@@ -18,7 +18,7 @@ import {
 } from "../disk/file-system.ts";
 import { beginsWith, CRC_BYTES, getUint53, setUint53, viewOf } from "../bytes.ts";
 
-/** Content bytes of every block except the last. */
+/** The number of content bytes in each block. The last block may be shorter. */
 export const BLOCK_BYTES: number = 64 * 1024;
 export const SNAPSHOT_ID_BYTES = 16;
 export const snapshotName: RegExp = /^snapshot-(\d{16})\.bin$/;
@@ -26,16 +26,16 @@ export const unfinishedSnapshotName: RegExp = /^snapshot-\d{16}-\d+\.tmp$/;
 
 const SNAPSHOT_FORMAT_VERSION = 1;
 const magic = Buffer.from("QUOSNAP\n");
-/** Bytes of the header before its JSON. */
+/** The size of the fixed part of the header, which comes before the JSON. */
 const fixedBytes = 68;
 const maxHeaderBytes = 1024 * 1024;
 const verifiedAtOnceBytes = 1024 * 1024;
 
-/** A snapshot file and its header. */
+/** A snapshot file's path and decoded header. */
 export type SnapshotFile = {
   readonly path: string;
   readonly stored: ChecksummedSnapshot;
-  /** A random id, chosen when the snapshot is begun. The checksums of its blocks include it. */
+  /** A random ID assigned when the snapshot is started, and mixed into each block's checksum. */
   readonly id: Uint8Array;
   readonly headerBytes: number;
 };
@@ -43,24 +43,23 @@ export type SnapshotFile = {
 /** The part of the header that is stored as JSON. */
 type Cluster = Pick<SnapshotPosition, "clusterId" | "configuration">;
 
-/** Returns the path of the snapshot at this index. */
 export function snapshotPath({ directory }: Place, index: number, ending = ".bin"): string {
   return join(directory, `snapshot-${String(index).padStart(16, "0")}${ending}`);
 }
 
-/** Returns the size of the header for a snapshot at this position. */
+/** Computes the header size up front, so that blocks can be written before the header is. */
 export function headerBytesOf(position: SnapshotPosition): number {
   return fixedBytes + encodeCluster(position).length + CRC_BYTES;
 }
 
-/** Returns the offset of a block in its file. */
+/** Returns the file offset where a block starts. */
 export function blockStart(headerBytes: number, block: number): number {
   return headerBytes + block * (BLOCK_BYTES + CRC_BYTES);
 }
 
 /**
- * Returns the checksum of a block. It includes the snapshot's id and the block's number, so it
- * detects a block that was written to the wrong offset or is left over from another snapshot.
+ * Computes a block's checksum. Mixing in the snapshot ID and block number lets us detect blocks
+ * that were written at the wrong offset or left over from another snapshot.
  */
 export function blockCrc(id: Uint8Array, block: number, content: Uint8Array): number {
   const blockNumber = new Uint8Array(8);
@@ -69,8 +68,8 @@ export function blockCrc(id: Uint8Array, block: number, content: Uint8Array): nu
 }
 
 /**
- * Encodes the blocks of one snapshot in one buffer. With a new buffer for each block, a snapshot
- * would cause several full garbage collections.
+ * Encodes a snapshot's blocks using a single reusable buffer. Allocating a buffer per block would
+ * trigger several full garbage collections for each snapshot.
  */
 export class BlockEncoder {
   readonly #id: Uint8Array;
@@ -80,7 +79,7 @@ export class BlockEncoder {
     this.#id = id;
   }
 
-  /** Returns the content followed by its checksum. The bytes are valid until the next call. */
+  /** Returns `content` followed by its checksum. The result is only valid until the next call. */
   encode(block: number, content: Uint8Array): Uint8Array {
     this.#bytes.set(content);
     viewOf(this.#bytes).setUint32(content.length, blockCrc(this.#id, block, content), true);
@@ -108,7 +107,7 @@ export function encodeSnapshotHeader(stored: ChecksummedSnapshot, id: Uint8Array
   return bytes;
 }
 
-/** Reads and checks the header of the snapshot at this index. */
+/** Reads and validates the header of the snapshot at `index`. */
 export async function openSnapshotFile(place: Place, index: number): Promise<SnapshotFile> {
   const path = snapshotPath(place, index);
   const bytes = await readFile(place.fileSystem, path, maxHeaderBytes);
@@ -134,7 +133,7 @@ export async function openSnapshotFile(place: Place, index: number): Promise<Sna
     throw corrupt(`the one at index ${foundIndex}`, `the snapshot at index ${index}`);
   }
   const json = new TextDecoder().decode(bytes.subarray(fixedBytes, crcAt));
-  // The checksum proves that `encodeCluster` wrote these bytes.
+  // The cast is safe because the checksum shows that `encodeCluster` wrote these bytes.
   const { clusterId, configuration } = JSON.parse(json) as Cluster;
   const stored = {
     clusterId,
@@ -148,8 +147,8 @@ export async function openSnapshotFile(place: Place, index: number): Promise<Sna
 }
 
 /**
- * Returns bytes of the content after verifying the checksums of their blocks. The range must begin
- * inside the content.
+ * Reads a range of the snapshot's content, verifying the checksum of every block it touches. The
+ * range must start before the end of the content.
  */
 export async function readContent(
   file: OpenFile,
@@ -187,7 +186,7 @@ export async function readContent(
   return content;
 }
 
-/** Reads a whole snapshot file. Throws unless its size and checksums match the header. */
+/** Reads an entire snapshot file, and throws if its size or checksums don't match the header. */
 export function verifySnapshotFile(fileSystem: FileSystem, snapshot: SnapshotFile): Promise<void> {
   const { path, stored, headerBytes } = snapshot;
   return withFile(fileSystem, { path, mode: "read" }, async (file) => {

@@ -1,8 +1,9 @@
-// Opens, locks and verifies a SQLite database, for the engines of the log and of the snapshots.
-// Runs in the worker thread.
+// Opens, locks and verifies a SQLite database on behalf of the log and snapshot engines. Runs in
+// the worker thread.
 //
-// No other code in this process may open and close the database file. Closing any descriptor of a
-// file releases all of the process's locks on it, so a second node could then use the database.
+// Nothing else in this process may open and close the database file. Closing any descriptor for a
+// file releases all of the process's POSIX locks on it, which would let a second node use the
+// database.
 
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -14,27 +15,30 @@ import { findHeaderCorruption, findWalCorruption, withFile } from "./file-checks
 import { type DatabaseKind, stateTable } from "./formats.ts";
 import { mayMeanCorruptedHeader } from "./sqlite-errors.ts";
 
-/** `maxPages` limits the database, for tests of a full disk. */
+/** `maxPages` caps the database size so that tests can simulate a full disk. */
 export type DatabasePlace = { readonly directory: string; readonly maxPages?: number | undefined };
 
-// Each setting is read back as `found`, because SQLite silently ignores unsupported pragmas.
+// SQLite silently ignores unsupported pragmas, so we read each one back and compare it with
+// `found`.
 const settings = [
   { pragma: "journal_mode", value: "WAL", found: "wal" },
-  // Sync at every commit. With a weaker setting, a loss of power would undo acknowledged writes.
-  // This comes after the journal mode, because a build may have a weaker default for WAL mode.
+  // Fsync on every commit, since anything weaker could lose acknowledged writes in a power failure.
+  // This must come after `journal_mode`, because some SQLite builds use a weaker default in WAL
+  // mode.
   { pragma: "synchronous", value: "FULL", found: 2 },
   { pragma: "locking_mode", value: "EXCLUSIVE", found: "exclusive" },
-  // On macOS, a normal sync stops at the disk's cache, which a loss of power erases.
+  // On macOS, a plain fsync only reaches the drive's cache, which is lost in a power failure.
   { pragma: "fullfsync", value: "ON", found: 1 },
   { pragma: "checkpoint_fullfsync", value: "ON", found: 1 },
-  // With memory mapping, an IO error would kill the process instead of being reported.
+  // With mmap enabled, an I/O error would kill the process instead of being returned as an error.
   { pragma: "mmap_size", value: "0", found: 0 },
   { pragma: "cell_size_check", value: "ON", found: 1 },
-  // A large statement would otherwise open a temporary file, and fail without a free descriptor.
+  // Stop large statements from opening temporary files, which fails if we're out of file
+  // descriptors.
   { pragma: "temp_store", value: "MEMORY", found: 2 },
 ];
 
-/** An open, verified database. */
+/** A SQLite database that has been opened, locked and checked for corruption. */
 export class Database {
   readonly #kind: DatabaseKind;
   readonly #file: string;
@@ -42,8 +46,8 @@ export class Database {
   readonly #statements = new Map<string, StatementSync>();
 
   /**
-   * Opens the database, or creates it with `initialState`. If the database is corrupted or
-   * unusable, closes it and throws.
+   * Opens the database, creating it with `initialState` if it doesn't exist. If the database is
+   * corrupt or otherwise unusable, closes it and throws.
    */
   constructor(kind: DatabaseKind, { directory, maxPages }: DatabasePlace, initialState: object) {
     const file = join(directory, kind.fileName);
@@ -54,8 +58,8 @@ export class Database {
     makePrivateFile(file);
     this.#sqlite = new DatabaseSync(file);
     try {
-      // The empty transaction takes a file lock, which this mode holds until the database is closed
-      // or the process ends. SQLite then needs no shared memory file.
+      // Run an empty transaction to take the file lock. In exclusive mode, SQLite holds the lock
+      // until the database is closed or the process exits, and doesn't need a shared memory file.
       this.#sqlite.exec("PRAGMA locking_mode = EXCLUSIVE");
       this.transaction(() => {});
       const tables = this.statement("SELECT sql FROM sqlite_schema ORDER BY rowid")
@@ -69,9 +73,9 @@ export class Database {
       this.#configure();
       if (isFresh) this.#createTables(initialState);
       else this.#checkPages();
-      // The previous process may have crashed between a write and its sync. That data is readable,
-      // but a loss of power would remove it after this node has relied on it. The directory is
-      // synced for the same reason: the database file may be new.
+      // The previous process may have crashed between a write and its fsync. That data is readable
+      // now, but could vanish in a power failure after we've relied on it, so checkpoint the WAL.
+      // Fsync the directory too, in case the database file is new.
       this.moveWalIntoDatabase();
       withFile(directory, fsyncSync);
       if (maxPages !== undefined) this.#sqlite.exec(`PRAGMA max_page_count = ${maxPages}`);
@@ -82,7 +86,7 @@ export class Database {
     }
   }
 
-  /** Returns the statement, which is prepared at its first use. */
+  /** Returns a prepared statement for `sql`, preparing and caching it on first use. */
   statement(sql: string): StatementSync {
     let statement = this.#statements.get(sql);
     if (statement !== undefined) return statement;
@@ -92,8 +96,8 @@ export class Database {
   }
 
   /**
-   * Runs `work` in a transaction, which is durable when this method returns. There is no rollback
-   * if `work` throws, because the store then fails and accepts no further changes.
+   * Runs `work` in a transaction, which is durable by the time this method returns. We don't roll
+   * back if `work` throws, because the store then fails and won't accept any more changes.
    */
   transaction(work: () => void): void {
     this.#sqlite.exec("BEGIN IMMEDIATE");
@@ -101,7 +105,7 @@ export class Database {
     this.#sqlite.exec("COMMIT");
   }
 
-  /** Stores a string and its checksum in a row of the table `state`. */
+  /** Stores a string and its checksum in the `state` table. */
   putText(id: number, text: string): void {
     this.statement("INSERT OR REPLACE INTO state (id, content, checksum) VALUES (?, ?, ?)").run(
       id,
@@ -111,8 +115,8 @@ export class Database {
   }
 
   /**
-   * Returns the string in a row of the table `state`, or undefined if there is no such row. Throws
-   * if the checksum is wrong. `what` names the row in that error.
+   * Reads a string from the `state` table, or returns undefined if the row doesn't exist. Throws if
+   * the checksum doesn't match, using `what` to describe the row in the error message.
    */
   getText(id: number, what: string): string | undefined {
     const row = this.statement("SELECT content, checksum FROM state WHERE id = ?").get(id);
@@ -122,19 +126,19 @@ export class Database {
     throw this.corrupt(`${what} with a valid checksum`, "other content");
   }
 
-  /** Replaces the state, which is JSON in the first row. */
+  /** Saves `state` as JSON in row 1 of the `state` table. */
   putState(state: object): void {
     this.putText(1, JSON.stringify(state));
   }
 
-  /** Returns the value that `putState` has stored. Throws if the row is missing or corrupted. */
+  /** Returns the value saved by `putState`. Throws if the row is missing or corrupt. */
   getState(): unknown {
     const text = this.getText(1, "the state");
     if (text === undefined) throw this.corrupt("the state", "no such row");
     return JSON.parse(text);
   }
 
-  /** Moves the contents of the write-ahead log into the database durably, and empties the log. */
+  /** Durably checkpoints the write-ahead log into the database file, then truncates it. */
   moveWalIntoDatabase(): void {
     const { busy, log } = this.#sqlite.prepare("PRAGMA wal_checkpoint(TRUNCATE)").get() ?? {};
     if (busy === 0 && log === 0) return;
@@ -145,7 +149,7 @@ export class Database {
     });
   }
 
-  /** Returns the error for corruption in this database. */
+  /** Builds a corruption error for this database. */
   corrupt(expected: string, found: string): Error {
     return this.#kind.corrupted({ file: this.#file, expected, found });
   }
@@ -175,7 +179,7 @@ export class Database {
     for (const { pragma, value, found } of settings) {
       this.#sqlite.exec(`PRAGMA ${pragma} = ${value}`);
       const actual = this.#pragma(pragma);
-      // Builds without memory mapping do not have this setting.
+      // SQLite builds without mmap support don't have the `mmap_size` pragma at all.
       if (actual === found || (pragma === "mmap_size" && actual === undefined)) continue;
       const reason = `SQLite keeps ${pragma} at ${String(actual)} instead of ${value}`;
       throw storageFailed({ action: "use", path: this.#file, reason });
@@ -183,8 +187,8 @@ export class Database {
   }
 
   /**
-   * Creates the tables and the state in one transaction. Otherwise a crash could leave tables
-   * without a state, which the next `load` would reject as corruption.
+   * Creates the tables and the initial state in a single transaction. Otherwise a crash could leave
+   * the tables without a state row, which the next `load` would report as corruption.
    */
   #createTables(state: object): void {
     const { applicationId, formatVersion: version, table } = this.#kind;
@@ -196,8 +200,8 @@ export class Database {
   }
 
   /**
-   * Verifies SQLite's page structure. If corruption marked a used page as free, a later write would
-   * overwrite entries whose checksums are still correct now.
+   * Checks SQLite's page structure, which our own checksums don't cover. If corruption marked a
+   * live page as free, its entries would look fine now but be overwritten by a later write.
    */
   #checkPages(): void {
     const verdict = this.#pragma("integrity_check(1)");
@@ -208,34 +212,36 @@ export class Database {
 }
 
 /**
- * Creates the file so that only this user can read it. SQLite would make it readable for all users.
- * SQLite copies these permissions to the write-ahead log.
+ * Creates the database file ourselves so that only the current user can read it, since SQLite would
+ * make it world-readable. The write-ahead log inherits these permissions.
  */
 function makePrivateFile(file: string): void {
   try {
-    // Open the file only if it is new. Closing an existing file would release the lock of another
-    // store in this process.
+    // Use "wx" so that we never open an existing file. Closing it would release any lock held by
+    // another store in this process.
     closeSync(openSync(file, "wx", 0o600));
   } catch {
-    // The file exists, or SQLite will report why it cannot be created.
+    // Either the file already exists, or SQLite will hit the same error and report it.
   }
 }
 
-/** Creates the directory durably, so that a loss of power does not remove it. */
+/** Creates the directory and fsyncs its parent so that it survives a power failure. */
 function makeDirectory(directory: string): void {
   const parent = dirname(directory);
-  // Node reports EROFS, EDQUOT and EIO of a recursive `mkdir` as ENOENT.
+  // Recurse by hand, because a recursive `mkdir` in Node.js reports EROFS, EDQUOT and EIO as
+  // ENOENT.
   if (parent !== directory && !existsSync(parent)) makeDirectory(parent);
   try {
     mkdirSync(directory, 0o700);
   } catch (error) {
     if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() !== true) throw error;
   }
-  // Sync the parent even if the directory existed: its creator may have crashed before that sync.
+  // Fsync the parent even if the directory already existed, since the process that created it may
+  // have crashed before doing so.
   try {
     withFile(parent, fsyncSync);
   } catch (error) {
-    // Ignore a parent that is not readable, or whose file system does not support a sync.
+    // Skip a parent directory that we can't read or that's on a file system without fsync.
     if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) {
       throw error;
     }
@@ -243,11 +249,10 @@ function makeDirectory(directory: string): void {
 }
 
 /**
- * Throws if the write-ahead log is corrupted or has no database.
+ * Throws if the write-ahead log is corrupt or its database file is missing.
  *
- * This must run before SQLite opens the database. SQLite would keep only the valid beginning of a
- * corrupted log, and would delete a log without a database. Acknowledged writes would be lost
- * silently.
+ * This must run before SQLite opens the database. SQLite would truncate a corrupt WAL at the first
+ * bad frame and delete an orphaned one, silently losing acknowledged writes either way.
  */
 function checkWal(kind: DatabaseKind, file: string): void {
   const wal = `${file}-wal`;
@@ -260,15 +265,16 @@ function checkWal(kind: DatabaseKind, file: string): void {
     });
   }
   if (findWalCorruption(wal) === undefined) return;
-  // The writes of another running process can look like corruption. In that case the probe throws
-  // SQLite's error for a locked database. The probe is read-only, so it does not change the files.
+  // What looks like corruption may just be another process writing to the WAL. If so, this probe
+  // will throw SQLite's "database is locked" error. It's read-only, so it won't modify the files.
   const probe = new DatabaseSync(file, { readOnly: true });
   try {
     probe.prepare("PRAGMA schema_version").get();
   } finally {
     probe.close();
   }
-  // That process may have ended just before the probe, so only a second scan proves corruption.
+  // The other process could have exited just before the probe, so scan again to confirm the
+  // corruption.
   const corruption = findWalCorruption(wal);
   if (corruption !== undefined) throw kind.corrupted({ file: wal, ...corruption });
 }

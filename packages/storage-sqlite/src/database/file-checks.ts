@@ -1,5 +1,5 @@
-// Finds corruption in SQLite's files that SQLite itself misreads or ignores
-// (https://sqlite.org/fileformat2.html).
+// Detects kinds of file corruption that SQLite itself misreports or ignores. See
+// https://sqlite.org/fileformat2.html for the file format.
 
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 
@@ -12,10 +12,11 @@ const magicLittleEndian = 0x377f0682;
 const magicBigEndian = 0x377f0683;
 
 /**
- * Checks two fields of the database header. SQLite misreports corruption of them as a read-only
- * file or an invalid statement.
+ * Checks the write version and schema format in the database header. When these fields are corrupt,
+ * SQLite misleadingly reports a read-only database or an invalid statement.
  *
- * Call this only while the database is closed: closing the file here would release SQLite's lock.
+ * Only call this while the database is closed, because closing our descriptor would release
+ * SQLite's lock.
  */
 export function findHeaderCorruption(path: string): Corruption | undefined {
   const header = Buffer.alloc(100);
@@ -32,14 +33,16 @@ export function findHeaderCorruption(path: string): Corruption | undefined {
 }
 
 /**
- * Finds corruption in the durable part of a write-ahead log. Returns undefined if there is no
- * corruption or no file. No process may write to the file meanwhile.
+ * Looks for corruption in the durable part of a write-ahead log. Returns undefined if the file is
+ * intact or doesn't exist. The result is only reliable if nothing is writing to the file.
  *
- * SQLite treats the first invalid frame as the point of a crash, and drops everything after it.
- * That loses acknowledged writes if the frame was durable and the disk corrupted it later.
+ * SQLite assumes that the first invalid frame was torn by a crash, and discards everything from
+ * there on. If the frame was actually durable and got corrupted later, that loses acknowledged
+ * writes.
  *
- * Every commit is synced before the next frame is written. So if the invalid frame is followed by a
- * commit and then by another frame, the invalid frame was durable and no crash can have torn it.
+ * We can tell the difference because each commit is fsynced before the next frame is written. If
+ * the invalid frame is followed by a commit and then another frame, it must have been durable, so a
+ * crash can't have torn it.
  */
 export function findWalCorruption(path: string): Corruption | undefined {
   const sizeBytes = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
@@ -47,7 +50,9 @@ export function findWalCorruption(path: string): Corruption | undefined {
   return withFile(path, (descriptor) => scanWal(descriptor, sizeBytes));
 }
 
-/** Opens a file or directory for reading while `work` runs. */
+/**
+ * Opens a file or directory read-only, passes its descriptor to `work`, and closes it afterwards.
+ */
 export function withFile<Result>(path: string, work: (descriptor: number) => Result): Result {
   const descriptor = openSync(path, "r");
   try {
@@ -63,7 +68,8 @@ function scanWal(descriptor: number, sizeBytes: number): Corruption | undefined 
   const magic = header.readUint32BE(0);
   const littleEndian = magic === magicLittleEndian;
   let checksum = extend([0, 0], header.subarray(0, 24), littleEndian);
-  // The header is synced before the first frame is written, so no crash explains an invalid header.
+  // SQLite fsyncs the header before writing the first frame, so a bad header can't be due to a
+  // crash.
   if ((!littleEndian && magic !== magicBigEndian) || !isStored(checksum, header, 24)) {
     return { expected: "the header of a write-ahead log", found: "other content" };
   }
@@ -80,8 +86,9 @@ function scanWal(descriptor: number, sizeBytes: number): Corruption | undefined 
       if (hasFirstSalt && hasSecondSalt && isStored(checksum, frame, 16)) continue;
       firstBad = number;
     }
-    // SQLite reuses the file with two new random salts. A leftover frame from before differs in
-    // both salts, while a corrupted frame of the current log usually still has one of them.
+    // Skip frames left over from before SQLite last reset the WAL. A reset changes both salts, so
+    // stale frames match neither, whereas a corrupt current frame usually still matches at least
+    // one.
     if (!hasFirstSalt && !hasSecondSalt) continue;
     if (wasDurable) {
       return {
@@ -89,13 +96,16 @@ function scanWal(descriptor: number, sizeBytes: number): Corruption | undefined 
         found: `other bytes, with frame ${number} behind it`,
       };
     }
-    // This field, the size of the database, is nonzero only in the last frame of a commit.
+    // The database size field is only nonzero in the last frame of a commit.
     wasDurable = frame.readUint32BE(4) !== 0;
   }
   return undefined;
 }
 
-/** Computes SQLite's checksum: two interdependent sums over pairs of words. */
+/**
+ * Adds `bytes` to a running WAL checksum, which is two interdependent sums over pairs of 32-bit
+ * words.
+ */
 function extend([first, second]: Checksum, bytes: Uint8Array, littleEndian: boolean): Checksum {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   for (let at = 0; at < bytes.length; at += 8) {

@@ -1,5 +1,5 @@
-// The file names and tables of the two databases: the log and the snapshots. Each database has the
-// table `state`, for strings with checksums, and one table for its content.
+// File names and schemas for the log and snapshot databases. Each has a `state` table of
+// checksummed strings, plus one table for its entries or blocks.
 
 import type { QuorateError } from "@quorate/contracts";
 import {
@@ -11,10 +11,13 @@ import {
 
 export type DatabaseKind = {
   readonly fileName: string;
-  /** Stored in the file. Identifies databases of this package and their kind. */
+  /** Stored in the file header to identify it as one of our log or snapshot databases. */
   readonly applicationId: number;
   readonly formatVersion: number;
-  /** The statement that creates the table, exactly as SQLite stores it. */
+  /**
+   * The `CREATE TABLE` statement. This must exactly match the text that SQLite stores in its
+   * schema.
+   */
   readonly table: string;
   readonly corrupted: (details: CorruptionDetails) => QuorateError;
 };
@@ -26,7 +29,7 @@ export const stateTable: string =
 export const storageKind = "sqlite";
 
 export const logDatabase: DatabaseKind = {
-  // The name of this file also tells other kinds of storage that the directory is taken.
+  // This file doubles as a marker that tells other storage adapters the directory is taken.
   fileName: markerFileName(storageKind),
   // "QrtL"
   applicationId: 0x5172744c,
@@ -48,5 +51,5 @@ export const snapshotDatabase: DatabaseKind = {
   corrupted: snapshotCorrupt,
 };
 
-/** Bytes of content in every block of a snapshot except the last. */
+/** The number of content bytes in each snapshot block. The last block may be shorter. */
 export const blockBytes: number = 64 * 1024;

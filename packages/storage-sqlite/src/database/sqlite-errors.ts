@@ -1,4 +1,4 @@
-// Translates SQLite's errors into Quorate's error codes.
+// Translates SQLite errors into Quorate error codes.
 
 import { accessSync, constants, readFileSync, statSync } from "node:fs";
 import { dirname } from "node:path";
@@ -6,7 +6,7 @@ import { codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { dataLocked, storageFailed } from "@quorate/contracts/adapter-kit";
 
 /**
- * SQLite's primary result codes (https://sqlite.org/rescode.html), by their meaning for a store.
+ * SQLite's primary result codes (https://sqlite.org/rescode.html), grouped by how we handle them.
  */
 const resultCodes = {
   /** BUSY, LOCKED, PROTOCOL */
@@ -22,10 +22,10 @@ const resultCodes = {
 };
 
 /**
- * Translates an error that SQLite, the system or this package has thrown.
+ * Converts an error from SQLite, the OS or this package into a `QuorateError`.
  *
- * Only a clear sign of corruption is reported as corruption, because its remedy moves the files
- * aside. Any other error, such as a full disk, fails the store but leaves its data in use.
+ * We only report corruption when there's clear evidence of it, because the suggested fix is to move
+ * the files aside. Other errors, such as a full disk, fail the store but leave its data usable.
  */
 export function translateError(
   error: unknown,
@@ -37,7 +37,7 @@ export function translateError(
 ): QuorateError {
   if (isQuorateError(error)) return error;
   const { action, file } = context;
-  // Node throws this for a row with an integer beyond 2^53, which this package never writes.
+  // Node.js throws this when a row contains an integer above 2^53, which we never write.
   if (codeOf(error) === "ERR_OUT_OF_RANGE") return context.corrupted("an integer beyond 2^53");
   const code = resultCodeOf(error);
   const failed = (reason: string) => storageFailed({ action, path: file, reason, cause: error });
@@ -54,7 +54,7 @@ export function translateError(
 }
 
 /**
- * Returns whether a corrupted header may have caused the error. SQLite reports such corruption as a
+ * Returns true if the error could have been caused by a corrupt header, which SQLite reports as a
  * read-only database or an invalid statement.
  */
 export function mayMeanCorruptedHeader(error: unknown): boolean {
@@ -65,13 +65,13 @@ function resultCodeOf(error: unknown): number | undefined {
   if (!(error instanceof Error) || !("errcode" in error) || typeof error.errcode !== "number") {
     return undefined;
   }
-  // The upper bytes are an extended code.
+  // Mask off the extended result code, leaving only the primary one.
   return error.errcode & 0xff;
 }
 
 /**
- * Returns the system's error code, which SQLite does not report. Does not open the database file,
- * because closing it would release SQLite's lock.
+ * Works out the underlying OS error code, which SQLite doesn't expose. Avoids opening the database
+ * file, because closing it again would release SQLite's lock.
  */
 function whyInaccessible(file: string): string | undefined {
   try {
@@ -84,7 +84,7 @@ function whyInaccessible(file: string): string | undefined {
   return undefined;
 }
 
-/** Describes the holder of the lock. Only Linux lists the process. */
+/** Describes who holds the database lock. The process ID is only available on Linux. */
 function describeHolder(file: string): string {
   try {
     const { ino } = statSync(file);
@@ -95,7 +95,7 @@ function describeHolder(file: string): string {
     const processId = lock?.[4];
     if (processId !== undefined) return `process ${processId}`;
   } catch {
-    // Not Linux, or no permission.
+    // Either this isn't Linux or we aren't allowed to read /proc/locks.
   }
   return "another process";
 }

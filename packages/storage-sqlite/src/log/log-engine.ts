@@ -1,10 +1,10 @@
-// The SQL side of the log, which runs in the worker thread. It executes each group of calls from
-// log-storage.ts as one transaction with one sync.
+// The SQL half of the log storage, which runs in the worker thread. Each group of calls from
+// log-storage.ts is executed as a single transaction with one fsync.
 //
-// SQLite would return a corrupted row as if it were intact. So each entry has a checksum that
-// covers its index and the previous entry's checksum. This chain exposes corrupted, missing and
-// moved rows. The state holds both ends of the chain, so entries lost at either end are detected
-// too.
+// SQLite doesn't detect corruption within a row, so each entry has a checksum that covers its index
+// and the previous entry's checksum. This chain reveals rows that are corrupt, missing or out of
+// place. Both ends of the chain are stored in the state row, so we also notice entries lost from
+// either end.
 
 import { randomUUID } from "node:crypto";
 import { crc32 } from "node:zlib";
@@ -25,41 +25,49 @@ import {
   unpackEntries,
 } from "./log-protocol.ts";
 
-/** An entry's index and term, with the checksum of the chain up to that entry. */
+/** An entry's index and term, along with the chained checksum up to and including that entry. */
 type ChainLink = { readonly index: number; readonly term: number; readonly checksum: number };
 
-/** Everything except the entries and the metadata. Each transaction rewrites this row. */
+/** All persistent state other than the entries and metadata. Rewritten by every transaction. */
 type LogState = {
-  /** A random id, chosen when the log is created, so that entries of two logs cannot be mixed. */
+  /**
+   * A random ID assigned when the log is created, so that entries from different logs can't be
+   * mixed up.
+   */
   readonly logId: string;
   identity: StoreIdentity | null;
   term: number;
-  /** Null without a vote, because JSON has no undefined. */
+  /** Null if we haven't voted, since JSON can't represent undefined. */
   votedFor: string | null;
-  /** The link before the first entry. */
+  /** The chain link just before the first entry. */
   base: ChainLink;
-  /** The link of the last entry, or the base if the log is empty. */
+  /** The last entry's chain link, or `base` if the log is empty. */
   last: ChainLink;
 };
 
 type Operation<Type> = Extract<LogOperation, { readonly type: Type }>;
-/** Whether compacted rows remain to be deleted. */
+/** `hasLeftovers` is true if there are compacted rows still waiting to be deleted. */
 type Leftovers = { readonly hasLeftovers: boolean };
 
-/** Number of compacted rows that a transaction deletes in addition to its own changes. */
+/**
+ * The maximum number of compacted rows to delete in each transaction, on top of its own changes.
+ */
 const collectedAtOnce = 1000;
 /**
- * The row of the metadata in the table `state`. With a row of its own, the metadata is not
- * rewritten by every transaction.
+ * The metadata has its own row in the `state` table so that it isn't rewritten by every
+ * transaction.
  */
 const metadataRow = 2;
 const kindCodes: Readonly<Record<EntryKind, number>> = { command: 1, configuration: 2, empty: 3 };
 
-/** An open log database. Once a method has thrown, only `close` may be called. */
+/** An open log database. After any method throws, it's only safe to call `close`. */
 export class LogEngine {
   readonly #database: Database;
   #state: LogState;
-  /** The index of the first row, or infinity. Rows up to the base are leftovers of compactions. */
+  /**
+   * The lowest index in the table, or Infinity if it's empty. Rows up to the base have been
+   * compacted but not yet deleted.
+   */
   #firstRow = Infinity;
 
   constructor(place: DatabasePlace) {
@@ -72,7 +80,7 @@ export class LogEngine {
   /** Reads and verifies the whole log. */
   load(): StoredState & Leftovers {
     const database = this.#database;
-    // The checksum proves that this class wrote the state.
+    // The cast is safe because the checksum shows that this class wrote the state.
     this.#state = database.getState() as LogState;
     this.#findFirstRow();
     const { identity, term, votedFor, base, last } = this.#state;
@@ -103,8 +111,8 @@ export class LogEngine {
   }
 
   /**
-   * Runs the operations in order, and returns the results of the reads. Changes are durable when it
-   * returns.
+   * Runs the operations in order and returns the results of any reads. All changes are durable by
+   * the time this returns.
    */
   run(
     operations: readonly LogOperation[],
@@ -139,7 +147,7 @@ export class LogEngine {
       this.#truncate(truncateFrom);
       state.last = this.#linkAt(truncateFrom - 1);
     }
-    // Node 22 binds an empty buffer as NULL.
+    // The `coalesce` is needed because Node.js 22 binds an empty buffer as NULL.
     const append = this.#database.statement(
       "INSERT INTO entries (entry_index, term, kind, checksum, data) " +
         "VALUES (?, ?, ?, ?, coalesce(?, x''))",
@@ -157,8 +165,8 @@ export class LogEngine {
   }
 
   /**
-   * Moves the base. The compacted rows are deleted later in small steps, because one large deletion
-   * would delay the writes behind it.
+   * Advances the log's base. The compacted rows are deleted later, in small batches, because one
+   * large delete would hold up the writes queued behind it.
    */
   #compact({ base, keepsEntries }: Operation<"compact">): void {
     const state = this.#state;
@@ -198,7 +206,10 @@ export class LogEngine {
     );
   }
 
-  /** Yields the entries after a link, each with its own link. Throws at the first corrupted row. */
+  /**
+   * Yields each entry following `after`, along with its chain link. Throws on the first corrupt
+   * row.
+   */
   *#checkedRows(
     after: ChainLink,
     lastIndex: number,
@@ -231,7 +242,7 @@ export class LogEngine {
     return this.#firstRow <= this.#state.base.index;
   }
 
-  // Deletes the next thousand compacted rows, if there are any.
+  // Deletes up to 1,000 of the oldest compacted rows.
   #collect(): void {
     if (!this.#hasLeftovers) return;
     const lastRow = Math.min(this.#state.base.index, this.#firstRow + collectedAtOnce - 1);
@@ -251,8 +262,8 @@ function isKind(text: unknown): text is EntryKind {
 }
 
 /**
- * Returns the link with which a chain begins. It depends on the log's id, so that rows of another
- * log fail their checksums.
+ * Returns the first link in a checksum chain. Seeding it with the log ID ensures that rows copied
+ * from another log fail their checksums.
  */
 function baseLink(logId: string, { index, term }: EntryId): ChainLink {
   return { index, term, checksum: crc32(`${logId} ${index} ${term}`) };
@@ -261,7 +272,7 @@ function baseLink(logId: string, { index, term }: EntryId): ChainLink {
 const header = new DataView(new ArrayBuffer(28));
 const headerBytes = new Uint8Array(header.buffer);
 
-/** Returns the checksum of an entry, given the checksum of the previous entry. */
+/** Computes an entry's checksum, chained from the previous entry's. */
 function entryChecksum(previous: number, { index, term, kind, data }: Entry): number {
   header.setUint32(0, previous);
   header.setFloat64(4, index);
@@ -269,6 +280,6 @@ function entryChecksum(previous: number, { index, term, kind, data }: Entry): nu
   header.setUint32(20, kindCodes[kind]);
   header.setUint32(24, data.length);
   const checksum = crc32(headerBytes);
-  // Node 22 returns 0 for an empty buffer, whatever the previous checksum is.
+  // On Node.js 22, `crc32` returns 0 for an empty buffer regardless of the initial value.
   return data.length === 0 ? checksum : crc32(data, checksum);
 }

@@ -1,12 +1,13 @@
-// The main thread's summary of the log: its range and the term of each index. It includes the
-// queued calls, so an invalid call is rejected at once, without asking the worker.
+// The main thread's summary of the log: its index range and each entry's term. The summary already
+// reflects queued calls, so invalid calls can be rejected immediately without a round trip to the
+// worker.
 
 import type { EntryId, LogSummary, LogWrite, TermRun } from "@quorate/contracts";
 
 export class LogOutline {
   base: EntryId;
   lastIndex: number;
-  /** The runs of terms, ascending. The first run may begin before the base. */
+  /** Term runs in ascending order. The first one may start before the base. */
   #termRuns: TermRun[];
 
   constructor({ base, lastIndex, termRuns }: LogSummary) {
@@ -15,7 +16,7 @@ export class LogOutline {
     this.#termRuns = [...termRuns];
   }
 
-  /** Records a valid write. */
+  /** Applies a write that has already been validated. */
   write({ truncateFrom, entries }: LogWrite): void {
     if (truncateFrom !== undefined && truncateFrom <= this.lastIndex) {
       this.lastIndex = truncateFrom - 1;
@@ -27,12 +28,14 @@ export class LogOutline {
     }
   }
 
-  /** Records a compaction to a later base. Returns whether the entries after it are kept. */
+  /**
+   * Applies a compaction to a later base. Returns true if the entries after the new base are kept.
+   */
   compact(base: EntryId): boolean {
     const keepsEntries = base.index <= this.lastIndex && this.termAt(base.index) === base.term;
     this.base = base;
     if (!keepsEntries) this.lastIndex = base.index;
-    // Keep the run of the base's term too, because that run may continue after the base.
+    // Keep the run for the base's own term, since it may extend past the base.
     this.#termRuns = keepsEntries ? this.#termRuns.filter(({ term }) => term >= base.term) : [];
     return keepsEntries;
   }

@@ -1,7 +1,8 @@
-// The messages between the log storage and its worker.
+// The messages exchanged between the log storage and its worker.
 //
-// The data of all entries is joined in one buffer, which is transferred. An entry's data may be a
-// view of a much larger buffer, and `postMessage` would copy that whole buffer.
+// Entry data is packed into a single buffer and transferred. We can't send entries as they are,
+// because their data may be a view into a much larger buffer, all of which `postMessage` would
+// copy.
 
 import type {
   Entry,
@@ -13,32 +14,32 @@ import type {
 } from "@quorate/contracts";
 
 /**
- * Entries in a message. They are packed because cloning an object for each entry would cost more
- * than writing the entry.
+ * Entries packed into two flat arrays. Cloning an object per entry would take longer than writing
+ * the entry to the database.
  */
 export type PackedEntries = {
-  /** Four numbers for each entry: index, term, kind, and the length of its data. */
+  /** Four numbers per entry: index, term, kind and data length. */
   readonly heads: Float64Array;
-  /** The data of all entries, in order. */
+  /** Every entry's data, concatenated in order. */
   readonly bytes: Uint8Array<ArrayBuffer>;
 };
 
-/** A call for the worker. The main thread has already checked that it fits the log. */
+/** An operation for the worker to run. The main thread has already validated it against the log. */
 export type LogOperation =
   | ({ readonly type: "write"; readonly entries: PackedEntries } & Omit<LogWrite, "entries">)
   | { readonly type: "compact"; readonly base: EntryId; readonly keepsEntries: boolean }
   | { readonly type: "initialise"; readonly identity: StoreIdentity }
   | { readonly type: "metadata"; readonly metadata: string }
   | ({ readonly type: "read" } & LogRange)
-  /** Moves the contents of the write-ahead log into the database. */
+  /** Checkpoints the write-ahead log into the database file. */
   | { readonly type: "seal" }
-  /** Deletes some of the compacted rows. */
+  /** Deletes the next batch of compacted rows. */
   | { readonly type: "collect" };
 
 const headNumbers = 4;
 const kinds: readonly EntryKind[] = ["empty", "command", "configuration"];
 
-/** Packs entries into new buffers. */
+/** Copies entries into newly allocated buffers, which are safe to transfer. */
 export function packEntries(entries: readonly Entry[]): PackedEntries {
   const size = entries.reduce((sum, { data }) => sum + data.length, 0);
   const heads = new Float64Array(entries.length * headNumbers);
@@ -57,7 +58,7 @@ export function packEntries(entries: readonly Entry[]): PackedEntries {
   return { heads, bytes };
 }
 
-/** Unpacks entries. Their data are views of one buffer. */
+/** Unpacks entries without copying. Each entry's data is a view into the shared buffer. */
 export function unpackEntries({ heads, bytes }: PackedEntries): readonly Entry[] {
   const entries: Entry[] = [];
   const number = (position: number): number => heads[position] ?? 0;

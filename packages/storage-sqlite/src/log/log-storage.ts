@@ -1,8 +1,8 @@
-// Implements the port `LogStorage` with SQLite. This is the main thread's side: it validates calls
-// and queues them until the worker (log-engine.ts) is free. The queued calls then become one
-// transaction with one sync.
+// Implements `LogStorage` on top of SQLite. This half runs on the main thread, where it validates
+// calls and queues them until the worker (log-engine.ts) is free. The queued calls are then
+// committed as a single transaction with one fsync.
 //
-// After a failure of the disk, every call rejects until the store is opened again.
+// After a disk failure, every call rejects until the store is reopened.
 
 import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -40,31 +40,31 @@ import {
 import { WorkerLink } from "../worker-link.ts";
 import type { WorkerStart } from "../worker.ts";
 
-/** The directory of the log, and its limits. All options except `directory` have a default. */
+/** Options for `sqliteLogStorage`. Only `directory` is required. */
 export type SqliteLogStorageOptions = {
   /**
-   * The directory of the database, created if it does not exist. Each node needs its own
-   * directory. It must be on a local disk, because SQLite's locks are unreliable over a network.
+   * Where to store the database. Created if it doesn't exist. Each node needs its own directory,
+   * which must be on a local disk because SQLite's locking is unreliable on network file systems.
    */
   readonly directory: string;
   /**
-   * Maximum bytes of queued writes. Further writes are rejected with `QUORATE_BUSY`. At least 1
-   * MiB, default 256 MiB.
+   * How many bytes of writes can be queued before further writes are rejected with `QUORATE_BUSY`.
+   * Must be at least 1 MiB, and defaults to 256 MiB.
    */
   readonly maxQueuedBytes?: number | undefined;
   /**
-   * Time without writes after which the write-ahead log is moved into the database. 1 to 60,000 ms,
-   * default 100 ms.
+   * How long to wait after the last write before checkpointing the write-ahead log into the
+   * database. Must be between 1 and 60,000 ms, and defaults to 100 ms.
    */
   readonly sealAfterMs?: number | undefined;
 };
 
 const mebibyte = 1024 * 1024;
-/** A group accepts no further call above this size. */
+/** A group stops accepting calls once it reaches this size. */
 const groupFullBytes = 4 * mebibyte;
-/** SQLite accepts values of at most a billion bytes. */
+/** Stays below SQLite's limit of one billion bytes per value. */
 const maxWriteBytes = 512 * mebibyte;
-/** Memory of a queued entry in addition to its data. */
+/** The estimated memory used by each queued entry, not counting its data. */
 const entryOverheadBytes = 64;
 
 const logOptions = schema.exactObject<SqliteLogStorageOptions>({
@@ -74,20 +74,20 @@ const logOptions = schema.exactObject<SqliteLogStorageOptions>({
 });
 
 /**
- * Returns a durable log storage in a SQLite database, for one node. `load` creates and locks the
- * database.
+ * Returns a durable, SQLite-backed log storage for one node. The database is created and locked
+ * when `load` is called.
  *
- * A resolved `write` survives a crash of the process and a loss of power, provided that the disk
- * keeps the data that it has reported as synced.
+ * Once `write` resolves, the data will survive a process crash or power failure, as long as the
+ * disk honours fsync.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of its bounds.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range.
  */
 export function sqliteLogStorage(options: SqliteLogStorageOptions): LogStorage {
   const origin = { meta: import.meta, file: "log-storage", export: "sqliteLogStorage", options };
   return portable(openSqliteLogStorage(options), origin);
 }
 
-/** Like `sqliteLogStorage`, with a maximum number of database pages, to simulate a full disk. */
+/** Like `sqliteLogStorage`, but can cap the number of database pages to simulate a full disk. */
 export function openSqliteLogStorage(
   options: SqliteLogStorageOptions,
   maxPages?: number,
@@ -97,7 +97,7 @@ export function openSqliteLogStorage(
   return new SqliteLogStorage(options, maxPages);
 }
 
-/** A queued call. A read resolves with its entries. */
+/** A queued call. For reads, `result` resolves with the entries. */
 type Call = {
   readonly operation: LogOperation;
   readonly bytes: number;
@@ -105,7 +105,6 @@ type Call = {
 };
 
 type Link = WorkerLink<LogEngine>;
-/** The state after a successful `load`. */
 type LoadedLog = {
   readonly link: Link;
   readonly outline: LogOutline;
@@ -121,11 +120,11 @@ class SqliteLogStorage implements LogStorage {
   #identity: StoreIdentity | undefined;
   readonly #waiting: Call[] = [];
   #waitingBytes = 0;
-  /** Resolves when all queued calls are done; undefined if the store is idle. */
+  /** Resolves once all queued calls have finished. Undefined while the store is idle. */
   #working: Promise<void> | undefined;
-  // Whether compacted rows remain to be deleted.
+  // True if there are compacted rows still waiting to be deleted.
   #hasLeftovers = false;
-  // Whether the write-ahead log was moved into the database after the last change.
+  // True if the write-ahead log has been checkpointed since the last change.
   #isSealed = true;
   #sealTimer: NodeJS.Timeout | undefined;
 
@@ -142,7 +141,7 @@ class SqliteLogStorage implements LogStorage {
     this.#lifecycle = new StoreLifecycle(this.#start.file);
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "SqliteLogStorage";
   }
@@ -150,8 +149,8 @@ class SqliteLogStorage implements LogStorage {
   async load(): Promise<StoredState> {
     const { link, stored } = await this.#lifecycle.load(async () => {
       const { directory } = this.#start;
-      // Ignore errors here. The worker creates a missing directory and reports an unreadable
-      // directory.
+      // It's safe to ignore errors here, because the worker will create the directory if it's
+      // missing and report an error if it's unreadable.
       const names = await readdir(directory).catch(() => []);
       checkStorageKind({ directory, names, kind: storageKind });
       const worker: Link = new WorkerLink(this.#start);
@@ -178,8 +177,8 @@ class SqliteLogStorage implements LogStorage {
     const bytes = entries.reduce((sum, { data }) => sum + data.length + entryOverheadBytes, 0);
     if (bytes > maxWriteBytes) throw writeTooLarge({ bytes, maxBytes: maxWriteBytes });
     const queue = { queuedBytes: this.#waitingBytes + bytes, maxQueuedBytes: this.#maxQueuedBytes };
-    // Always accept a write into an empty queue. Otherwise a write above the limit could never
-    // succeed.
+    // Always accept a write when the queue is empty. Otherwise a single write larger than the limit
+    // could never succeed.
     if (this.#waitingBytes > 0 && queue.queuedBytes > queue.maxQueuedBytes) throw queueFull(queue);
     outline.write(write);
     await this.#enqueue(
@@ -203,7 +202,8 @@ class SqliteLogStorage implements LogStorage {
     const { outline } = this.#lifecycle.use();
     checkBase(given);
     const base = { index: given.index, term: given.term };
-    // Even a compaction without effect must resolve after the earlier calls, so it is queued too.
+    // Queue something even if the compaction is a no-op, since it mustn't resolve before earlier
+    // calls.
     if (base.index <= outline.base.index) await this.#enqueue({ type: "collect" });
     else await this.#enqueue({ type: "compact", base, keepsEntries: outline.compact(base) });
   }
@@ -231,11 +231,11 @@ class SqliteLogStorage implements LogStorage {
   }
 
   /**
-   * Sends groups to the worker until the queue is empty and all compacted rows are deleted. Then
-   * schedules a seal.
+   * Sends groups to the worker until the queue is empty and all compacted rows have been deleted,
+   * then schedules a WAL checkpoint.
    */
   async #work(link: Link): Promise<void> {
-    // Wait for a microtask, so that the caller's next synchronous calls join the first group.
+    // Yield for one microtask so that any further synchronous calls end up in the first group.
     await Promise.resolve();
     const isOpen = () => this.#lifecycle.failure === undefined && !this.#lifecycle.isClosed;
     while (this.#waiting.length > 0 || (this.#hasLeftovers && isOpen())) {
@@ -243,12 +243,13 @@ class SqliteLogStorage implements LogStorage {
     }
     this.#working = undefined;
     if (this.#isSealed || !isOpen()) return;
-    // A failed seal fails the store, so the next call reports the error.
+    // We can ignore the rejection because a failed seal fails the store, and the next call will
+    // report it.
     const seal = () => void this.#enqueue({ type: "seal" }).catch(() => undefined);
     this.#sealTimer = setTimeout(seal, this.#sealAfterMs).unref();
   }
 
-  /** Removes the calls of the next group from the queue. */
+  /** Dequeues the next group of calls, stopping once it reaches `groupFullBytes`. */
   #takeGroup(): readonly Call[] {
     let bytes = 0;
     const end = this.#waiting.findIndex((call) => {
@@ -276,8 +277,8 @@ class SqliteLogStorage implements LogStorage {
       }
     } catch (error) {
       const failure = this.#lifecycle.fail(error);
-      // Reads of this group reject with the corruption that was found; all other calls reject with
-      // the failure of the store.
+      // Reject this group's reads with the original error so that callers see any corruption.
+      // Everything else is rejected with the store's failure error.
       for (const { operation, result } of calls) {
         result.reject(operation.type === "read" ? error : failure);
       }

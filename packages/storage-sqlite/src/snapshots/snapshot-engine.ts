@@ -1,8 +1,8 @@
-// The SQL side of the snapshots, which runs in the worker thread.
+// The SQL half of the snapshot store, which runs in the worker thread.
 //
-// A snapshot's blocks are inserted one by one. A final transaction then names the snapshot as the
-// latest in the table `state`. A crash before that transaction leaves the older snapshot in place,
-// and `load` deletes the unfinished blocks.
+// A snapshot's blocks are inserted one at a time, and then a final transaction marks it as the
+// latest in the `state` table. If we crash before that commits, the previous snapshot stays in
+// place and `load` deletes the orphaned blocks.
 
 import { crc32 } from "node:zlib";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
@@ -10,21 +10,21 @@ import { Database, type DatabasePlace } from "../database/database.ts";
 import { blockBytes, snapshotDatabase } from "../database/formats.ts";
 
 /**
- * Identifies a snapshot in the database. `number` determines the keys of its blocks. `id` is random
- * and part of each block's checksum, so a block of another snapshot fails its checksum.
+ * Identifies a snapshot in the database. `number` determines its range of block IDs. `id` is a
+ * random value mixed into each block's checksum, so that blocks from another snapshot are detected.
  */
 type SnapshotKey = { readonly number: number; readonly id: string };
 
-/** A complete snapshot. */
+/** A snapshot that has been fully written and installed. */
 export type InstalledSnapshot = { readonly key: SnapshotKey; readonly stored: ChecksummedSnapshot };
 
-/** The maximum number of blocks in a snapshot, which amounts to one tebibyte. */
+/** The maximum number of blocks per snapshot, which limits snapshots to 1 TiB. */
 const maxBlocks = 2 ** 24;
 const ofSnapshot = "FROM blocks WHERE block_id >= ? AND block_id < ?";
 
 /**
- * An open snapshot database. Each change is a transaction of its own, and durable when its method
- * returns.
+ * An open snapshot database. Each change runs in its own transaction and is durable by the time the
+ * method returns.
  */
 export class SnapshotEngine {
   readonly #database: Database;
@@ -33,9 +33,9 @@ export class SnapshotEngine {
     this.#database = new Database(snapshotDatabase, place, { latest: null });
   }
 
-  /** Verifies the whole latest snapshot, then deletes all other blocks. */
+  /** Verifies the entire latest snapshot, then deletes any blocks that don't belong to it. */
   load(): InstalledSnapshot | undefined {
-    // The checksum proves that this class wrote the state.
+    // The cast is safe because the checksum shows that this class wrote the state.
     const { latest } = this.#database.getState() as { readonly latest: InstalledSnapshot | null };
     if (latest !== null) this.#verify(latest);
     const kept = latest === null ? [0, 0] : blockIds(latest.key);
@@ -50,17 +50,17 @@ export class SnapshotEngine {
     insert.run(blockIds(key)[0] + blockNumber, blockChecksum(key, blockNumber, data), data);
   }
 
-  // Makes a snapshot the latest, atomically. All its blocks must have been appended.
+  // Atomically makes this the latest snapshot. All of its blocks must already have been appended.
   install(latest: InstalledSnapshot): void {
     this.#database.putState({ latest });
   }
 
-  // Deletes the blocks of a snapshot.
+  // Deletes a snapshot's blocks.
   forget(key: SnapshotKey): void {
     this.#database.statement(`DELETE ${ofSnapshot}`).run(...blockIds(key));
   }
 
-  /** Returns verified bytes of a snapshot. The range must be within the content. */
+  /** Reads a range of a snapshot and verifies its checksums. The range must be within bounds. */
   read(
     key: SnapshotKey,
     range: { readonly offsetBytes: number; readonly lengthBytes: number },
@@ -117,7 +117,7 @@ export class SnapshotEngine {
   }
 }
 
-/** Returns the keys of a snapshot's blocks, from `first` inclusive to `end` exclusive. */
+/** Returns the half-open range of block IDs reserved for a snapshot. */
 function blockIds({ number }: SnapshotKey): [first: number, end: number] {
   return [number * maxBlocks, (number + 1) * maxBlocks];
 }

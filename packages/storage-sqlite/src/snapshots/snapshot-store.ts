@@ -1,6 +1,6 @@
-// Implements the port `SnapshotStore` with SQLite. This is the main thread's side, and
-// snapshot-engine.ts is the worker's side. Snapshots have their own database and worker, so the log
-// never waits for a snapshot's transaction.
+// Implements `SnapshotStore` on top of SQLite. This half runs on the main thread, and
+// snapshot-engine.ts runs in the worker. Snapshots get their own database and worker so that log
+// writes never have to wait for a snapshot transaction.
 
 import { randomUUID } from "node:crypto";
 import { join, resolve } from "node:path";
@@ -18,20 +18,20 @@ import { WorkerLink } from "../worker-link.ts";
 
 export type SqliteSnapshotStoreOptions = {
   /**
-   * The directory of the database, created if it does not exist. Each node needs its own
-   * directory. It may be the directory of the node's log.
+   * Where to store the database. Created if it doesn't exist. Each node needs its own directory,
+   * but it can be the same one as that node's log.
    */
   readonly directory: string;
 };
 
 /**
- * Returns a durable snapshot store in a SQLite database, for one node. `load` creates and locks
- * the database.
+ * Returns a durable, SQLite-backed snapshot store for one node. The database is created and locked
+ * when `load` is called.
  *
- * A snapshot whose `commit` has resolved survives a crash of the process and a loss of power,
- * provided that the disk keeps the data that it has reported as synced.
+ * Once `commit` resolves, the snapshot will survive a process crash or power failure, as long as
+ * the disk honours fsync.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` is empty or not a string.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` is empty or isn't a string.
  */
 export function sqliteSnapshotStore(options: SqliteSnapshotStoreOptions): SnapshotStore {
   const origin = {
@@ -43,7 +43,7 @@ export function sqliteSnapshotStore(options: SqliteSnapshotStoreOptions): Snapsh
   return portable(openSqliteSnapshotStore(options), origin);
 }
 
-/** Like `sqliteSnapshotStore`, with a maximum number of database pages, to simulate a full disk. */
+/** Like `sqliteSnapshotStore`, but can cap the number of database pages to simulate a full disk. */
 export function openSqliteSnapshotStore(
   options: SqliteSnapshotStoreOptions,
   maxPages?: number,
@@ -62,8 +62,8 @@ export function openSqliteSnapshotStore(
 }
 
 /**
- * A snapshot with a reference count. Each reader is a user, and the store is a user of the latest
- * snapshot. The blocks are deleted when the count reaches zero.
+ * A reference-counted snapshot. Each reader holds a reference, and the store holds one to the
+ * latest snapshot. The blocks are deleted when the count drops to zero.
  */
 type UsedSnapshot = { readonly snapshot: InstalledSnapshot; users: number };
 
@@ -72,8 +72,9 @@ async function loadDisk(link: WorkerLink<SnapshotEngine>): Promise<SnapshotDisk>
   let latest: UsedSnapshot | undefined = found && { snapshot: found, users: 1 };
   let lastNumber = found?.key.number ?? 0;
   /**
-   * The error of the first failed change. No change follows it, not even a deletion: a failed
-   * `install` may have reached the disk, and deleting its blocks would destroy the latest snapshot.
+   * The first error from a write operation. Once this is set we refuse all further changes, even
+   * deletes, because a failed `install` may still have reached the disk and deleting its blocks
+   * would destroy the latest snapshot.
    */
   let failure: unknown;
   const change: typeof link.call = async (method, parameters) => {
@@ -84,8 +85,8 @@ async function loadDisk(link: WorkerLink<SnapshotEngine>): Promise<SnapshotDisk>
     });
   };
   /**
-   * Drops one user. If the deletion fails, the next change reports the error, and the next `load`
-   * deletes the blocks.
+   * Releases one reference. If deleting the blocks fails, the next change reports the error and the
+   * next `load` cleans them up.
    */
   const release = (used: UsedSnapshot): void => {
     used.users -= 1;
