@@ -1,4 +1,4 @@
-// Adaptive timing of one server. Its random election timeout is always 225 ms.
+// Tests adaptive timing on a single server. The random election timeout is fixed at 225 ms.
 import { describe, expect, test } from "vitest";
 import { heartbeat as plainHeartbeat } from "./rules/situations.ts";
 import { bytes, logOf, LoneServer } from "./support/lone-server.ts";
@@ -17,7 +17,7 @@ const preVote = {
   lastLogTerm: 1,
 } as const;
 
-/** A follower of n2 that received heartbeats after these gaps. */
+/** Returns a follower of n2 that has received heartbeats at the given intervals. */
 function follower(gapsMs: readonly number[], options: Options = {}): LoneServer {
   const server = new LoneServer({ timing, ...options });
   for (const gapMs of [0, ...gapsMs]) {
@@ -27,7 +27,10 @@ function follower(gapsMs: readonly number[], options: Options = {}): LoneServer 
   return server;
 }
 
-/** Runs a leader whose `peers` respond at once. Returns what each heartbeat to n2 announces. */
+/**
+ * Runs a leader for `ms` while `peers` respond immediately. Returns the `nextWithinMs` announced by
+ * each heartbeat to n2.
+ */
 function lead(
   server: LoneServer,
   ms: number,

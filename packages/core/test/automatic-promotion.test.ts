@@ -1,10 +1,13 @@
-// A leader promotes a learner automatically if it was added with `promotes`.
+// Tests that a leader automatically promotes a learner that was added with `promotes`.
 import { describe, expect, test } from "vitest";
 import { LoneServer } from "./support/lone-server.ts";
 
 const add = { type: "addLearner", id: "n4", promotes: true } as const;
 
-/** A leader of three with 20 committed entries that has just added n4, with a promise. */
+/**
+ * Returns the leader of a three-voter cluster that has committed 20 commands and then added n4 as a
+ * learner with `promotes: true`.
+ */
 function withPromise(): LoneServer {
   const server = new LoneServer({ limits: { maxPromotionLag: 5 } });
   server.elect();

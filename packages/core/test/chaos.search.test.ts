@@ -1,11 +1,15 @@
-// The invariants of Raft hold under random faults, and the cluster converges when the faults end.
+// Checks that Raft's invariants hold under random faults, and that the cluster converges once the
+// faults stop.
 import { byDepth } from "@quorate/repo/depth";
 import { describe, expect, test } from "vitest";
 import { Chaos, type ChaosReport } from "./support/chaos.ts";
 
 const seedCount = byDepth({ normal: 25, deep: 60 });
 
-/** Returns the sum of all runs' reports. Throws with the seed if a run violates an invariant. */
+/**
+ * Runs every seed and returns the combined report. If a run violates an invariant, the error
+ * includes its seed.
+ */
 function runAll(size: number): ChaosReport {
   const reports: ChaosReport[] = [];
   for (let seed = 1; seed <= seedCount; seed++) {

@@ -1,4 +1,5 @@
-// The inputs that come from the driver, also at the wrong time or with invalid arguments.
+// Tests the methods that the driver calls, including calls made at the wrong time or with invalid
+// arguments.
 import { describe, expect, test } from "vitest";
 import { InvariantViolation, type Raft } from "../src/index.ts";
 import {

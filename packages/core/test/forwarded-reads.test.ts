@@ -1,10 +1,11 @@
-// Linearizable reads at followers. One request to the leader covers all waiting reads. Thesis 6.4.
+// Tests linearizable reads on followers, where a single request to the leader covers all pending
+// reads (thesis 6.4).
 import { describe, expect, test } from "vitest";
 import type { Message, ReadIndexRequest } from "../src/index.ts";
 import { Cluster } from "./support/cluster.ts";
 import { LoneServer } from "./support/lone-server.ts";
 
-/** A follower in term 1 that has just received a heartbeat from n2. */
+/** Returns a follower in term 1 that has just received a heartbeat from n2. */
 function follower(limits: { readonly maxPendingReads?: number } = {}): LoneServer {
   const server = new LoneServer({ limits });
   heartbeat(server);
@@ -19,7 +20,7 @@ function requestsIn(messages: readonly Message[]): readonly ReadIndexRequest[] {
   return messages.filter((message) => message.type === "readIndexRequest");
 }
 
-/** A leader of term 1 whose first entry is committed. */
+/** Returns a leader in term 1 that has committed its first entry. */
 function leader(limits: { readonly maxPendingReads?: number } = {}): LoneServer {
   const server = new LoneServer({ limits });
   server.elect();

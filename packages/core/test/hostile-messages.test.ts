@@ -1,4 +1,4 @@
-// Input from peers never throws, whatever its fields contain.
+// Tests that a message from a peer never makes the core throw, whatever its fields contain.
 import { describe, expect, test } from "vitest";
 import { type AppendRequest, encodeConfiguration, type Message } from "../src/index.ts";
 import { bytes, entryOf, LoneServer, logOf } from "./support/lone-server.ts";
@@ -7,7 +7,7 @@ import { seededRandom } from "./support/random.ts";
 const header = { from: "n2", to: "n1", term: 9 } as const;
 const configuration = encodeConfiguration({ voters: ["n1", "n2", "n3"], learners: [] });
 
-/** One message of every type and variant, with every field that it can have. */
+/** One message of each type and variant, with all of its fields set. */
 const samples: readonly Message[] = [
   { type: "preVoteRequest", ...header, campaignTerm: 10, lastLogIndex: 3, lastLogTerm: 2 },
   { type: "preVoteResponse", ...header, campaignTerm: 10, granted: false, reason: "logBehind" },
@@ -82,7 +82,7 @@ function leader(): LoneServer {
   return server;
 }
 
-/** A server that has compacted its whole log. */
+/** Returns a server that has compacted its entire log. */
 function compacted(): LoneServer {
   const server = leader();
   server.raft.compact(4);
@@ -98,7 +98,7 @@ describe("a message with a wrong field is rejected as malformed and changes noth
       const server = start();
       const before = server.raft.status();
       for (const wrong of wrongValues) {
-        // The message is invalid on purpose.
+        // The cast is needed because the message is deliberately invalid.
         const message = { ...sample, [field]: wrong } as Message;
         expect(server.raft.step(message, server.now)).toEqual({
           handled: false,
@@ -156,7 +156,7 @@ test.each([1, 2, 3, 4])(
   },
 );
 
-/** Returns up to three entries after the previous position, with terms that never decrease. */
+/** Returns up to three entries that follow `prevLogIndex`, with non-decreasing terms. */
 function entriesAfter({ prevLogIndex, prevLogTerm }: AppendRequest, small: () => number) {
   const terms = [small(), small(), small()]
     .toSorted((a, b) => a - b)

@@ -1,4 +1,5 @@
-// Each test violates one invariant of a server by hand, and expects an error that names the facts.
+// Tests the server's invariant checks. Each test deliberately violates one invariant and expects an
+// error that includes the values involved.
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration, InvariantViolation, Raft } from "../src/index.ts";
 import { checkState, checkStep, observe } from "../src/rules/invariants.ts";
@@ -10,7 +11,7 @@ import { entryOf, logOf, restoredFrom } from "./support/lone-server.ts";
 
 const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
 
-/** A server in term 2 with three entries, two of them committed and applied. */
+/** Returns a server in term 2 with three entries, two of which are committed and applied. */
 function server(): Server {
   const made = new Server(
     completeOptions({ id: "n1", configuration, random: () => 0.5 }),
@@ -34,7 +35,10 @@ test("a healthy server violates no invariant", () => {
   expect(() => checkState(leader())).not.toThrow();
 });
 
-/** Each row: the defect, a function that causes it, and the facts that the error must name. */
+/**
+ * Each row has a description of the violation, a function that causes it and the expected error
+ * message.
+ */
 const brokenStates: readonly [string, (broken: Server) => void, RegExp][] = [
   [
     "has applied more than it was given",
@@ -235,7 +239,7 @@ test("with the checks on, an input that violates an invariant throws", () => {
   const restored = restoredFrom(logOf(1), 1);
   const options = { id: "n1", configuration, random: () => 0.5, checkInvariants: true };
   const raft = new Raft(options, restored);
-  // The constructor rejects such a log, so it is corrupted afterwards.
+  // The constructor would reject this log, so we have to corrupt it afterwards.
   Object.assign(restored.log.termRuns[0] ?? {}, { term: 2 });
   expect(() => raft.tick(1)).toThrow(/log ends in term 2, term is 1/);
 });

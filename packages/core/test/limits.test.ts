@@ -1,5 +1,5 @@
-// Every queue and cache of the core has a limit, and a request beyond the limit is rejected with a
-// reason.
+// Tests that every queue and cache in the core is bounded, and that requests over a limit are
+// rejected with a reason.
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration } from "../src/index.ts";
 import { bytes, entryOf, LoneServer, logOf } from "./support/lone-server.ts";

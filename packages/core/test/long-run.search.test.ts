@@ -1,11 +1,12 @@
-// Five cores commit a million proposals, and their memory stays within the limits.
+// Checks that memory use stays within the configured limits while five cores commit up to a million
+// proposals.
 import { byDepth } from "@quorate/repo/depth";
 import { expect, test } from "vitest";
 import { LongRun } from "./support/long-run.ts";
 
 const proposals = byDepth({ normal: 200_000, deep: 1_000_000 });
 
-/** The number of 8-byte entries in 64 KiB, including the overhead of each entry. */
+/** How many 8-byte entries fit in 64 KiB, allowing for the per-entry overhead. */
 const CACHED = 910;
 
 test(`five cores take ${proposals} proposals and keep no more of them than their limits say`, async () => {
@@ -16,7 +17,8 @@ test(`five cores take ${proposals} proposals and keep no more of them than their
     parts.push(await run.memory());
   }
   expect(run.committed()).toEqual(Array<number>(5).fill(proposals + 1));
-  // Eviction starts at twice the limit, and a follower may be one batch behind.
+  // Allow three times the limit, because eviction only starts at twice the limit and a follower can
+  // be one batch behind.
   expect(Math.max(...parts.map(({ entries }) => entries))).toBeLessThanOrEqual(3 * CACHED);
   const growth = (parts.at(-1)?.heapBytes ?? 0) - (parts[1]?.heapBytes ?? 0);
   expect(growth, "bytes of heap between the second part and the last").toBeLessThan(

@@ -1,4 +1,4 @@
-// The options of the core: defaults, bounds, and rejected combinations.
+// Tests the core's options, including their defaults, bounds and invalid combinations.
 import { expect, test } from "vitest";
 import { Raft, type RaftOptions, RaftOptionsError } from "../src/index.ts";
 import { defaultLimits } from "../src/internal.ts";
@@ -20,7 +20,7 @@ test("options that are not given have their defaults, and can be read back", () 
   });
 });
 
-/** A value as a program without types would pass it. */
+/** Bypasses type checking, to simulate a plain JavaScript caller. */
 const untyped = (value: unknown): never => value as never;
 
 test("a command that is not bytes, and a time that is not a number, are rejected before they change anything", () => {

@@ -1,10 +1,11 @@
-// A leader offers its role to a voter with a higher priority.
+// Tests that a leader transfers leadership to a voter with a higher priority, and that it backs off
+// if the transfer fails.
 import { describe, expect, test } from "vitest";
 import { Cluster } from "./support/cluster.ts";
 
 const tenTimeoutsMs = 3_000;
 
-/** A cluster of three whose leader has given another voter this priority. */
+/** Returns a three-node cluster in which one of the followers has been given `priority`. */
 function prefers(priority: number): { cluster: Cluster; leader: string; preferred: string } {
   const cluster = new Cluster({ size: 3 });
   const leader = cluster.elect();
@@ -61,7 +62,7 @@ describe("a leader", () => {
 
   test("P83 waits twice as long after each failed offer", () => {
     const { cluster, leader, preferred } = prefers(5);
-    // Only `timeoutNow` is lost.
+    // Drop only `timeoutNow`, so that the preferred voter looks healthy but every transfer fails.
     cluster.loseMessages((message) => message.type === "timeoutNow");
     const offers = () =>
       cluster.events(leader).filter(({ type }) => type === "transferStarted").length;

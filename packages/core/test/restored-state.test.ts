@@ -1,4 +1,5 @@
-// The core refuses to start from a state that no correct server can have stored.
+// Tests that the core refuses to start from a state that a correct server could never have
+// persisted.
 import { expect, test } from "vitest";
 import { encodeConfiguration, type Entry, Raft, type RestoredState } from "../src/index.ts";
 
@@ -12,7 +13,10 @@ const entry = (index: number, term: number): Entry => ({
 });
 const run = (firstIndex: number, term: number) => ({ firstIndex, term });
 
-/** A snapshot up to entry 4, entries 5 and 6 of term 2, and entries 7 and 8 of term 3. */
+/**
+ * A log with a snapshot up to index 4, entries 5 and 6 from term 2, and entries 7 and 8 from term
+ * 3.
+ */
 const log = { base: { index: 4, term: 2 }, lastIndex: 8, termRuns: [run(5, 2), run(7, 3)] };
 const valid: RestoredState = {
   hardState: { term: 3, votedFor: "n2" },

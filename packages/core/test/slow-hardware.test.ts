@@ -1,4 +1,5 @@
-// Elections and leadership of one server on slow disks and links. Its random timeout is 225 ms.
+// Tests how a server handles elections and leadership when disks or network links are slow. The
+// randomized election timeout is fixed at 225 ms.
 import { describe, expect, test } from "vitest";
 import type { Message } from "../src/index.ts";
 import { bytes, LoneServer } from "./support/lone-server.ts";
@@ -12,7 +13,10 @@ const request = {
   isTransfer: false,
 } as const;
 
-/** Lets time pass while no write completes. Returns the messages of that time. */
+/**
+ * Advances the clock by `ms` without completing any writes, and returns the messages sent in the
+ * meantime.
+ */
 function waitForDisk(server: LoneServer, ms: number): readonly Message[] {
   const messages = [...server.ready().messages];
   for (const end = server.now + ms; server.now < end; ) {
@@ -23,7 +27,10 @@ function waitForDisk(server: LoneServer, ms: number): readonly Message[] {
   return messages;
 }
 
-/** A candidate of term 2 that received a vote for term 1 after 300 ms. */
+/**
+ * Returns a candidate in term 2 that has just received a vote for term 1, 300 ms after requesting
+ * it.
+ */
 function lateCandidate(id = "n1"): LoneServer {
   const server = new LoneServer({ id, protection });
   server.wait(225 + 300);
@@ -95,7 +102,10 @@ describe("a voter", () => {
   });
 });
 
-/** Commits one entry after the other. The followers store each at once, the leader in `writeMs`. */
+/**
+ * Commits a series of entries one at a time. The followers persist each entry immediately, while
+ * the leader takes `writeMs`. Returns the types of the messages that the leader sent.
+ */
 function writeSlowly(server: LoneServer, writeMs: number, slowWriteMs?: number): readonly string[] {
   const messages: Message[] = [];
   for (let count = 0; count < 6; count += 1) {

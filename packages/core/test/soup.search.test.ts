@@ -1,4 +1,5 @@
-// Long runs with repeated and reordered messages.
+// Long randomized runs in which messages are duplicated and reordered. Each message is delivered up
+// to three times, and shuffled within a window of 20.
 import { byDepth } from "@quorate/repo/depth";
 import { expect, test } from "vitest";
 import { Soup, type SoupReport } from "./support/soup.ts";

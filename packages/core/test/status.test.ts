@@ -1,4 +1,4 @@
-// The times and the explanations in the status of a server.
+// Tests the timing fields in a server's status, and the text returned by `explain()`.
 import { describe, expect, test } from "vitest";
 import {
   acknowledgement,

@@ -1,6 +1,6 @@
-// Replays the stories in test/stories, which trace the core step by step in words. After an
-// intended change of behaviour, QUORATE_STORIES=write updates the traces. Read the diff before you
-// commit it.
+// Replays the stories in test/stories, each of which is a readable, step-by-step trace of the core.
+// If you change the core's behaviour on purpose, run with QUORATE_STORIES=write to update the
+// traces, and review the diff before committing it.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";

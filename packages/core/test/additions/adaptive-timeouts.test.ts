@@ -1,4 +1,5 @@
-// Which delays extend a timeout, and in which roles. The random election timeout is 225 ms.
+// Tests which delays extend the election timeout, and in which roles. The random election timeout
+// is fixed at 225 ms.
 import { describe, expect, test } from "vitest";
 import { PeerSilence } from "../../src/additions/adaptive-timeouts.ts";
 import { Raft } from "../../src/index.ts";
@@ -11,7 +12,10 @@ const timing = { adaptive: true };
 const emptyLog = { lastLogIndex: 0, lastLogTerm: 0 };
 const preVote = { type: "preVoteRequest", from: "n3", term: 1, campaignTerm: 2 } as const;
 
-/** A follower of n2 that received heartbeats after these gaps. Each announced `nextWithinMs`. */
+/**
+ * Returns a follower of n2 that has received heartbeats at the given intervals. Every heartbeat
+ * announced `nextWithinMs`.
+ */
 function follower(gapsMs: readonly number[] = [], nextWithinMs = 50): LoneServer {
   const server = new LoneServer({ timing, log: logOf(1), term: 1 });
   for (const gapMs of [0, ...gapsMs]) {

@@ -1,4 +1,4 @@
-// Which commits form a stream, so that the leader holds their notice back.
+// Tests when the leader treats commits as a stream and holds back the commit notice.
 import { expect, test } from "vitest";
 import { bareServer } from "../support/bare-server.ts";
 

@@ -1,4 +1,5 @@
-// How a server measures slow votes, and when it waits longer. Its random timeout is 225 ms.
+// Tests how a server measures slow votes and when it backs off. The random election timeout is
+// fixed at 225 ms.
 import { describe, expect, test } from "vitest";
 import { bareServer } from "../support/bare-server.ts";
 import { logOf, LoneServer } from "../support/lone-server.ts";
@@ -16,7 +17,10 @@ const vote = { type: "voteResponse", from: "n3", term: 3, granted: true } as con
 const logBehind = { ...vote, granted: false, reason: "logBehind" } as const;
 const backoffOf = (server: LoneServer) => server.raft.status().electionBackoffMs;
 
-/** n2 as a candidate of term 3 with this backoff. Its log ends with index 2 of term 2. */
+/**
+ * Returns n2 as a candidate in term 3 with the given backoff. Its last log entry has index 2 and
+ * term 2.
+ */
 function candidate(backoffMs = 0): LoneServer {
   const protection = { preVote: false };
   const server = new LoneServer({ id: "n2", log: logOf(1, 2), term: 2, protection });
@@ -24,7 +28,7 @@ function candidate(backoffMs = 0): LoneServer {
   return server;
 }
 
-/** Returns by how much a message postpones the server's next election. */
+/** Delivers a message and returns how far it postponed the server's next election. */
 function postponedMs(server: LoneServer, message: Parameters<LoneServer["tell"]>[0]): number {
   const before = timeoutOf(server);
   server.tell(message);

@@ -1,4 +1,6 @@
-// What a leader does with the responses of another store, and what a store reports about itself.
+// Tests how a leader handles responses from a store other than the recorded one, and what a server
+// reports about its own store. A store is a server's persistent state, identified by its
+// incarnation.
 import { describe, expect, test } from "vitest";
 import { logOf, LoneServer } from "../support/lone-server.ts";
 
@@ -11,7 +13,10 @@ const echo = (from: string, round = 1) =>
 const peerOf = (server: LoneServer, peer: string) =>
   server.raft.status().peers.find(({ id }) => id === peer);
 
-/** The leader n1, whose first entry is on the recorded stores of n2 and n3. n4 is a learner. */
+/**
+ * Returns leader n1 after the recorded stores of n2 and n3 have acknowledged its first entry. n4 is
+ * a learner.
+ */
 function leader(): LoneServer {
   const protection = { checkQuorum: false };
   const server = new LoneServer({ incarnation: "n1 a", configuration, protection });
@@ -98,7 +103,10 @@ test("a store that is readmitted before its first response starts without entrie
 describe("a learner without a recorded store", () => {
   const stale = { handled: false, reason: "staleResponse" };
 
-  /** A leader in round 2. The store "n4 a" has confirmed round 1, and has the first entry. */
+  /**
+   * Returns a leader in heartbeat round 2. The learner's store, "n4 a", has confirmed round 1 and
+   * acknowledged the first entry.
+   */
   function leaderOfLearner(): LoneServer {
     const server = leader();
     server.tell(echo("n4"), "n4 a");

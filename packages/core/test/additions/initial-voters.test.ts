@@ -1,4 +1,5 @@
-// The stores that the first entry records, and the changes that would allow a second cluster.
+// Tests which incarnations a cluster's first entry records, and that the leader rejects membership
+// changes that could allow a second cluster to be bootstrapped.
 import { describe, expect, test } from "vitest";
 import type { Configuration, MembershipChange } from "../../src/index.ts";
 import { logOf, LoneServer } from "../support/lone-server.ts";
@@ -54,7 +55,8 @@ describe("a leader", () => {
   const promised = (id: string) => ({ id, promotes: true });
 
   /**
-   * Returns "accepted", or the reason why n1 rejects the changes if it lists these initial voters.
+   * Proposes `changes` on leader n1, which lists `initialVoters` as its initial voters. Returns
+   * "accepted" or the reason for the rejection.
    */
   function verdict(
     configuration: Configuration,

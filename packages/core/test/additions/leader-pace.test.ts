@@ -1,11 +1,15 @@
-// When a leader rests, and what it announces. Heartbeats are 50 ms apart, or 250 ms if idle.
+// Tests when a leader slows its heartbeats and what interval it announces. Heartbeats are normally
+// 50 ms apart, or 250 ms when the leader is idle.
 import { describe, expect, test } from "vitest";
 import { LeaderPace } from "../../src/additions/leader-pace.ts";
 import { bareServer, delayedServer } from "../support/bare-server.ts";
 import { LoneServer } from "../support/lone-server.ts";
 import { timeoutOf } from "../support/lone-timer.ts";
 
-/** A leader since the time 0, whose peer has confirmed the first idle round at the time 500. */
+/**
+ * Returns a leader that was elected at time 0, and whose peer confirmed the first idle heartbeat
+ * round at time 500.
+ */
 function resting(server = bareServer({ timing: { adaptive: true } })) {
   const pace = new LeaderPace(0);
   const peers = new Map([["n2", { confirmedRound: 1 }]]);

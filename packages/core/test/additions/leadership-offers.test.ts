@@ -1,10 +1,14 @@
-// When a leader offers its role to n2. Ten maximum election timeouts are 3000 ms.
+// Tests when a leader offers leadership to its peer, n2. The usual wait before an offer is ten
+// maximum election timeouts, or 3000 ms.
 import { describe, expect, test } from "vitest";
 import { LeadershipOffers } from "../../src/additions/preferred-leader.ts";
 import { Progress } from "../../src/state/progress.ts";
 import { bareServer, performWrites } from "../support/bare-server.ts";
 
-/** The leader n1 since the time 0, and its peer n2 with this priority and an equal log. */
+/**
+ * Returns leader n1, elected at time 0, and its peer n2, which is up to date and has the given
+ * priority.
+ */
 function leader(priority: number) {
   const records = [{ id: "n2", priority }];
   const server = bareServer({ configuration: { voters: ["n1", "n2"], learners: [], records } });
@@ -14,7 +18,10 @@ function leader(priority: number) {
   return {
     server,
     peer,
-    /** Returns true if the leader makes an offer at `now`, `silentMs` after n2 has responded. */
+    /**
+     * Returns true if the leader makes an offer at `now`, having last heard from n2 `silentMs`
+     * earlier.
+     */
     offersAt: (now: number, silentMs = 0) => {
       server.now = now;
       peer.onContact(now - silentMs);
@@ -88,7 +95,7 @@ describe("after a failed offer", () => {
 });
 
 describe("a leader whose followers commit before its own disk", () => {
-  /** A leader whose writes take 100 ms from the time `slowSince` on. */
+  /** Returns a leader whose writes have taken 100 ms each since `slowSince`. */
   function heldUp(slowSince: number) {
     const held = leader(0);
     held.server.now = slowSince;

@@ -1,4 +1,4 @@
-// The cases in which the pause that a follower expects of itself must not delay an election.
+// Tests the cases in which a follower's own expected pause must not delay an election.
 import { expect, test } from "vitest";
 import { following } from "../rules/situations.ts";
 

@@ -1,5 +1,5 @@
-// Who gets a lease for reads, and for how long commits wait for it. The rules themselves are
-// tested in pitfalls/lease-reads.test.ts.
+// Tests which servers get a read lease, and how long commits wait for a lease holder. The safety
+// rules for leases are tested in pitfalls/lease-reads.test.ts.
 import { describe, expect, test } from "vitest";
 import type { Message, ReadIndexRequest } from "../../src/index.ts";
 import { bytes, LoneServer, logOf } from "../support/lone-server.ts";
@@ -13,7 +13,7 @@ function acknowledge(server: LoneServer, from: string, holderId?: number): void 
   server.tell({ ...response, ...(holderId !== undefined && { holderId }) });
 }
 
-/** Returns the first leader of a cluster, whose first entry all members have stored. */
+/** Returns a cluster's first leader, after every member has acknowledged its first entry. */
 function leader(members = ["n1", "n2", "n3"]): LoneServer {
   const server = new LoneServer({ members, protection: { checkQuorum: false } });
   server.elect();
@@ -21,7 +21,7 @@ function leader(members = ["n1", "n2", "n3"]): LoneServer {
   return server;
 }
 
-/** Appends an entry that n1 and n2, a majority, store at once. */
+/** Appends an entry that a majority (n1 and n2) persists immediately. */
 function write(server: LoneServer): void {
   server.raft.propose(bytes("x"));
   server.messages();
@@ -35,7 +35,7 @@ function leaseIndexIn(messages: readonly Message[]): number | undefined {
   return response?.leaseIndex;
 }
 
-/** Lets n3 ask for a lease, and returns the `leaseIndex` of the response. */
+/** Requests a lease on behalf of n3, and returns the response's `leaseIndex`. */
 function ask(server: LoneServer, holderId = HOLDER): number | undefined {
   const request = { type: "readIndexRequest", from: "n3", term: 1, requestId: 1 } as const;
   return leaseIndexIn(server.tell({ ...request, holderId }));
@@ -162,7 +162,10 @@ describe("another process with the id of a holder, such as a clone,", () => {
 });
 
 describe("a slow follower", () => {
-  /** Returns the delay of each write, while n3 asks for leases and stores entries `lagMs` late. */
+  /**
+   * Performs one write per element of `lagsMs`, while n3 requests leases and acknowledges each
+   * entry with that lag. Returns how long each commit was delayed.
+   */
   function delaysOf(server: LoneServer, lagsMs: readonly number[]): readonly number[] {
     return lagsMs.map((lagMs) => {
       ask(server);
@@ -229,7 +232,10 @@ describe("a slow follower", () => {
     expect(ask(server)).toBeUndefined();
   });
 
-  /** Lets n3 stall every 250 ms, after ten fast writes. Returns 750 ms after the first stall. */
+  /**
+   * Makes n3 stall for `lagMs` every 250 ms, with ten fast writes before each stall. Returns the
+   * leader 750 ms after the first stall.
+   */
   function stallFourTimes(lagMs: number): LoneServer {
     const server = leader();
     for (const stallAt of [1000, 1250, 1500, 1750]) {

@@ -1,4 +1,4 @@
-// What a server believes about its own removal.
+// Tests how a server finds out about its own removal, and what it does as a result.
 import { expect, test } from "vitest";
 import { encodeConfiguration } from "../../src/index.ts";
 import { entryOf, LoneServer } from "../support/lone-server.ts";

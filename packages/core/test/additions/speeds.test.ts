@@ -1,4 +1,5 @@
-// How a server measures its own disk and the links to its peers. A slow write takes 50 ms or more.
+// Tests how a server measures the speed of its own disk and of the links to its peers. A write
+// counts as slow if it takes 50 ms or more.
 import { describe, expect, test } from "vitest";
 import { PeerSpeed } from "../../src/additions/slow-hardware.ts";
 import { bareServer, beginWrite, delayedServer, performWrites } from "../support/bare-server.ts";
@@ -49,7 +50,10 @@ describe("a vote that is being written", () => {
   const header = { from: "n2", to: "n1", term: 1 };
   const heartbeat = { type: "heartbeatRequest", ...header, commitIndex: 0, round: 1 } as const;
 
-  /** A server with a timeout of 225 ms that has begun to write its vote for n2 at the time 0. */
+  /**
+   * Returns a server that started persisting its vote for n2 at time 0. Its election timeout is 225
+   * ms.
+   */
   function voter(): LoneServer {
     const server = new LoneServer();
     const log = { lastLogIndex: 0, lastLogTerm: 0 };
@@ -86,7 +90,7 @@ describe("a vote that is being written", () => {
 describe("a transfer to a peer", () => {
   const response = { type: "heartbeatResponse", from: "n2", to: "n1", term: 1 } as const;
 
-  /** A peer that was sent round 2 at the time 100, and round 3 at the time 150. */
+  /** Returns a peer that was sent heartbeat round 2 at time 100 and round 3 at time 150. */
   function peer(): PeerSpeed {
     const speed = new PeerSpeed();
     speed.onHeartbeatSent(2, 100);

@@ -1,4 +1,4 @@
-// A server that its driver has suspended.
+// Tests how a server behaves while its driver has suspended it.
 import { expect, test } from "vitest";
 import { LoneServer } from "../support/lone-server.ts";
 

@@ -1,5 +1,5 @@
-// Leases for reads with several holders, in every role, and with every lag. A shortcut that is
-// right for one holder that votes fails here.
+// Tests read leases with several holders, in every role and with every amount of lag. This catches
+// shortcuts that only work when there's a single holder and it's a voter.
 import { describe, expect, test } from "vitest";
 import type { MembershipChange, Message, NodeId } from "../../src/index.ts";
 import { READ_LEASE_MS } from "../../src/internal.ts";
@@ -10,7 +10,7 @@ import { bytes, type LoneServer } from "../support/lone-server.ts";
 type Role = {
   readonly name: string;
   readonly isLearner: boolean;
-  /** What the leader proposes for the holder while its lease runs. */
+  /** The membership change that the leader proposes for the holder while its lease is active. */
   readonly change?: "promote" | "demote" | "remove";
 };
 
@@ -42,7 +42,10 @@ describe.each(roles)("a commit waits until $name has the entry or its lease ends
   });
 });
 
-/** Each function returns whether a message to the holder is lost. */
+/**
+ * Ways in which a holder can lag. Each function returns true if a message to the holder should be
+ * dropped.
+ */
 const lags: [string, (message: Message) => boolean][] = [
   ["receives everything", () => false],
   ["receives only entries", ({ type }) => type !== "appendRequest"],
@@ -72,20 +75,26 @@ describe.each(lags)("no server reads an old state while a holder that %s", (_lag
   });
 });
 
-/** A short timeout saves time, because every case begins with an election. */
+/** Every case starts with an election, so short timeouts keep the tests fast. */
 const timing = { heartbeatMs: 10, electionTimeoutMs: [40, 60] } as const;
 
 function changesOf({ id, role }: { id: NodeId; role: Role }): MembershipChange[] {
   return role.change === undefined ? [] : [{ type: role.change, id }];
 }
 
-// One leader, n1. The test plays the holders.
+// Helpers for testing a single leader, n1, with the test acting as the holders
 
-/** These voters hold no lease, store every entry at once, and are a majority together with n1. */
+/**
+ * Voters that don't hold a lease and persist every entry immediately. Together with n1, they form a
+ * majority.
+ */
 const promptVoters = ["n2", "n3"];
-/** The entries that the leader appends while the leases run. */
+/** The indexes of the entries that the leader appends while the leases are active. */
 const newIndexes = [2, 3];
-/** When each holder renews its lease. The leases end in another order than they began. */
+/**
+ * When each holder renews its lease, chosen so that the leases expire in a different order from the
+ * one they were granted in.
+ */
 const renewalsMs = [2, 3, 1];
 const WRITE_MS = 4;
 
@@ -97,7 +106,10 @@ type Holder = {
   readonly storedIndex: number;
 };
 
-/** Returns all combinations in which each holder stores none, one or both of the new entries. */
+/**
+ * Returns every combination in which each holder has persisted none, one or both of the new
+ * entries.
+ */
 function withEveryLag(rolesOfHolders: readonly Role[]): Holder[][] {
   let combinations: Holder[][] = [[]];
   for (const [place, role] of rolesOfHolders.entries()) {
@@ -110,14 +122,17 @@ function withEveryLag(rolesOfHolders: readonly Role[]): Holder[][] {
 }
 
 function earliestSafeCommitMs(holders: readonly Holder[], index: number): number {
-  // A leader ignores the acknowledgements of a server that it removes.
+  // A leader ignores acknowledgements from a server that it's removing.
   const lacking = holders.filter(
     (each) => each.storedIndex < index || each.role.change === "remove",
   );
   return Math.max(WRITE_MS, ...lacking.map(({ renewalMs }) => renewalMs + READ_LEASE_MS));
 }
 
-/** Returns when each new entry is committed, in milliseconds after the first grants. */
+/**
+ * Returns the time at which each new entry commits, in milliseconds since the first leases were
+ * granted.
+ */
 function commitTimes(holders: readonly Holder[]): number[] {
   const server = leaderOf(holders);
   const startMs = server.now;
@@ -161,9 +176,12 @@ function replicateTwoEntries(server: LoneServer, holders: readonly Holder[]): vo
   }
 }
 
-// A whole cluster.
+// Helpers for testing a whole cluster
 
-/** Returns four servers that all hold a lease. s1 leads, and s3 has the role. */
+/**
+ * Returns a four-server cluster in which every server holds a lease. s1 is the leader, and s3 has
+ * the given role.
+ */
 function allHolding({ isLearner }: Role): Cluster {
   const cluster = new Cluster({ size: 4, timing });
   cluster.electThis("s1");
@@ -172,7 +190,9 @@ function allHolding({ isLearner }: Role): Cluster {
   return cluster;
 }
 
-/** Returns the servers that could read without a write after it has completed. */
+/**
+ * Performs a write, and returns the servers that could still serve a stale read after it completed.
+ */
 function staleReadersOfWriteAt(cluster: Cluster, leader: NodeId): NodeId[] {
   cluster.propose(leader, "x");
   const hasWrite = (id: NodeId) => cluster.applied(id).includes("x");
@@ -187,7 +207,7 @@ function staleReadersOfWriteAt(cluster: Cluster, leader: NodeId): NodeId[] {
   return [...stale];
 }
 
-/** Returns the servers that may read under their lease now. The others ask for a lease. */
+/** Returns the servers that can currently read under a lease, and makes the others request one. */
 function readEverywhere(cluster: Cluster): NodeId[] {
   const readers = cluster.ids.filter((id) => mayRead(cluster, id));
   for (const id of cluster.ids.filter((other) => !readers.includes(other))) {

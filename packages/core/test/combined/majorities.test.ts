@@ -1,5 +1,6 @@
-// Every rule that counts a majority, in every phase of a change of members, with every set of
-// servers that may respond. A shortcut that is right for a fixed set of voters fails here.
+// Tests every rule that depends on a majority, in every phase of a membership change and with every
+// possible set of responding servers. This catches shortcuts that only work when the voters never
+// change.
 import { describe, expect, test } from "vitest";
 import type { Configuration, Message, MembershipChange, NodeId } from "../../src/index.ts";
 import {
@@ -12,10 +13,10 @@ import {
 } from "../rules/situations.ts";
 import { bytes, entryOf, LoneServer } from "../support/lone-server.ts";
 
-/** The server under test is n1. Those that are not voters begin as learners. */
+/** The server under test is n1. Any server that isn't a voter starts as a learner. */
 const servers = ["n1", "n2", "n3", "n4", "n5"];
 
-/** The voters before and after a change: "123" stands for n1, n2 and n3. */
+/** The voters before and after each change. For example, "123" means n1, n2 and n3. */
 const singleSteps = [
   { from: "1", to: "12" },
   { from: "12", to: "123" },
@@ -36,7 +37,10 @@ const jointSteps = [
 ];
 
 type Change = { readonly from: string; readonly to: string };
-/** Lets the servers in `responding` respond, and returns whether the rule saw a majority. */
+/**
+ * Delivers responses from the servers in `responding`, and returns true if the rule treated them as
+ * a majority.
+ */
 type Rule = (server: LoneServer, responding: readonly NodeId[]) => boolean;
 type Options = ConstructorParameters<typeof LoneServer>[0];
 
@@ -67,7 +71,10 @@ describe.each(leaderRules)("a leader %s", (_name, rule, options) => {
 
 describe.each(servers.slice(1))("a leader confirms a read of %s", (reader) => {
   const rule: Rule = (server, responding) => confirmsForwardedRead(server, reader, responding);
-  /** No response is needed if the leader and the reader are a majority of each group. */
+  /**
+   * The leader doesn't need any responses if it and the reader already form a majority of each
+   * group.
+   */
   const expected = (...groups: string[]) =>
     isMajority(["n1", reader], groups) ? setsOfPeers : majoritiesOf(...groups);
 
@@ -97,7 +104,7 @@ test.each(jointSteps)("a leader of $from and $to counts itself only with its dis
   expect(sufficientSets(() => changing(change), withoutOwnDisk)).toEqual(expected);
 });
 
-// Two single steps at once can leave two majorities without a common server.
+// Two concurrent single-server changes could produce two majorities that don't overlap.
 describe.each([false, true])("while a single step is uncommitted (force: %s)", (force) => {
   test.each<MembershipChange>([
     { type: "promote", id: "n5" },
@@ -139,7 +146,7 @@ describe.each(candidateRules)("a server wins %s", (_name, rule) => {
   });
 });
 
-// Sets of servers.
+// Sets of servers
 
 const setsOfPeers: NodeId[][] = Array.from({ length: 16 }, (_, bits) =>
   servers.slice(1).filter((_peer, place) => bits & (1 << place)),
@@ -149,7 +156,7 @@ function sufficientSets(start: () => LoneServer, rule: Rule): NodeId[][] {
   return setsOfPeers.filter((responding) => rule(start(), responding));
 }
 
-/** Returns the sets of peers that, together with n1, are a majority of each group. */
+/** Returns every set of peers that forms a majority of each group when combined with n1. */
 function majoritiesOf(...groups: string[]): NodeId[][] {
   return setsOfPeers.filter((peers) => isMajority(["n1", ...peers], groups));
 }
@@ -174,9 +181,9 @@ function jointOf({ from, to }: Change): Configuration {
   return { ...configurationOf(to), outgoing: idsOf(from) };
 }
 
-// Situations.
+// Starting states
 
-/** Returns a leader that all peers have just confirmed, and that has then proposed the change. */
+/** Returns a leader that has just heard from all of its peers and then proposed the change. */
 function changing({ from, to }: Change, options?: Options): LoneServer {
   const server = leading({ configuration: configurationOf(from), ...options });
   exchangeHeartbeats(server, servers);
@@ -197,7 +204,7 @@ function acknowledgedByAll(server: LoneServer): LoneServer {
   return server;
 }
 
-/** Returns a follower whose second entry is the configuration `next`. */
+/** Returns a follower whose second log entry contains the configuration `next`. */
 function received({ from }: Change, next: Configuration, leaderCommit: number): LoneServer {
   const server = new LoneServer({ configuration: configurationOf(from) });
   server.tell({ ...append, entries: [entryOf(1, 1), configurationEntry(2, next)], leaderCommit });
@@ -221,7 +228,7 @@ function undone(change: Change): LoneServer {
   return server;
 }
 
-// Rules.
+// Rules that depend on a majority
 
 function commits(server: LoneServer, responding: readonly NodeId[]): boolean {
   server.raft.propose(bytes("x"));
@@ -290,7 +297,8 @@ function exchangeHeartbeats(server: LoneServer, responding: readonly NodeId[]): 
 }
 
 /**
- * Grants votes and responds to heartbeats. Entries get no response, so a change stays uncommitted.
+ * Grants votes and responds to heartbeats on behalf of `responding`. Append requests are ignored,
+ * so that a membership change stays uncommitted.
  */
 function respond(server: LoneServer, sent: readonly Message[], responding: readonly NodeId[]) {
   for (const request of sent.filter(({ to }) => responding.includes(to))) {

@@ -1,5 +1,6 @@
-// The rules of durability while several writes are in flight. A shortcut that is right for one
-// write fails here, such as responding to a duplicate at once because it needs no write of its own.
+// Tests the durability rules while several disk writes are in flight. This catches shortcuts that
+// only work for one write at a time, such as acknowledging a duplicate request immediately because
+// it doesn't need a write of its own.
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration, type Entry, type Message } from "../../src/index.ts";
 import {
@@ -43,7 +44,8 @@ describe("a follower acknowledges each entry when its own write is complete", ()
   const third = appendOf(1, [entryOf(3, 1)]);
   const probe = { ...third, entries: [] };
 
-  // Each row has the indexes that are acknowledged at once, and then after each write.
+  // Each row lists the indexes that are acknowledged immediately, followed by those acknowledged
+  // after each write.
   test.each<[string, Input[], number[][]]>([
     ["for three appends", [first, second, third], [[], [1], [2], [3]]],
     ["if an append is repeated", [first, second, second], [[], [1], [2, 2]]],
@@ -73,7 +75,8 @@ describe("a follower acknowledges each entry when its own write is complete", ()
 describe("a vote leaves when its own write is complete", () => {
   const rejected = { ...voteRequest, from: "n2", lastLogIndex: 0, lastLogTerm: 0 };
 
-  // Each row has the terms of the votes that leave at once, and then after each write.
+  // Each row lists the terms of the votes that are sent immediately, followed by those sent after
+  // each write.
   test.each<[string, Input[], number[][]]>([
     ["behind a write of entries", [appendOf(1, logOf(1, 1)), voteRequest], [[], [], [2]]],
     ["behind a write of its term", [rejected, voteRequest], [[], [], [2]]],
@@ -171,13 +174,13 @@ test("with three rounds in flight, a response confirms only the reads before its
   expect(confirmed).toEqual([[1], [], [2], [], [3], []]);
 });
 
-/** Returns an append in `term` whose previous entry, if there is one, has term 1. */
+/** Returns an append request in `term`. The preceding entry, if there is one, has term 1. */
 function appendOf(term: number, entries: readonly Entry[]) {
   const prevLogIndex = (entries[0]?.index ?? 1) - 1;
   return { ...append, term, prevLogIndex, prevLogTerm: Math.min(1, prevLogIndex), entries };
 }
 
-/** Returns a leader whose entries 2, 3 and 4 each have a write in flight. */
+/** Returns a leader with a separate write in flight for each of entries 2, 3 and 4. */
 function withThreeWrites(members: readonly string[]): LoneServer {
   const server = leading({ members });
   for (const command of ["a", "b", "c"]) {
@@ -187,7 +190,10 @@ function withThreeWrites(members: readonly string[]): LoneServer {
   return server;
 }
 
-/** Gives each input a turn of its own, and returns the messages. No write completes. */
+/**
+ * Delivers each input in a separate turn without completing any writes, and returns the messages
+ * that the server sent.
+ */
 function deliver(server: LoneServer, inputs: readonly Input[]): readonly Message[] {
   return inputs.flatMap((input) => {
     step(server, input);
@@ -195,7 +201,10 @@ function deliver(server: LoneServer, inputs: readonly Input[]): readonly Message
   });
 }
 
-/** Completes the writes one by one, and returns an observation after each. */
+/**
+ * Completes the pending writes one at a time, and returns the result of calling `observe` after
+ * each.
+ */
 function afterEachWrite<Observed>(server: LoneServer, observe: () => Observed): Observed[] {
   return server.pendingWrites.splice(0).map(({ sequence }) => {
     server.raft.persisted(sequence);

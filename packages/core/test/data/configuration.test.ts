@@ -1,4 +1,5 @@
-// Configurations as values: their members, their records, their form and their encoding.
+// Tests the functions that work on configurations: listing members, updating records, validation
+// and encoding.
 import { describe, expect, test } from "vitest";
 import {
   incarnationOf,

@@ -1,4 +1,4 @@
-// The errors that the core throws, and the functions that throw them.
+// Tests the core's error classes and the helpers that throw them.
 import { expect, test } from "vitest";
 import { assert, invalid, required } from "../../src/data/errors.ts";
 import { InvariantViolation, RaftOptionsError } from "../../src/index.ts";

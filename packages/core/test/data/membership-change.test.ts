@@ -1,4 +1,5 @@
-// The configuration that results from membership changes, and the reasons for rejecting them.
+// Tests the configurations that membership changes produce, and the reasons why a change can be
+// rejected.
 import { describe, expect, test } from "vitest";
 import { applyChanges } from "../../src/data/membership-change.ts";
 import type {

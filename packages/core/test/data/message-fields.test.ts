@@ -1,4 +1,5 @@
-// The table of the fields of messages: their order in binary formats, and their validation.
+// Tests the table that describes each message's fields, which determines both their order in binary
+// formats and how they're validated.
 import { describe, expect, test } from "vitest";
 import {
   entryKinds,
@@ -13,7 +14,7 @@ import {
 } from "../../src/internal.ts";
 import { bytes, entryOf } from "../support/lone-server.ts";
 
-/** Returns the visited fields with their kinds, if every flag has the value `flag`. */
+/** Returns the name and kind of each field that's visited when every flag has the value `flag`. */
 function layoutOf(fields: Fields, flag = true): string {
   const visited: string[] = [];
   visitFields(fields, (field, kind) => {

@@ -1,4 +1,4 @@
-// The default and the bounds of each option, and the exact error for each invalid value.
+// Tests each option's default and bounds, and the exact error for each invalid value.
 import { describe, expect, test } from "vitest";
 import { idRule } from "../../src/data/message-fields.ts";
 import { checkConfiguration, completeOptions } from "../../src/data/options.ts";
@@ -24,7 +24,7 @@ const defaults = {
   },
 };
 
-/** Completes options as a program without types could pass them. */
+/** Calls `completeOptions` with unchecked options, as a plain JavaScript application could. */
 function complete(options: object) {
   return completeOptions({ ...required, ...options });
 }

@@ -1,4 +1,5 @@
-// Examples of majorities. properties/quorum.test.ts compares them with their definitions.
+// Example-based tests for majorities. properties/quorum.test.ts checks the same functions against
+// their definitions.
 import { expect, test } from "vitest";
 import { majorityOf, type Tally, tallyOfAll } from "../../src/data/quorum.ts";
 

@@ -1,4 +1,4 @@
-// Messages whose fields are each valid, but contradict each other.
+// Tests validation of messages whose fields are individually valid but contradict each other.
 import { expect, test } from "vitest";
 import { isWellFormed } from "../../src/data/well-formed.ts";
 import {

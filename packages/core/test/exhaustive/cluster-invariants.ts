@@ -1,26 +1,26 @@
-// The invariants that span servers, checked on one state of a cluster: those of thesis figure 3.2,
-// and the lemmas that their proofs use.
+// Checks the invariants that involve more than one server against a single cluster state. These are
+// the properties in thesis figure 3.2, plus the lemmas used to prove them.
 
 import { type Configuration, decodeConfiguration, type Entry } from "../../src/index.ts";
 import { text } from "../support/lone-server.ts";
 import { logOf, type ServerState } from "./server-states.ts";
 
-/** The part of a server's state that the invariants read. */
+/** The subset of a server's state that the invariants depend on. */
 export type View = {
   readonly id: string;
   readonly term: number;
   readonly isLeader: boolean;
   readonly ledTerms: readonly number[];
   readonly commitIndex: number;
-  /** One string for each entry. Equal entries have equal strings. */
+  /** One string per entry, so that entries can be compared by comparing their strings. */
   readonly log: readonly string[];
   readonly disk: readonly string[];
   readonly promised: readonly string[];
   readonly promisedInTerm: number;
   readonly usedConfigurations: readonly Configuration[];
-  /** The configuration in use. */
+  /** The configuration that the server is currently using. */
   readonly configuration: Configuration;
-  /** The configurations of the log with their indexes, beginning with the initial configuration. */
+  /** The initial configuration, followed by every configuration in the log, each with its index. */
   readonly configurations: readonly {
     readonly index: number;
     readonly configuration: Configuration;
@@ -51,7 +51,7 @@ export function viewOf(id: string, state: ServerState, initial: Configuration): 
   };
 }
 
-/** Throws if an invariant is violated. */
+/** Throws if the given servers violate any invariant. */
 export function checkInvariants(views: readonly View[]): void {
   for (const view of views) {
     configurationInUse(view);
@@ -77,7 +77,7 @@ function electionSafety(a: View, b: View): void {
   }
 }
 
-/** Two logs that share an entry are identical up to it. */
+/** If two logs contain the same entry, they're identical up to and including that entry. */
 function logMatching(a: View, b: View): void {
   const last = a.log.findLastIndex((word, position) => word === b.log[position]);
   const differ = a.log.findIndex((word, position) => word !== b.log[position]);
@@ -86,7 +86,7 @@ function logMatching(a: View, b: View): void {
   }
 }
 
-/** No two servers ever apply different entries at one index. */
+/** No two servers ever apply different entries at the same index. */
 function stateMachineSafety(a: View, b: View): void {
   const isSame = a.promised.every((word, position) => word === (b.promised[position] ?? word));
   if (!isSame) {
@@ -97,7 +97,10 @@ function stateMachineSafety(a: View, b: View): void {
   }
 }
 
-/** A committed or applied entry is in the log of every leader of that term or a later term. */
+/**
+ * Once an entry has been committed or applied in some term, it's in the log of every leader of that
+ * term or a later one.
+ */
 function leaderCompleteness(a: View, leader: View): void {
   if (!leader.isLeader) return;
   const committed = leader.term >= a.term ? a.log.slice(0, a.commitIndex) : [];
@@ -113,9 +116,9 @@ function leaderCompleteness(a: View, leader: View): void {
 }
 
 /**
- * A committed entry is on the disks of a majority of some configuration that was used. That
- * configuration may be lost again. Its majorities overlap those of its predecessor, so no leader
- * can miss the entry.
+ * A committed entry must be on disk on a majority of some configuration that has been in use. It
+ * doesn't matter if that configuration is later lost, because its majorities overlap with those of
+ * the previous configuration, so every future leader will still have the entry.
  */
 function committedIsDurable(view: View, views: readonly View[]): void {
   const place = Math.max(view.commitIndex, view.promised.length) - 1;
@@ -130,7 +133,10 @@ function committedIsDurable(view: View, views: readonly View[]): void {
   );
 }
 
-/** A server uses the newest configuration in its log, committed or not. Thesis 4.1. */
+/**
+ * A server always uses the latest configuration in its log, whether or not it's committed (thesis
+ * 4.1).
+ */
 function configurationInUse({ id, configuration, configurations }: View): void {
   const [used, newest] = [configuration, configurations.at(-1)?.configuration].map((each) =>
     JSON.stringify(each),
@@ -143,8 +149,8 @@ function configurationInUse({ id, configuration, configurations }: View): void {
 }
 
 /**
- * The majorities of consecutive configurations overlap, and a leader has at most one uncommitted
- * configuration.
+ * Majorities in consecutive configurations must overlap, and a leader can have at most one
+ * uncommitted configuration.
  */
 function configurationsOverlap({ id, isLeader, commitIndex, configurations }: View): void {
   for (const [position, { configuration }] of configurations.entries()) {

@@ -1,16 +1,21 @@
-// Copies a server, and serializes its whole state. Two servers with the same serialization behave
-// the same from then on.
+// Copies and serializes a server's entire state. Two servers that serialize to the same text will
+// behave identically from then on, so the search can treat them as one state.
 
-/** Any object can be read like this. `for...in` does so without the arrays of `Object.entries`. */
+/**
+ * Lets us read any object's fields with `for...in`, which avoids the arrays that `Object.entries`
+ * allocates.
+ */
 type Fields = Record<string, unknown>;
 
-/** Fields that never change. Copies share them, and the serialization omits them. */
+/**
+ * Fields that never change, so they can be shared between copies and left out of the serialization.
+ */
 const constants = new Set(["options"]);
 
 /**
- * Fields that are copied but not serialized, because they do not affect the search: a cached slice,
- * the id of a log read (log reads complete at once), the state of leases (no server reads), and
- * that of the witness (no configuration has a ticket).
+ * Fields that are copied but not serialized, because they don't affect the search: a cached slice,
+ * the log read ID (log reads complete immediately), lease state (the search never performs reads)
+ * and witness state (no configuration has a ticket).
  */
 const withoutInfluence = new Set([
   ...constants,
@@ -22,9 +27,9 @@ const withoutInfluence = new Set([
   "witness",
 ]);
 
-/** Returns a deep copy that shares only constants with the original. */
+/** Returns a deep copy that only shares constants with the original. */
 export function copyOf<T>(original: T): T {
-  // A copy has the type of its original.
+  // The cast is safe because `copy` preserves the value's type.
   return copy(original) as T;
 }
 
@@ -41,8 +46,9 @@ function copy(value: unknown): unknown {
 }
 
 /**
- * Serializes a state. The sequence numbers of writes grow without limit, so each is written as its
- * distance from `durable`, the last write on disk.
+ * Serializes a state. Write sequence numbers grow without bound, which would make equivalent states
+ * look different, so they're serialized relative to `durable`, the last write that reached the
+ * disk.
  */
 export function textOf(value: unknown, durable = 0): string {
   switch (typeof value) {
@@ -61,7 +67,8 @@ function textOfObject(value: object, durable: number): string {
   if (value instanceof Map) {
     return `[${[...value].map(([key, item]) => `${key}:${textOf(item, durable)}`).join()}]`;
   }
-  // `join` would copy the text of a field once more for each object that surrounds it.
+  // Concatenate instead of using `join`, which would copy each field's text again at every level of
+  // nesting.
   let text = "";
   for (const key in value) {
     if (withoutInfluence.has(key)) continue;
@@ -73,8 +80,8 @@ function textOfObject(value: object, durable: number): string {
 
 function textOfField(key: string, value: unknown, durable: number): string {
   if (isSequence(key, value)) return `${Math.max(0, value - durable)}`;
-  // The order and number of held messages do not matter, because the network reorders and repeats
-  // them.
+  // Sort and deduplicate held messages. Their order and count don't matter, because the network can
+  // reorder and duplicate them anyway.
   if (key === "hidden_held" && Array.isArray(value)) {
     return textOf([...new Set(value.map((held) => textOf(held, durable)))].toSorted());
   }

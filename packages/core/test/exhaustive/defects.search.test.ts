@@ -1,4 +1,5 @@
-// The search can fail: it reports each known defect, with the invariant that the defect violates.
+// Checks that the exhaustive search can actually find bugs. For each injected bug, the search must
+// report the invariant that the bug violates.
 import { describe, expect, test } from "vitest";
 import { defects } from "./defects.ts";
 import { openCore } from "./opened-core.ts";

@@ -1,15 +1,16 @@
-// Defects that the search must find. Each replaces a correct piece of the core with wrong code.
+// Bugs that are injected into the core to test the exhaustive search. Each one replaces a piece of
+// correct code with an incorrect version, which the search must then catch.
 
 export type Defect = {
   readonly name: string;
-  /** The wrong behaviour, for the title of the test. */
+  /** Describes the incorrect behaviour. Used as the test title. */
   readonly says: string;
   readonly file: string;
   readonly correct: string;
   readonly wrong: string;
-  /** The name of the scope in which the search finds the defect. */
+  /** The name of a scope in which the search finds this bug. */
   readonly scope: string;
-  /** The beginning of the violation that the search must report. */
+  /** The start of the violation message that the search must report. */
   readonly breaks: string;
 };
 

@@ -1,4 +1,5 @@
-// The invariants hold in every reachable state of small clusters. The depth selects the scopes.
+// Checks that the invariants hold in every reachable state of a small cluster. The search depth
+// setting determines which scopes are run.
 import { byDepth } from "@quorate/repo/depth";
 import { expect, test } from "vitest";
 import { openCore } from "./opened-core.ts";
@@ -21,7 +22,8 @@ test.each(names)("every order of events keeps the invariants: %s", (name) => {
   expect(states, "a search that sees little proves little").toBeGreaterThan(1_000);
 });
 
-// These tests check the search, not the core, and each repeats a search of the test above twice.
+// These tests check the search itself rather than the core. Only a few scopes are used, because
+// each test repeats one of the searches above twice.
 const compared = byDepth({
   normal: ["elections"],
   deep: [

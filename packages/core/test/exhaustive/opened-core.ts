@@ -1,6 +1,6 @@
-// Loads a second copy of the core whose private fields are readable, so that the search can copy
-// and compare servers. The URLs of that copy's modules end in "?core". With "?core=NAME", the copy
-// also has the defect of that name.
+// Loads a second copy of the core with its private fields exposed, so that the search can copy and
+// compare servers. That copy's module URLs end in "?core", or in "?core=NAME" to also inject the
+// bug with that name.
 
 import { readFileSync } from "node:fs";
 import { registerHooks } from "node:module";
@@ -19,14 +19,20 @@ registerHooks({
   },
 });
 
-/** Returns the opened core, with one of the `defects` if its name is given. */
+/**
+ * Loads the core with its private fields exposed. If `defect` names one of the `defects`, that bug
+ * is injected too.
+ */
 export async function openCore(defect?: string): Promise<Core> {
   const mark = defect === undefined ? "core" : `core=${defect}`;
-  // The copy has the same exports as the core.
+  // The cast is safe because the copy has the same exports as the real core.
   return (await import(`../../src/index.ts?${mark}`)) as Core;
 }
 
-/** Renames `#field` to `hidden_field`, and passes the mark on to relative imports. */
+/**
+ * Renames every `#field` to `hidden_field`, and appends the `mark` query string to relative imports
+ * so that they're transformed too.
+ */
 function opened(code: string, mark: string): string {
   return code
     .replaceAll(/#(?=[a-z])/g, "hidden_")

@@ -1,19 +1,19 @@
-// The bounds of one search: the initial servers, and how many events of each kind may happen. The
-// search visits every state within these bounds.
+// A scope sets the bounds for one exhaustive search: the servers' initial state, and how many
+// events of each kind can happen. The search visits every state within those bounds.
 
 import type * as core from "../../src/index.ts";
 
-/** The servers of every scope. The search refers to a server by its position in this list. */
+/** Every scope uses these servers. The search identifies a server by its index in this list. */
 export const serverIds = ["n1", "n2", "n3"] as const;
 
-/** The core under search. */
+/** The exports of the core being tested. */
 export type Core = typeof core;
 
 export type Scope = {
-  /** A copy of the core with readable private fields; see opened-core.ts. */
+  /** A copy of the core with its private fields exposed (see opened-core.ts). */
   readonly core: Core;
   readonly configuration: core.Configuration;
-  /** The initial contents of the disks. A server that is not listed starts empty. */
+  /** The initial contents of each server's disk. Servers that aren't listed start empty. */
   readonly servers: Readonly<
     Record<
       string,
@@ -21,23 +21,31 @@ export type Scope = {
     >
   >;
   readonly protection: core.ProtectionOptions;
-  /** The servers that may time out, once for each mention, while their term is below `maxTerm`. */
+  /**
+   * The servers that can time out while their term is below `maxTerm`. A server can time out once
+   * for each time it's listed.
+   */
   readonly timeouts: readonly string[];
   readonly maxTerm: number;
-  /** A leader proposes only while its log ends before this index. */
+  /** A leader only proposes commands while its last log index is below this value. */
   readonly maxIndex: number;
-  /** The number of proposals of each server. */
+  /** How many commands each server can propose. */
   readonly commands?: number;
-  /** The server that may crash once and lose its pending writes. Its disk is slow until then. */
+  /**
+   * A server that can crash once, losing its pending writes. Until then, its disk is slow so that
+   * writes can be left pending.
+   */
   readonly crashes?: string;
-  /** The most pending writes on that disk. Unlimited by default. */
+  /** The maximum number of pending writes on the server that can crash. Unlimited by default. */
   readonly maxPendingWrites?: number;
-  /** A membership change that every leader may try once. */
+  /** A membership change that each leader can attempt once. */
   readonly change?: readonly core.MembershipChange[];
-  /** The number of heartbeat rounds of each leader after its first round. */
+  /** How many heartbeat rounds each leader can send after its first. */
   readonly heartbeats?: number;
-  /** Switches the reductions of the state space off, to check that they hide nothing. */
+  /** Turns off the state space reductions, so that we can check that they don't hide any states. */
   readonly isLiteral?: boolean;
-  /** Messages that never arrive, to keep the scope small. */
+  /**
+   * Returns true for messages that should never be delivered, which keeps the state space small.
+   */
   readonly isLost?: (message: core.Message) => boolean;
 };

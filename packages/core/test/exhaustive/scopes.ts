@@ -1,5 +1,5 @@
-// The scopes of the search. Each is small enough to be searched completely. Together they cover
-// elections, replication, crashes and membership changes.
+// The scopes for the exhaustive search. Each one is small enough to explore completely, and
+// together they cover elections, replication, crashes and membership changes.
 
 import type { Message } from "../../src/index.ts";
 import type { Core, Scope } from "./scope.ts";
@@ -9,7 +9,8 @@ type Bounds = Omit<Scope, "core" | "configuration" | "servers" | "protection"> &
 export function scopeOf(name: string, core: Core): Scope {
   const bounds = { ...smallScopes, ...mediumScopes, ...largeScopes }[name];
   if (bounds === undefined) throw new Error(`no scope "${name}"`);
-  // The protections only rule out events, so an invariant that holds without them holds with them.
+  // These protections only ever prevent events, so any invariant that holds with them turned off
+  // also holds with them on.
   const protection = { preVote: false, leaderLease: false, checkQuorum: false };
   return {
     core,
@@ -31,8 +32,8 @@ const allProtections = { preVote: true, leaderLease: true, checkQuorum: true };
 const withLearner = { configuration: { voters: ["n1", "n2"], learners: ["n3"] } };
 const twoLeaders = { timeouts: ["n1", "n2"], maxTerm: 2, maxIndex: 0, isLost: isQuiet };
 /**
- * The middle of figure 8: n1 and n3 each have an entry that no other server has, and both may lead
- * again.
+ * The state halfway through figure 8 of the Raft paper: n1 and n3 each have an entry that no other
+ * server has, and either could become leader again.
  */
 const figure8 = {
   servers: {
@@ -55,11 +56,11 @@ const retreat = [
   { type: "demote", id: "n3" },
 ] as const;
 const crash = { crashes: "n1", maxPendingWrites: 1 };
-/** Two terms, entries of both leaders up to index 3, and one crash. */
+/** Two terms and one crash, with both leaders appending entries up to index 3. */
 const everything = { ...twoLeaders, ...crash, maxIndex: 3, commands: 1 };
 const removal = [{ type: "remove", id: "n3" }] as const;
 
-/** Searched in every test run. */
+/** Scopes that are searched on every test run. */
 export const smallScopes: Readonly<Record<string, Bounds>> = {
   elections: { timeouts: ["n1", "n2", "n3"], maxTerm: 2, maxIndex: 0, isLost: isQuiet },
   "elections, rejections and entries": {
@@ -144,7 +145,7 @@ export const smallScopes: Readonly<Record<string, Bounds>> = {
   },
 };
 
-/** For a deep search. Each has millions of states. */
+/** Scopes that are only searched in deep runs, because each has millions of states. */
 export const mediumScopes: Readonly<Record<string, Bounds>> = {
   "a follower crashes among three entries": { ...everything, crashes: "n3" },
   "a leader crashes among three entries": everything,
@@ -163,7 +164,9 @@ export const mediumScopes: Readonly<Record<string, Bounds>> = {
   },
 };
 
-/** Searched on request. Each takes minutes and up to 2 GB of memory. */
+/**
+ * Scopes that are only searched on request, because each takes minutes and up to 2 GB of memory.
+ */
 export const largeScopes: Readonly<Record<string, Bounds>> = {
   "elections, rejections and heartbeats": { timeouts: ["n1", "n2"], maxTerm: 2, maxIndex: 0 },
   "joint consensus that leaves one voter, and a leader crashes": {

@@ -1,6 +1,6 @@
-// Visits every state of a cluster that is reachable within a scope. Any server may act, and any
-// message that was ever sent may arrive, any number of times and in any order. The search is
-// breadth-first, so it reports a short path to a violation.
+// Visits every cluster state that's reachable within a scope. At each step, any server can act or
+// any message that has ever been sent can arrive, so messages may be duplicated and reordered. The
+// search is breadth-first so that it reports a short path to a violation.
 
 import type { Message } from "../../src/index.ts";
 import { textOf } from "./copying.ts";
@@ -11,22 +11,23 @@ import { type Effects, ServerSides } from "./server-sides.ts";
 import { MessageNumbers } from "./server-states.ts";
 import { StateTable } from "./state-table.ts";
 
-/** The result of a search. */
 export type Findings = {
-  /** States of the cluster. */
+  /** The number of distinct cluster states visited. */
   readonly states: number;
-  /** States of single servers, which combine to the states of the cluster. */
+  /** The number of distinct single-server states, which are combined to form the cluster states. */
   readonly serverStates: number;
-  /** States of the cluster that differ in what the invariants read. */
+  /**
+   * The number of distinct cluster states, counting only the fields that the invariants depend on.
+   */
   readonly views: number;
-  /** The violated invariant and the steps that lead to it, if there is a violation. */
+  /** The invariant that was violated, if any, and the steps that led to the violation. */
   readonly violation: { readonly invariant: string; readonly story: readonly string[] } | undefined;
 };
 
-/** A state of the cluster: the numbers of the sides of n1, n2 and n3. */
+/** A cluster state, represented by the side numbers of n1, n2 and n3 (see server-sides.ts). */
 type Sides = [number, number, number];
 
-/** Searches the whole scope, or until an invariant is violated. */
+/** Searches the whole scope, stopping early if an invariant is violated. */
 export function search(scope: Scope, maxStates = Number.POSITIVE_INFINITY): Findings {
   return new Search(scope).run(maxStates);
 }
@@ -36,13 +37,11 @@ class Search {
   readonly #servers: readonly [ServerSides, ServerSides, ServerSides];
   readonly #scope: Scope;
   readonly #states = new StateTable();
-  /**
-   * The number of the view for each server and state. Different states often have the same view.
-   */
+  /** Caches the view number for each server and state number. Many states share the same view. */
   readonly #viewOfState: readonly [number[], number[], number[]] = [[], [], []];
   readonly #viewNumbers = new Map<string, number>();
   readonly #views: View[] = [];
-  /** Triples of views that have passed the invariants. */
+  /** Combinations of three views that have already been checked against the invariants. */
   readonly #checked = new StateTable();
 
   constructor(scope: Scope) {
@@ -56,7 +55,7 @@ class Search {
     const [n1, n2, n3] = this.#servers;
     this.#states.add(n1.start(), n2.start(), n3.start(), 0);
     let violation: Findings["violation"];
-    // The table is also the queue: new states are added at its end.
+    // New states are appended to the table, so it doubles as the breadth-first queue.
     for (let place = 0; place < this.#states.size && violation === undefined; place++) {
       if (this.#states.size >= maxStates) break;
       violation = this.#visit(place);
@@ -65,7 +64,10 @@ class Search {
     return { states: this.#states.size, serverStates, views: this.#checked.size, violation };
   }
 
-  /** Adds every successor of a state: one server acts, or gets a message that was sent to it. */
+  /**
+   * Adds every state that's reachable in one step, in which a server either acts or receives a
+   * message.
+   */
   #visit(place: number): Findings["violation"] {
     const sides = this.#sidesAt(place);
     try {
@@ -87,17 +89,19 @@ class Search {
     return undefined;
   }
 
-  /** Adds a state if it is new, and checks its invariants. */
+  /** Adds a state and checks its invariants, unless it has been seen before. */
   #reach(reached: Sides, before: Sides, placeBefore: number): void {
     const sides = this.#scope.isLiteral === true ? reached : this.#afterReplies(reached, before);
     if (this.#states.add(sides[0], sides[1], sides[2], placeBefore)) this.#check(sides);
   }
 
   /**
-   * Delivers at once every message that only causes a response. That hides no state: the response
-   * need not arrive, so all that could happen without it can still happen.
+   * Immediately delivers every message whose only effect is to trigger a response. This can't hide
+   * any states, because the response doesn't have to arrive, so anything that could happen without
+   * it can still happen.
    *
-   * No such message was left in the state `before`, so only a new side or new mail can have one.
+   * All of these messages have already been delivered in the `before` state, so we only need to
+   * look at servers whose side or incoming mail has changed.
    */
   #afterReplies(sides: Sides, before: Sides): Sides {
     for (let who = 0; who < sides.length; who++) {
@@ -164,7 +168,7 @@ class Search {
     throw new Error("nothing leads from one state to the next");
   }
 
-  /** Describes the step from this state that violates an invariant. */
+  /** Describes the step that leads from `before` to an invariant violation. */
   #fatalStep(before: Sides): string {
     for (const { step, reached } of this.#steps(before)) {
       try {
@@ -176,7 +180,7 @@ class Search {
     return "messages get a response";
   }
 
-  /** Returns every step that is possible in a state, with its description. */
+  /** Returns every step that's possible from the given state, along with its description. */
   #steps(sides: Sides): readonly { readonly step: string; readonly reached: () => Sides }[] {
     return this.#servers.flatMap((server, who) => {
       const side = sides[who] ?? 0;

@@ -1,23 +1,24 @@
-// Numbered sets of messages. A sent message may arrive at any later time, any number of times, or
-// never. So the state of the network is the set of all messages that were ever sent.
+// Models the network as numbered sets of messages. Once sent, a message can arrive at any later
+// time, any number of times, or not at all, so the network's state is simply the set of all
+// messages ever sent.
 
 import type { Message } from "../../src/index.ts";
 import { serverIds } from "./scope.ts";
 import type { MessageNumbers } from "./server-states.ts";
 
 /**
- * The messages to one receiver. Equal lists are the same object, so their effects are computed
- * once.
+ * The messages addressed to one recipient. Equal lists share a single object, so that their effects
+ * only have to be computed once.
  */
 export type Mail = { readonly messages: readonly number[] };
 
 type SentSet = {
   readonly all: ReadonlySet<number>;
-  /** In the order of `serverIds`. */
+  /** The messages for each recipient, in `serverIds` order. */
   readonly mails: readonly Mail[];
 };
 
-/** The sets that one server can have sent. */
+/** Assigns a number to each distinct set of messages that one server can have sent. */
 export class SentMessages {
   readonly #messages: MessageNumbers;
   readonly #sets: SentSet[] = [];
@@ -27,11 +28,11 @@ export class SentMessages {
 
   constructor(messages: MessageNumbers) {
     this.#messages = messages;
-    // The empty set has the number 0.
+    // Register the empty set first so that it gets number 0.
     this.#numberOf([]);
   }
 
-  /** Returns the messages of a set for each receiver, in the order of `serverIds`. */
+  /** Returns a set's messages grouped by recipient, in `serverIds` order. */
   mails(set: number): readonly Mail[] {
     return this.#sets[set]?.mails ?? [];
   }
@@ -40,7 +41,7 @@ export class SentMessages {
     return this.#sets[set]?.all ?? new Set();
   }
 
-  /** Returns the number of the union of a set and these messages. */
+  /** Returns the number of the set that results from adding `messages` to `set`. */
   with(set: number, messages: readonly number[]): number {
     if (messages.length === 0) return set;
     const key = `${set}:${messages.join()}`;
@@ -72,7 +73,7 @@ export class SentMessages {
     return mail;
   }
 
-  /** A server votes at most once in a term, even across a crash. Thesis 3.4. */
+  /** A server votes at most once per term, even if it crashes and restarts (thesis 3.4). */
   #oneVotePerTerm(all: readonly number[]): void {
     const candidates = new Map<number, string>();
     for (const { term, to } of all.map((number) => this.#messages.message(number)).filter(isVote)) {

@@ -1,5 +1,6 @@
-// A side is one server's part in a state of the cluster: its own state, and all messages that it
-// has ever sent. Each side has a number, and its successor for each input is computed once.
+// A *side* is one server's share of a cluster state: the server's own state plus every message it
+// has ever sent. Sides are numbered, and the next side for each input is cached so that it's only
+// computed once.
 
 import { type Scope, serverIds } from "./scope.ts";
 import { type Mail, SentMessages } from "./sent-messages.ts";
@@ -10,37 +11,40 @@ import {
   ServerStates,
 } from "./server-states.ts";
 
-/** What can happen to a server: an action, or the number of a message that arrives. */
+/** An input to a server: either an action or the number of an incoming message. */
 export type Input = number | Action;
 
-/** The sides that the messages of one sender can lead to. */
+/** The sides that a server can reach by receiving one sender's messages. */
 export type Effects = {
   /**
-   * The side after all messages that only cause a response. Undefined if there are no such
-   * messages.
+   * The side reached by delivering every message whose only effect is a response, or undefined if
+   * there aren't any.
    */
   readonly replied: number | undefined;
-  /** The sides after one message, except for messages that change nothing. */
+  /** The sides reached by delivering a single message, excluding messages that have no effect. */
   readonly next: readonly number[];
 };
 
-/** The sides of the server with one id. */
+/** Numbers and caches all of one server's sides. */
 export class ServerSides {
   readonly id: string;
   readonly #scope: Scope;
   readonly #servers: ServerStates;
   readonly #sent: SentMessages;
-  /** For each side, the number of the server's state and the number of its set of sent messages. */
+  /** Each side's state number and sent-message set number, indexed by side. */
   readonly #stateOf: number[] = [];
   readonly #sentOf: number[] = [];
-  /** For each side, its mail to each server. The search reads one flat list fastest. */
+  /**
+   * Each side's outgoing mail for each recipient. It's stored as one flat array because that's
+   * fastest for the search to read.
+   */
   readonly #mails: Mail[] = [];
   readonly #numbers = new Map<string, number>();
-  /** By side and input: the next side. */
+  /** Caches the next side for each side and input. */
   readonly #steps: Map<Input, number>[] = [];
-  /** By side; undefined until it is needed. */
+  /** Caches the result of `afterActions` for each side. Filled in lazily. */
   readonly #afterActions: (readonly number[] | undefined)[] = [];
-  /** By side and mail. */
+  /** Caches the result of `effects` for each side and mail. */
   readonly #effects: Map<Mail, Effects>[] = [];
 
   constructor(id: string, scope: Scope, messages: MessageNumbers) {
@@ -50,17 +54,17 @@ export class ServerSides {
     this.#sent = new SentMessages(messages);
   }
 
-  /** The number of distinct states of the server alone. */
+  /** The number of distinct server states, ignoring the messages that were sent. */
   get stateCount(): number {
     return this.#servers.states.length;
   }
 
-  /** The side in which the search begins. */
+  /** Returns the side that the search starts from. */
   start(): number {
     return this.#numberOf(this.#servers.start(), 0);
   }
 
-  /** The number of the server's state. */
+  /** Returns the number of the server state that the given side contains. */
   stateNumber(side: number): number {
     return this.#stateOf[side] ?? 0;
   }
@@ -71,19 +75,22 @@ export class ServerSides {
     return state;
   }
 
-  /** Returns the possible actions of a side. */
+  /** Returns the actions that the server can take from the given side. */
   actions(side: number): readonly Action[] {
     return this.#servers.actions(this.stateNumber(side));
   }
 
-  /** The numbers of the messages that were sent to the server at a position of `serverIds`. */
+  /**
+   * Returns the messages that this server has sent to `receiver`, which is an index into
+   * `serverIds`.
+   */
   sentTo(side: number, receiver: number): Mail {
     const mail = this.#mails[side * serverIds.length + receiver];
     if (mail === undefined) throw new Error(`no side ${side} of ${this.id}`);
     return mail;
   }
 
-  /** The side after an input. */
+  /** Returns the side that results from applying `input`. */
   after(side: number, input: Input): number {
     const known = this.#steps[side]?.get(input);
     if (known !== undefined) return known;
@@ -97,7 +104,7 @@ export class ServerSides {
     return next;
   }
 
-  /** The sides after each possible action. */
+  /** Returns the side that results from each possible action. */
   afterActions(side: number): readonly number[] {
     this.#afterActions[side] ??= this.actions(side).map((action) => this.after(side, action));
     return this.#afterActions[side];

@@ -1,5 +1,6 @@
-// The numbered states of one server, and the transitions between them. A server is a function of
-// its inputs, so each pair of state and input is computed once for all states of the cluster.
+// Numbers one server's states and caches the transitions between them. Servers are deterministic,
+// so the result of each state and input only has to be computed once, however many cluster states
+// it appears in.
 
 import type { Configuration, Entry, LogWrite, Message, Raft } from "../../src/index.ts";
 import { READ_LEASE_MS } from "../../src/internal.ts";
@@ -7,7 +8,7 @@ import { bytes, restoredFrom } from "../support/lone-server.ts";
 import { copyOf, textOf } from "./copying.ts";
 import type { Scope } from "./scope.ts";
 
-/** An input other than a message. */
+/** Any input to a server other than an incoming message. */
 export type Action =
   | "times out"
   | "completes a write"
@@ -16,15 +17,18 @@ export type Action =
   | "changes the membership"
   | "heartbeats";
 
-/** A server that needs more turns than this after one input is in an endless loop. */
+/**
+ * If a server still has work to do this many turns after a single input, we assume that it's stuck
+ * in an infinite loop.
+ */
 const MAX_ROUNDS = 20;
 
-/** Marks a kind of action as used up. */
+/** A value for the `spent` counters which means that the server can't take that action again. */
 const ALL = Number.POSITIVE_INFINITY;
 
 type Disk = { term: number; votedFor: string | undefined; entries: Entry[] };
 
-/** One state of one server, with its disk and the history that the invariants need. */
+/** A single server's state, including its disk and the history that the invariants need. */
 export type ServerState = {
   raft: Raft;
   now: number;
@@ -38,20 +42,21 @@ export type ServerState = {
     heartbeats: number;
   };
   /**
-   * All entries that this server has ever applied, even before a crash. Clients may have seen them.
+   * Every entry that this server has ever applied. These are remembered across crashes, because
+   * clients may have seen their results.
    */
   promised: Entry[];
   /** The latest term in which the server applied an entry. */
   promisedInTerm: number;
   readonly ledTerms: number[];
-  /** All configurations that the server has ever used, including those that it lost in a crash. */
+  /** Every configuration that the server has ever used, including any that it lost in a crash. */
   readonly usedConfigurations: Configuration[];
 };
 
-/** The number of the next state, and the numbers of the messages that were sent. */
+/** The result of one input: the next state's number and the numbers of the messages sent. */
 export type Transition = { readonly state: number; readonly sent: readonly number[] };
 
-/** The states of the server with one id. */
+/** Numbers and caches all of one server's states. */
 export class ServerStates {
   readonly id: string;
   readonly states: ServerState[] = [];
@@ -60,9 +65,11 @@ export class ServerStates {
   readonly #numbers = new Map<string, number>();
   readonly #transitions: Map<number | Action, Transition>[] = [];
   readonly #actions: (readonly Action[])[] = [];
-  /** By state: the numbers of the messages that wait for the disk. */
+  /**
+   * For each state, the numbers of the messages that are being held until a disk write completes.
+   */
   readonly #held: (readonly number[])[] = [];
-  /** By state and repeated messages: the state without these messages. */
+  /** Caches the result of `withoutRepetition` for each state and list of duplicate messages. */
   readonly #withoutRepeated = new Map<string, number>();
 
   constructor(id: string, scope: Scope, messages: MessageNumbers) {
@@ -71,7 +78,7 @@ export class ServerStates {
     this.#messages = messages;
   }
 
-  /** The state in which the search begins. */
+  /** Returns the state that the search starts from. */
   start(): number {
     const { terms = [], term = 0, votedFor } = this.#scope.servers[this.id] ?? {};
     const entries = terms.map((of, position) => commandAt(position + 1, of, "old"));
@@ -92,12 +99,12 @@ export class ServerStates {
     });
   }
 
-  /** Returns the possible actions in a state. */
+  /** Returns the actions that the server can take in the given state. */
   actions(state: number): readonly Action[] {
     return this.#actions[state] ?? [];
   }
 
-  /** Returns the transition for an input, which is an action or the number of a message. */
+  /** Returns the transition for an input, which is either an action or a message number. */
   after(state: number, input: number | Action): Transition {
     const known = this.#transitions[state]?.get(input);
     if (known !== undefined) return known;
@@ -114,8 +121,8 @@ export class ServerStates {
   }
 
   /**
-   * Returns the state without held messages that were sent before. Sending them again changes
-   * nothing.
+   * Returns an equivalent state without the held messages that have already been sent. The network
+   * can duplicate any message, so sending one again would have no effect.
    */
   withoutRepetition(number: number, sent: ReadonlySet<number>): number {
     const state = this.states[number];
@@ -162,7 +169,8 @@ export class ServerStates {
   }
 
   /**
-   * Performs the outputs of the core until there are none. Only a slow disk keeps writes pending.
+   * Processes the core's output until there's none left, and returns the messages it sent. Writes
+   * complete immediately unless the server's disk is slow.
    */
   #settle(state: ServerState): readonly Message[] {
     const sent: Message[] = [];
@@ -189,7 +197,10 @@ export class ServerStates {
     return sent;
   }
 
-  /** Drops details that no longer matter, so that equivalent states become equal. */
+  /**
+   * Discards details that can no longer affect the outcome, so that equivalent states compare
+   * equal.
+   */
   #forget({ raft, spent }: ServerState): void {
     const { maxTerm, timeouts, isLost } = this.#scope;
     keepHeld(raft, ({ message }) => isLost?.(message) !== true);
@@ -219,8 +230,8 @@ export class ServerStates {
   }
 
   /**
-   * Returns how many writes may be pending. Only a disk that can still crash is slow. Any other
-   * slow disk would only delay messages, which the network does anyway.
+   * Returns how many writes can be pending. A disk is only modelled as slow while its server can
+   * still crash. Otherwise a slow disk would just delay messages, which the network already does.
    */
   #maxPendingWrites({ spent }: ServerState): number {
     return this.#mayCrash(spent) ? (this.#scope.maxPendingWrites ?? Number.POSITIVE_INFINITY) : 0;
@@ -243,7 +254,7 @@ export class ServerStates {
         random: () => 0.5,
         checkInvariants: true,
         protection,
-        // Each entry gets its own message, so that it can be delayed or lost alone.
+        // Send each entry in its own message, so that it can be delayed or lost independently.
         limits: { maxAppendBytes: 1 },
       },
       restoredFrom(disk.entries, disk.term, disk.votedFor),
@@ -266,7 +277,7 @@ export class ServerStates {
   }
 }
 
-/** Assigns numbers to messages. Equal messages get the same number. */
+/** Assigns a number to each distinct message. */
 export class MessageNumbers {
   readonly #numbers = new Map<string, number>();
   readonly #messages: Message[] = [];
@@ -288,8 +299,9 @@ export class MessageNumbers {
 }
 
 /**
- * Returns true if the server has just become leader, and then ends its wait for earlier leases.
- * That wait only delays commits, as a slow network does, and would hide a commit that is too early.
+ * Returns true if the server has just become leader, in which case the clock is advanced past its
+ * wait for earlier read leases. The wait only delays commits, which a slow network can do anyway,
+ * and it would otherwise mask bugs that commit too early.
  */
 function noteElection(state: ServerState): boolean {
   const { role, term } = state.raft.status();
@@ -304,7 +316,7 @@ function commandAt(index: number, term: number, command: string): Entry {
   return { index, term, kind: "command", data: bytes(command) };
 }
 
-/** Returns the log in the server's memory: the entries on disk, with the pending writes applied. */
+/** Returns the server's in-memory log, which is the on-disk log with the pending writes applied. */
 export function logOf({ disk, pendingWrites }: ServerState): readonly Entry[] {
   return pendingWrites.reduce<readonly Entry[]>(
     (log, { truncateFrom, entries }) => [
@@ -324,7 +336,10 @@ function completeWrite({ raft, disk, pendingWrites }: ServerState): void {
   raft.persisted(write.sequence);
 }
 
-/** Records an applied entry. After a restart, the server must apply the same entries again. */
+/**
+ * Records an applied entry, and throws if the server applied a different entry at the same index
+ * before restarting.
+ */
 function promise(state: ServerState, entry: Entry): void {
   const known = state.promised[entry.index - 1];
   if (known !== undefined && textOf(known) !== textOf(entry)) {
@@ -336,7 +351,7 @@ function promise(state: ServerState, entry: Entry): void {
 
 type Held = { readonly message: Message };
 
-/** The messages that wait for the disk. */
+/** Returns the messages that the server is holding until a disk write completes. */
 function heldBy(raft: Raft): Held[] {
   const { hidden_server: server } = raft as unknown as {
     readonly hidden_server?: { readonly durability?: { readonly hidden_held?: Held[] } };
@@ -350,7 +365,8 @@ function keepHeld(raft: Raft, isKept: (held: Held) => boolean): void {
 }
 
 function durableSequence(raft: Raft): number {
-  // Only an opened core has this field. Without it, the search merely visits more states.
+  // This field is only visible on a core loaded by `openCore`. If it's missing, the search is still
+  // correct but visits more states.
   const { hidden_server: server } = raft as unknown as {
     readonly hidden_server?: { readonly durability?: { readonly hidden_durableSequence?: number } };
   };

@@ -1,23 +1,25 @@
-// The set of visited states, for hundreds of millions of them. It uses typed arrays, because a Map
-// holds at most sixteen million entries and needs many times the memory.
+// Stores the set of visited states, which can run to hundreds of millions. It uses typed arrays
+// because a `Map` can only hold about sixteen million entries and uses many times more memory.
 
 const FIRST_CAPACITY = 2 ** 16;
 
 /**
- * States in the order in which they were added; that order is also the queue of a breadth-first
- * search.
+ * A set of states that preserves insertion order, so that it can also serve as the queue for a
+ * breadth-first search.
  */
 export class StateTable {
   size = 0;
-  /** Four numbers for each state: its three parts, and the place of the state before it. */
+  /** Four numbers per state: its three parts, followed by its predecessor's position. */
   #rows = new Uint32Array(4 * FIRST_CAPACITY);
   /**
-   * A hash table of each state's position plus one; 0 marks a free slot. It is at most half full.
+   * An open-addressing hash table that's never more than half full. Each slot holds a state's
+   * position plus one, so that 0 can mean empty.
    */
   #slots = new Uint32Array(2 * FIRST_CAPACITY);
 
   /**
-   * Adds a state, or returns false if it is known. Its parts are integers from 0 to 2 ** 32 - 1.
+   * Adds a state, or returns false if it's already in the table. Each part must be an integer from
+   * 0 to 2 ** 32 - 1.
    */
   add(a: number, b: number, c: number, before: number): boolean {
     const slot = this.#slotOf(a, b, c);
@@ -33,17 +35,17 @@ export class StateTable {
     return true;
   }
 
-  /** Returns one of the three parts of a state. */
+  /** Returns one of a state's three parts. */
   part(place: number, which: number): number {
     return this.#rows[4 * place + which] ?? 0;
   }
 
-  /** Returns the position of the state from which this state was first reached. */
+  /** Returns the position of the state that this one was first reached from. */
   before(place: number): number {
     return this.#rows[4 * place + 3] ?? 0;
   }
 
-  /** Returns the slot of a state, or the free slot where it belongs. */
+  /** Returns the slot that holds the given state, or the empty slot where it should be inserted. */
   #slotOf(a: number, b: number, c: number): number {
     const rows = this.#rows;
     const mask = this.#slots.length - 1;
@@ -67,7 +69,7 @@ export class StateTable {
   }
 }
 
-/** Hashes three numbers to 32 bits. */
+/** Combines three numbers into a 32-bit hash. */
 function mixed(a: number, b: number, c: number): number {
   let hash = Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca6b) ^ Math.imul(c, 0xc2b2ae35);
   hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);

@@ -1,5 +1,5 @@
-// Initial voters that lost their disks look like new servers, and must not bootstrap a second
-// cluster.
+// Tests bootstrapping pitfalls. Initial voters that have lost their disks look just like new
+// servers, but they must not bootstrap a second cluster.
 
 import { expect, test } from "vitest";
 import { encodeConfiguration, Raft } from "../../src/index.ts";

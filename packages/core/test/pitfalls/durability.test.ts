@@ -1,4 +1,4 @@
-// Pitfalls of durability: a server must not rely on a write before it has completed.
+// Tests durability pitfalls. A server must never rely on a write until that write has completed.
 import { describe, expect, test } from "vitest";
 import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
 

@@ -1,4 +1,4 @@
-// Pitfalls of elections: which servers may campaign and win, and how a campaign can disrupt a
+// Tests election pitfalls: which servers can campaign and win, and how a campaign can disrupt a
 // leader.
 import { describe, expect, test } from "vitest";
 import { Raft } from "../../src/index.ts";

@@ -1,5 +1,5 @@
-// Pitfalls of the promise behind the leader lease: after a leader's message, a server does not vote
-// for the minimum election timeout. Thesis 4.2.3.
+// Tests pitfalls in the promise that the leader lease depends on: after hearing from a leader, a
+// server won't vote for anyone until the minimum election timeout has passed (thesis 4.2.3).
 import { describe, expect, test } from "vitest";
 import type { Message } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -8,8 +8,8 @@ import { LoneServer } from "../support/lone-server.ts";
 const minTimeoutMs = 150;
 
 /**
- * The voter n2, which has timed out once and then accepted a heartbeat of n1, the leader of term 1,
- * at this moment.
+ * Returns voter n2 after it has timed out once and has just accepted a heartbeat from n1, the
+ * leader in term 1.
  */
 function promisingVoter(preVote = true): LoneServer {
   const voter = new LoneServer({ id: "n2", protection: { preVote } });
@@ -19,7 +19,7 @@ function promisingVoter(preVote = true): LoneServer {
   return voter;
 }
 
-/** Requests a vote and a pre-vote in a later term, and returns the responses. */
+/** Requests a pre-vote and a vote for a later term, and returns the responses. */
 function askForVotes(voter: LoneServer): readonly Message[] {
   const term = voter.raft.status().term + 1;
   const log = { lastLogIndex: 9, lastLogTerm: 1 } as const;

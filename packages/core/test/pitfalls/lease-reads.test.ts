@@ -1,9 +1,9 @@
-// The four rules of leases for reads, in a cluster. Each test ends with the question that a user
-// would ask: could this server now read a state that lacks a committed entry?
+// Tests the four read lease rules in a cluster. Each test ends by checking what matters to users:
+// whether the server could now serve a read that misses a committed entry.
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 
-/** Returns a cluster that s1 leads, in which `holder` has just received a lease. */
+/** Returns a cluster led by s1, in which `holder` has just been granted a lease. */
 function withHolder(holder: string, size = 3): Cluster {
   const cluster = new Cluster({ size, stores: true });
   cluster.electThis("s1");
@@ -24,7 +24,10 @@ function mayRead(cluster: Cluster, id: string): boolean {
   return cluster.now < lease.until && lease.index <= cluster.status(id).lastApplied;
 }
 
-/** Runs until `writer` has applied "x". Returns for how long `holder` may then read without it. */
+/**
+ * Runs until `writer` has applied "x", and returns how much longer `holder` could serve reads
+ * without it.
+ */
 function oldReadMs(cluster: Cluster, { writer, holder }: { writer: string; holder: string }) {
   cluster.runUntil(() => cluster.applied(writer).includes("x"), 100);
   const committedAt = cluster.now;

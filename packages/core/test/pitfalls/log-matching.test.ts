@@ -1,4 +1,4 @@
-// Pitfalls of log matching, and of the leader's view of each peer's log.
+// Tests pitfalls in log matching and in how the leader tracks each peer's log.
 import { describe, expect, test } from "vitest";
 import { Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -57,7 +57,10 @@ test("P17 a late append does not cut a newer tail that it agrees with", () => {
   expect(server.raft.status().lastIndex).toBe(5);
 });
 
-/** A leader of two with `count` entries in its log, all sent to n2. */
+/**
+ * Returns the leader of a two-server cluster with `count` entries in its log, all of which have
+ * been sent to n2.
+ */
 function leaderWithEntries(count: number): LoneServer {
   const server = new LoneServer({ members: ["n1", "n2"] });
   server.elect();

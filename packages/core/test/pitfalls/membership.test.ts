@@ -1,4 +1,4 @@
-// Pitfalls of membership changes. Thesis chapter 4.
+// Tests pitfalls in membership changes (thesis chapter 4).
 import { describe, expect, test } from "vitest";
 import {
   type Configuration,
@@ -14,12 +14,11 @@ const addLearner = (id: string): MembershipChange => ({ type: "addLearner", id }
 const promote = (id: string): MembershipChange => ({ type: "promote", id });
 const remove = (id: string): MembershipChange => ({ type: "remove", id });
 
-/** An entry that carries a configuration. */
 function configurationEntry(index: number, term: number, configuration: Configuration) {
   return { index, term, kind: "configuration", data: encodeConfiguration(configuration) } as const;
 }
 
-/** A leader whose first entry all members have acknowledged. */
+/** Returns a leader whose first entry has been acknowledged by every member. */
 function leader(members: readonly string[] = ["n1", "n2", "n3"]): LoneServer {
   const server = new LoneServer({ members });
   server.elect();
@@ -27,7 +26,7 @@ function leader(members: readonly string[] = ["n1", "n2", "n3"]): LoneServer {
   return server;
 }
 
-/** The named peers acknowledge the whole log. */
+/** Makes each of the given peers acknowledge the entire log. */
 function acknowledge(server: LoneServer, ...peers: readonly string[]): readonly Message[] {
   const { term, lastIndex } = server.raft.status();
   return peers.flatMap((from) => server.tell({ ...accepted, from, term, matchIndex: lastIndex }));

@@ -1,4 +1,5 @@
-// Several changes in one request. The result does not depend on their order.
+// Tests requests that contain several membership changes. The result must not depend on the order
+// in which the changes are listed.
 import { describe, expect, test } from "vitest";
 import type { MembershipChange } from "../../src/index.ts";
 import { LoneServer } from "../support/lone-server.ts";
@@ -7,7 +8,7 @@ const addLearner = (id: string): MembershipChange => ({ type: "addLearner", id }
 const promote = (id: string): MembershipChange => ({ type: "promote", id });
 const remove = (id: string): MembershipChange => ({ type: "remove", id });
 
-/** A leader whose first entry all members have acknowledged. */
+/** Returns a leader that has committed its first entry. */
 function leader(): LoneServer {
   const server = new LoneServer();
   server.elect();

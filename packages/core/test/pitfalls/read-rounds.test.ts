@@ -1,5 +1,6 @@
-// A leader counts its heartbeat rounds from 1 in each term. So a delayed heartbeat of an earlier
-// term may carry the number of a pending round. The response to it must not confirm that round.
+// Heartbeat rounds restart from 1 in each term, so a delayed heartbeat from an earlier term can
+// have the same number as a pending round. These tests check that the response to the old heartbeat
+// doesn't confirm the new round.
 import { expect, test } from "vitest";
 import { LoneServer } from "../support/lone-server.ts";
 
@@ -28,7 +29,7 @@ test("a read waits for a response that was given after it came", () => {
     .messages()
     .flatMap((message) => (message.type === "heartbeatRequest" ? [message.round] : []));
   const round = Math.max(...rounds);
-  // The same leader sent this heartbeat in an earlier term, and it arrives only now.
+  // Deliver a delayed heartbeat that the same leader sent in an earlier term.
   const [late] = follower.tell({
     type: "heartbeatRequest",
     from: "n1",

@@ -1,5 +1,5 @@
-// A removed server learns of its removal, reports it and stops campaigning. In the thesis (4.2.2,
-// 4.2.3), it is never informed.
+// Tests that a removed server finds out about its removal, reports it and stops campaigning. In the
+// thesis (4.2.2, 4.2.3), removed servers are never told.
 import { expect, test } from "vitest";
 import { encodeConfiguration, type MembershipChange, Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -7,7 +7,9 @@ import { logOf, restoredFrom } from "../support/lone-server.ts";
 
 const remove = (id: string): MembershipChange => ({ type: "remove", id });
 
-/** A cluster of this size with a leader, and another member that is removed. */
+/**
+ * Starts a cluster of the given size, elects a leader and picks a follower for the test to remove.
+ */
 function removing(size: number): { cluster: Cluster; leader: string; removed: string } {
   const cluster = new Cluster({ size });
   const leader = cluster.elect();

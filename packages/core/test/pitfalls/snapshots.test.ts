@@ -1,5 +1,5 @@
-// Pitfalls of snapshots: which entries they replace, and when the log may be compacted. Thesis
-// chapter 5.
+// Tests snapshot pitfalls: which entries a snapshot replaces, and when the log can be compacted
+// (thesis chapter 5).
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration, type SnapshotRequest } from "../../src/index.ts";
 import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
@@ -7,7 +7,7 @@ import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
 const accepted = { type: "appendResponse", accepted: true } as const;
 const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
 
-/** A chunk of a snapshot from the leader n2 that ends with the given entry. */
+/** Returns a chunk from leader n2 for a snapshot that ends at the given index and term. */
 function chunk(lastIncludedIndex: number, lastIncludedTerm: number, term = 5): SnapshotRequest {
   const place = {
     lastIncludedIndex,
@@ -30,7 +30,8 @@ function withoutChecksum(request: SnapshotRequest): SnapshotRequest {
 }
 
 /**
- * A leader of three. All servers have applied its ten entries, except n3, which has only the first.
+ * Returns the leader of a three-server cluster with ten committed and applied entries. n3 has only
+ * acknowledged the first.
  */
 function leader(
   limits: { readonly maxInflightMessages?: number; readonly maxAppendBytes?: number } = {},

@@ -1,5 +1,6 @@
-// A new store meets messages that were meant for its predecessor, or a leader that is deposed
-// already. The tests replay trails of the models in tooling/verification/spin.
+// Tests what happens when a new store receives messages meant for the store it replaced, or hears
+// from a leader that has already been deposed. The tests replay traces from the models in
+// tooling/verification/spin.
 import { expect, test } from "vitest";
 import type { Message } from "../../src/index.ts";
 import { bytes, LoneServer, text } from "../support/lone-server.ts";
@@ -7,7 +8,10 @@ import { bytes, LoneServer, text } from "../support/lone-server.ts";
 const start = (id: string, store: string) => new LoneServer({ id, incarnation: `${id} ${store}` });
 const isVoting = ({ type }: Message) => /vote/i.test(type);
 
-/** Delivers the messages and all responses among `servers`. Returns the delivered messages. */
+/**
+ * Delivers `messages` among `servers`, along with any responses they trigger. Returns the messages
+ * that were delivered.
+ */
 function exchange(
   servers: readonly LoneServer[],
   messages: readonly Message[],
@@ -24,13 +28,19 @@ function exchange(
 
 const timeOut = (server: LoneServer) => server.wait(server.raft.nextDeadline() - server.now);
 
-/** Elects the first server, and lets it wait for the leases of earlier leaders. */
+/**
+ * Elects `leader` with `voter`'s vote, then waits for any read leases from earlier leaders to
+ * expire.
+ */
 function electLater(leader: LoneServer, voter: LoneServer): void {
   exchange([leader, voter], timeOut(leader));
   exchange([leader, voter], leader.wait(25));
 }
 
-/** n1 leads term 1. It does not notice that n2 and n3 have stopped waiting for it. */
+/**
+ * Returns three servers. n1 is the leader in term 1, and hasn't noticed that n2 and n3 have timed
+ * out.
+ */
 function clusterWithSilentLeader(): readonly [LoneServer, LoneServer, LoneServer] {
   const [n1, n2, n3] = [start("n1", "a"), start("n2", "a"), start("n3", "a")];
   exchange([n1, n2, n3], timeOut(n1));
@@ -39,7 +49,10 @@ function clusterWithSilentLeader(): readonly [LoneServer, LoneServer, LoneServer
   return [n1, n2, n3];
 }
 
-/** Wipes n3. The deposed leader readmits it, and sends it a log that can never be committed. */
+/**
+ * Returns n3 with a new, empty store, after the deposed leader has readmitted it and sent it
+ * entries that can never be committed.
+ */
 function readmittedBy(deposed: LoneServer): LoneServer {
   const n3 = start("n3", "b");
   exchange([deposed, n3], timeOut(deposed));
@@ -96,7 +109,7 @@ test("P86 a slow first election bootstraps no second cluster with a store that w
     if (isDelayed) delayed.push(message);
     return isVoting(message) && !isDelayed;
   };
-  // n1 wins term 1 just after n2 has begun term 2 with the vote of n3. Then n2 is paused.
+  // n1 wins term 1 just after n2 has started term 2 and received n3's vote. n2 is then paused.
   exchange([oldN1, n2, n3], timeOut(oldN1), arrivesUnless("voteResponse"));
   exchange([oldN1, n2, n3], timeOut(n2), arrivesUnless("voteRequest"));
   const requestOfN2 = delayed.splice(-1);

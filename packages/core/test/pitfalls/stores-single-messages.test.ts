@@ -1,5 +1,5 @@
-// Servers that lost their store, tested one message at a time: which votes, responses and
-// promotions count.
+// Tests which votes, responses and promotions count after a server has lost its store, by
+// delivering one message at a time.
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer } from "../support/lone-server.ts";
@@ -49,7 +49,8 @@ describe("P55 one message at a time", () => {
   ]);
 
   /**
-   * The server n1 of a bootstrapped cluster of three, with its log on disk and without a leader.
+   * Returns n1 as a member of a bootstrapped three-server cluster. It has its log on disk but
+   * doesn't know of a leader.
    */
   function member(incarnation = "n1 a"): LoneServer {
     const initialVoter = new LoneServer({ incarnation: "n1 a" });
@@ -167,7 +168,7 @@ describe("P55 one message at a time", () => {
   });
 });
 
-/** Responds to the leader's next heartbeat as the server `from` with this store. */
+/** Responds to the leader's next heartbeat on behalf of `from`, using the given store. */
 function respondToHeartbeat(server: LoneServer, from: string, store: string): void {
   const heartbeats = server
     .wait(50)
@@ -186,8 +187,8 @@ describe("P82 a member that was removed and added again in one term", () => {
   };
 
   /**
-   * n3 has acknowledged the whole log and was removed. It is now a learner that waits for a
-   * promotion.
+   * Returns a leader that removed n3 after it had acknowledged the whole log, then added it back as
+   * a learner awaiting promotion.
    */
   function withReturnedMember(): LoneServer {
     const server = new LoneServer({ incarnation: "n1 a" });

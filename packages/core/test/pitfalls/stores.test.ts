@@ -1,5 +1,6 @@
-// A server that returns without its disk has lost its votes and acknowledged entries. It must not
-// count merely because it has the same id.
+// Tests for servers that lose their disk. A server that comes back with an empty store has
+// forgotten its votes and the entries it acknowledged, so it must not count towards a quorum just
+// because it still has the same ID.
 import { describe, expect, test } from "vitest";
 import type { IgnoredReason } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";

@@ -1,4 +1,4 @@
-// Pitfalls of leadership transfer. Thesis 3.10.
+// Tests for common mistakes in implementing leadership transfer (thesis 3.10).
 import { describe, expect, test } from "vitest";
 import type { Message } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -10,7 +10,10 @@ function toldToCampaign(messages: readonly Message[]): readonly string[] {
   return messages.filter(({ type }) => type === "timeoutNow").map(({ to }) => to);
 }
 
-/** A leader of three. n2 has the whole log, and n3 only the first entry. */
+/**
+ * Returns the leader of a three-node cluster in which n2 is up to date and n3 only has the first
+ * entry.
+ */
 function leader(): LoneServer {
   const server = new LoneServer();
   server.elect();

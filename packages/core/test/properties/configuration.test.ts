@@ -1,5 +1,5 @@
-// Compares configuration changes with a model of plain sets, and checks the encoding of
-// configurations.
+// Property tests that check membership changes against a simple set-based model, and check that
+// configurations survive encoding and decoding.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isJoint } from "../../src/data/configuration.ts";
@@ -36,7 +36,7 @@ const changes: fc.Arbitrary<readonly MembershipChange[]> = fc.array(change, {
 
 const order = ["addLearner", "readmit", "promote", "demote", "move", "prioritize", "remove"];
 
-/** True if two changes concern the same server and cannot be combined. */
+/** Returns true if any two of the changes affect the same server in conflicting ways. */
 function areContradictory(steps: readonly MembershipChange[]): boolean {
   const aspects = steps.flatMap(({ type, id: of }) => {
     if (type === "addLearner") return [`${of} added`, `${of} moved`];
@@ -48,7 +48,10 @@ function areContradictory(steps: readonly MembershipChange[]): boolean {
   return new Set(aspects).size < aspects.length;
 }
 
-/** Returns the role of every server after the changes, or undefined if a change is invalid. */
+/**
+ * The reference model. Returns each server's role after the changes, or undefined if any change is
+ * invalid.
+ */
 function naive(
   from: Configuration,
   listed: readonly MembershipChange[],

@@ -1,4 +1,5 @@
-// Compares a compacted log and its configurations with a model of plain arrays.
+// Property tests that check log compaction and the configuration history against a simple
+// array-based model.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ConfigurationHistory } from "../../src/state/configuration-history.ts";
@@ -6,7 +7,7 @@ import { RaftLog } from "../../src/state/log.ts";
 import { encodeConfiguration } from "../../src/index.ts";
 import { entryOf, restoredFrom } from "../support/lone-server.ts";
 
-/** The terms of a log, which never decrease. */
+/** Generates logs, each represented as a non-decreasing sequence of entry terms. */
 const logs = fc
   .array(fc.nat(2), { minLength: 1, maxLength: 30 })
   .map((steps) =>
@@ -75,7 +76,10 @@ const actions = fc.array(
   { maxLength: 30 },
 );
 
-/** Applies the same steps to a history and to its model. */
+/**
+ * Applies the same steps to a `ConfigurationHistory` and to the model, so that they can be
+ * compared.
+ */
 function play(steps: readonly Action[]): {
   readonly history: ConfigurationHistory;
   readonly model: readonly Placed[];
@@ -109,7 +113,7 @@ function perform(
       return [...model, { index, voters }];
     }
     case "truncate": {
-      // Compacted entries are committed, so they are never truncated.
+      // Never truncate compacted entries, because they're already committed.
       const from = Math.max(first.index + 1, last + 1 - step.back);
       history.truncateFrom(from);
       return model.filter(({ index }) => index < from);
@@ -135,7 +139,8 @@ test("the configuration in use is the last one of the log, whatever was appended
       const known = model.findLast((placed) => placed.index <= asked);
       fc.pre(known !== undefined);
       expect(history.asOf(asked).configuration.voters).toEqual(known?.voters);
-      // A configuration in the first entry names the initial voters, and replaces the initial one.
+      // A configuration entry at index 1 lists the cluster's initial voters, so it supersedes the
+      // configuration that the history was created with.
       const ofCluster = model[1]?.index === 1 ? model.slice(1) : model;
       const since = ofCluster
         .filter((placed) => placed.index >= (known?.index ?? 0))

@@ -1,4 +1,5 @@
-// Compares the log, which stores terms in runs and caches only recent entries, with a plain array.
+// Property tests that check `RaftLog` against a plain array. The real log run-length encodes its
+// terms and only caches recent entries, but should give the same answers.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { RaftLog } from "../../src/state/log.ts";
@@ -23,7 +24,10 @@ const actions = fc.array(
   { maxLength: 40 },
 );
 
-/** Applies the same steps to a log and to its model. The first entries are only in storage. */
+/**
+ * Applies the same steps to a `RaftLog` and to the model. The first `stored` entries are in storage
+ * but not in the cache.
+ */
 function play(
   steps: readonly Action[],
   stored: number,

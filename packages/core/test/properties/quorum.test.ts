@@ -1,4 +1,5 @@
-// Compares the computation of majorities with slow, literal definitions.
+// Property tests that check the quorum calculations against brute-force implementations of their
+// definitions.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
@@ -21,7 +22,7 @@ const configurations: fc.Arbitrary<Configuration> = fc
 const values = fc.dictionary(fc.constantFrom(...ids), fc.nat(20), { noNullPrototype: true });
 const votes = fc.dictionary(fc.constantFrom(...ids), fc.boolean(), { noNullPrototype: true });
 
-/** All subsets of a small list. */
+/** Returns every subset of `list`. The result grows exponentially, so keep the list small. */
 function subsets(list: readonly string[]): readonly (readonly string[])[] {
   return list.reduce<readonly (readonly string[])[]>(
     (found, item) => [...found, ...found.map((subset) => [...subset, item])],

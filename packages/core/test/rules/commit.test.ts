@@ -1,4 +1,5 @@
-// Commits, one input at a time: what they end, and what they say about proposals.
+// Single-input tests for the commit rules: when the commit index advances, and how that affects
+// election backoff and proposal status.
 import { expect, test } from "vitest";
 import { completeOptions } from "../../src/data/options.ts";
 import { commitUpTo } from "../../src/rules/commit.ts";

@@ -1,4 +1,4 @@
-// Elections, one input at a time: timers, reasons of rejections, and events.
+// Single-input tests for the election rules, covering timers, rejection reasons and events.
 import { describe, expect, test } from "vitest";
 import { logOf, LoneServer } from "../support/lone-server.ts";
 import {

@@ -1,4 +1,4 @@
-// Heartbeats, one input at a time: what they carry, and what a leader concludes from them.
+// Single-input tests for heartbeats: what they contain, and how the leader reacts to the responses.
 import { describe, expect, test } from "vitest";
 import { bytes, logOf } from "../support/lone-server.ts";
 import {

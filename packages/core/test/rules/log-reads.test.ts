@@ -1,4 +1,5 @@
-// Which entries stay in memory, and what happens while others are read from storage.
+// Tests which log entries stay cached in memory, and how the server behaves while it waits for
+// other entries to be read from storage.
 import { describe, expect, test } from "vitest";
 import { entryOf, logOf, LoneServer } from "../support/lone-server.ts";
 import {
@@ -69,7 +70,7 @@ test("tiny entries from storage stay within maxAppendBytes, although the storage
 });
 
 describe("entries to apply", () => {
-  /** A restarted follower that has just learned that its two entries are committed. */
+  /** Returns a restarted follower that has just learned that both of its entries are committed. */
   function restarted(): LoneServer {
     const server = new LoneServer({ log: logOf(1, 1), term: 1 });
     step(server, { ...heartbeat, commitIndex: 2 });
@@ -128,7 +129,10 @@ describe("entries that were read for a peer are not sent", () => {
   });
 });
 
-/** A restarted leader whose read number 1, of the whole log for n3, is pending. */
+/**
+ * Returns a restarted leader that's waiting for storage to return the whole log for n3. The read
+ * has ID 1.
+ */
 function readingForPeer(): LoneServer {
   const server = elected({ log: logOf(1, 1), term: 1 });
   step(server, rejectedAppend(server, "n3"));

@@ -1,4 +1,5 @@
-// Membership changes, one input at a time: conditions, joint steps, and removed members.
+// Single-input tests for membership changes, covering preconditions, joint configurations and
+// removed members.
 import { describe, expect, test } from "vitest";
 import type { ChangeRequest } from "../../src/index.ts";
 import { bytes, LoneServer } from "../support/lone-server.ts";

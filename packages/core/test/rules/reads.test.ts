@@ -1,4 +1,5 @@
-// Requests for a read index, one input at a time: their numbers, time limits and effects.
+// Single-input tests for ReadIndex requests, covering request IDs, timeouts and the effect on the
+// commit index.
 import { describe, expect, test } from "vitest";
 import type { Message } from "../../src/index.ts";
 import { bytes, type LoneServer, logOf } from "../support/lone-server.ts";
@@ -15,7 +16,7 @@ import {
   tickAfter,
 } from "./situations.ts";
 
-/** With this source of randomness, the first request has the number 1. */
+/** Request IDs start at a random value. Always returning 0 makes the first ID 1. */
 const random = () => 0;
 const request = { type: "readIndexRequest", from: "n1", to: "n2", term: 1, requestId: 1 } as const;
 const response = {
@@ -26,7 +27,7 @@ const response = {
   index: 0,
 } as const;
 
-/** Forwards a read at `now`, and returns the messages of that turn. */
+/** Forwards a read to the leader at time `now` and returns the resulting messages. */
 function read(server: LoneServer, now: number): readonly Message[] {
   server.now = now;
   server.raft.readIndex({ forward: true });
@@ -177,7 +178,10 @@ function withProbeInFlight(): LoneServer {
   return server;
 }
 
-/** Returns all messages of a leader whose heartbeats n2 acknowledges at once. */
+/**
+ * Issues one read every millisecond for `ms` milliseconds, with n2 acknowledging each heartbeat
+ * immediately. Returns all the messages that the leader sent.
+ */
 function readInEveryMs(server: LoneServer, ms: number): readonly Message[] {
   const sent: Message[] = [];
   for (let passedMs = 0; passedMs < ms; passedMs += 1) {

@@ -1,5 +1,5 @@
-// Situations and single inputs for the tests of this folder. Unless a test says otherwise, the
-// server is n1 of n1, n2 and n3, and its election timeout is 225 ms.
+// Fixtures and single-input helpers for the tests in this directory. By default, the server under
+// test is n1 in a cluster of n1, n2 and n3, and its election timeout is 225 ms.
 
 import {
   type Configuration,
@@ -16,21 +16,21 @@ type Incoming = Parameters<LoneServer["tell"]>[0];
 
 export const threeVoters: Configuration = { voters: ["n1", "n2", "n3"], learners: [] };
 
-/** Returns a server that has just won an election. No peer has responded since. */
+/** Returns a server that has just won an election and hasn't heard from any peer since. */
 export function elected(options?: Options): LoneServer {
   const server = new LoneServer(options);
   server.elect();
   return server;
 }
 
-/** Returns a leader whose peers all have its whole log. */
+/** Returns a leader whose peers have all acknowledged its entire log. */
 export function leading(options?: Options): LoneServer {
   const server = elected(options);
   for (const { id } of server.raft.status().peers) server.tell(acknowledgement(server, id));
   return server;
 }
 
-/** Returns a server that has received a heartbeat of n2 in term 1. */
+/** Returns a follower that has received a heartbeat from n2 in term 1. */
 export function following(options?: Options): LoneServer {
   const server = new LoneServer(options);
   server.tell(heartbeat);
@@ -45,7 +45,7 @@ export const heartbeat = {
   round: 1,
 } as const;
 
-/** An append of n2 in term 1, at the start of the log. */
+/** An empty append request from n2 in term 1, positioned at the start of the log. */
 export const append = {
   type: "appendRequest",
   from: "n2",
@@ -56,13 +56,19 @@ export const append = {
   leaderCommit: 0,
 } as const;
 
-/** Returns a peer's acknowledgement, by default of the whole log. */
+/**
+ * Returns a peer's acknowledgement of the entries up to `index`, which defaults to the end of the
+ * log.
+ */
 export function acknowledgement({ raft }: LoneServer, from: string, index?: number): Incoming {
   const { term, lastIndex } = raft.status();
   return { type: "appendResponse", from, term, accepted: true, matchIndex: index ?? lastIndex };
 }
 
-/** Returns the response of a peer with an empty log to the present probe. */
+/**
+ * Returns the rejection that a peer with an empty log would send in response to the leader's
+ * current probe.
+ */
 export function rejectedAppend({ raft }: LoneServer, from: string): Incoming {
   const { term, peers } = raft.status();
   const prevLogIndex = (peers.find(({ id }) => id === from)?.nextIndex ?? 1) - 1;
@@ -74,18 +80,18 @@ export function configurationEntry(index: number, configuration: Configuration):
   return { index, term: 1, kind: "configuration", data: encodeConfiguration(configuration) };
 }
 
-/** Delivers a message, and leaves all outputs in the core. */
+/** Delivers a message without draining the core's output, so that the test can inspect it. */
 export function step(server: LoneServer, message: Incoming): StepResult {
   return server.raft.step({ ...message, to: server.id }, server.now);
 }
 
-/** Moves the time forward in one jump, and leaves all outputs in the core. */
+/** Advances the clock by `ms` in a single tick, without draining the core's output. */
 export function tickAfter(server: LoneServer, ms: number): void {
   server.now += ms;
   server.raft.tick(server.now);
 }
 
-/** Takes the outputs, and returns the events of one type. */
+/** Drains the core's output and returns the events of the given type. */
 export function takeEvents(server: LoneServer, type: RaftEvent["type"]): readonly RaftEvent[] {
   return server.ready().events.filter((event) => event.type === type);
 }

@@ -1,4 +1,5 @@
-// Compaction and snapshots, one input at a time, and replication at the base of the log.
+// Single-input tests for log compaction and snapshots, including replication at the snapshot
+// boundary.
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration, type Raft } from "../../src/index.ts";
 import { bytes, entryOf, logOf, LoneServer } from "../support/lone-server.ts";

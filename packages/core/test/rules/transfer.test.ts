@@ -1,4 +1,5 @@
-// Leadership transfers, one input at a time: the target, the time limit, and the backoff.
+// Single-input tests for leadership transfer, covering target selection, the timeout and election
+// backoff.
 import { describe, expect, test } from "vitest";
 import { bytes, LoneServer } from "../support/lone-server.ts";
 import {
@@ -13,7 +14,10 @@ import {
 
 const withoutCheckQuorum = { protection: { checkQuorum: false } };
 const timeoutNow = { type: "timeoutNow", from: "n2", term: 1 } as const;
-/** Makes a transfer to n2 take 200 ms longer. */
+/**
+ * A heartbeat response in which n2 reports a slow disk, which adds 200 ms to the timeout for a
+ * transfer to n2.
+ */
 const slowDisk = {
   type: "heartbeatResponse",
   from: "n2",

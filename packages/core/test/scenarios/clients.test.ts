@@ -1,4 +1,5 @@
-// S25 to S27: redirection, linearizable reads, and repeated commands that take effect once.
+// Scenarios S25 to S27: redirecting clients to the leader, linearizable reads, and applying retried
+// commands exactly once.
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { bytes, LoneServer } from "../support/lone-server.ts";
@@ -38,7 +39,7 @@ describe("S25 a client talks to a follower", () => {
 });
 
 describe("S26 a read at the leader", () => {
-  /** A leader of three whose first entry is committed. */
+  /** Returns the leader of a three-node cluster that has committed its first entry. */
   function leader(): LoneServer {
     const server = new LoneServer();
     server.elect();
@@ -143,8 +144,8 @@ test("S27 a command that is retried after its leader crashed takes effect once",
 });
 
 /**
- * A state machine with sessions (thesis 6.3). It stores the last sequence number and result of each
- * client.
+ * A state machine with client sessions (thesis 6.3). It remembers each client's last sequence
+ * number and result, so that a retried command isn't applied twice.
  */
 function applyOnce(commands: readonly string[]): {
   readonly sum: number;

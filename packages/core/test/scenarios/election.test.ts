@@ -1,4 +1,5 @@
-// S03 to S09: timeouts, candidates, majorities.
+// Scenarios S03 to S09: election timeouts, becoming a candidate, winning a majority, and split
+// votes.
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { bytes, LoneServer } from "../support/lone-server.ts";
@@ -161,7 +162,7 @@ describe("a server that cannot campaign names no leader after an election timeou
       timing: { diskStallMs: 1 },
     });
     server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
-    // A write that never completes.
+    // Stall the voter's disk: the higher term triggers a write, which the test never completes.
     if (!isLearner) {
       server.raft.step(
         { type: "heartbeatRequest", from: "n2", to: "n1", term: 2, commitIndex: 0, round: 1 },

@@ -1,4 +1,5 @@
-// S28 to S30: partial networks, and every combination of the protections against them.
+// Scenarios S28 to S30: partial network partitions, tested with every combination of pre-vote,
+// leader lease and CheckQuorum.
 import { describe, expect, test } from "vitest";
 import { Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";

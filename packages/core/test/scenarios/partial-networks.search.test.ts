@@ -1,17 +1,17 @@
-// Every network of three servers with directed link failures, and every network of five with
-// symmetric failures. If some server can exchange messages with a majority, a stable leader must
-// commit. Otherwise no server may lead.
+// Searches partial network partitions for liveness bugs. It covers every combination of one-way
+// link failures among three servers, and of two-way failures among five. If any server can exchange
+// messages with a majority, the cluster must elect a stable leader that can commit. Otherwise there
+// must be no leader.
 import { byDepth } from "@quorate/repo/depth";
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 
-/** Short timeouts keep the many runs fast. */
+/** Use short timeouts, because these tests simulate a large number of networks. */
 const timing = { electionTimeoutMs: [30, 60], heartbeatMs: 10 } as const;
 const TEN_TIMEOUTS_MS = 600;
 
 type Link = readonly [from: string, to: string];
 
-/** Returns every subset of the links. */
 function subsetsOf(links: readonly Link[]): readonly (readonly Link[])[] {
   return Array.from({ length: 2 ** links.length }, (_, choice) =>
     links.filter((_link, bit) => choice & (1 << bit)),
@@ -25,7 +25,10 @@ function bothWays(links: readonly Link[]): readonly Link[] {
   ]);
 }
 
-/** Returns the servers that can exchange messages with a majority. */
+/**
+ * Returns the servers that can still exchange messages with a majority once the links in `cut` are
+ * down.
+ */
 function centres(ids: readonly string[], cut: readonly Link[]): readonly string[] {
   const isCut = (from: string, to: string): boolean =>
     cut.some((link) => link[0] === from && link[1] === to);
@@ -34,7 +37,10 @@ function centres(ids: readonly string[], cut: readonly Link[]): readonly string[
   );
 }
 
-/** Cuts these links while all logs are equal. Returns what goes wrong, or undefined. */
+/**
+ * Cuts the given links in a cluster whose logs are all identical. Returns a description of what
+ * went wrong, or undefined if the cluster behaved correctly.
+ */
 function complaintAbout(
   ids: readonly string[],
   cut: readonly Link[],
@@ -93,15 +99,17 @@ describe("partial networks", () => {
   test("every failure of links between five servers", () => {
     const ids = ["s1", "s2", "s3", "s4", "s5"];
     const pairs = ids.flatMap((a) => ids.filter((b) => a < b).map((b): Link => [a, b]));
-    // Most of the 1,024 networks differ only in the names of their servers.
+    // Most of the 1,024 networks are the same apart from the server names, so a normal run only
+    // checks a sample.
     const stride = byDepth({ normal: 7, deep: 1 });
     const networks = subsetsOf(pairs).filter((_, number) => number % stride === 0);
     expect(complaintsAbout(ids, networks.map(bothWays))).toEqual([]);
   });
 
   test("two servers at the edge, each of which reaches only one of the middle, do not disturb the leader", () => {
-    // From Howard and Abraham, "Raft does not guarantee liveness in the face of network faults".
-    // Servers 1, 2 and 3 are connected, and 3 leads. Server 4 reaches only 2, and 5 only 3.
+    // This topology comes from Howard and Abraham, "Raft does not guarantee liveness in the face of
+    // network faults". Servers s1, s2 and s3 are fully connected and s3 is the leader, but s4 can
+    // only reach s2, and s5 can only reach s3.
     const cluster = new Cluster({ size: 5 });
     cluster.electThis("s3");
     const { term } = cluster.status("s3");

@@ -1,4 +1,4 @@
-// S01 and S02: a single server, and replicas that are out of date.
+// Scenarios S01 and S02: single-server clusters, and stale reads from lagging replicas.
 import { expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer, bytes } from "../support/lone-server.ts";

@@ -1,11 +1,11 @@
-// S16 to S24: how a write becomes durable, committed and applied, and how diverged logs are
+// Scenarios S16 to S24: how a write is persisted, committed and applied, and how divergent logs are
 // repaired.
 import { describe, expect, test } from "vitest";
 import { type Message, Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
 import { bytes, electByHand, entryOf, LoneServer, logOf, text } from "../support/lone-server.ts";
 
-/** An append of the leader n2. */
+/** Returns an append request from the leader, n2. */
 function offer(
   term: number,
   prevLogIndex: number,
@@ -266,8 +266,8 @@ test("S21 an entry that was only removed here is not called lost: another server
 
 describe("S22 a follower that is far behind or diverges", () => {
   /**
-   * Exchanges messages between a leader and a follower until their logs are equal. Returns the
-   * appends.
+   * Exchanges messages between a leader and a follower until their logs match. Returns the number
+   * of rejected appends and the terms in the follower's final log.
    */
   function bringInLine(leaderTerms: readonly number[], followerTerms: readonly number[]) {
     const term = Math.max(...leaderTerms, ...followerTerms) + 1;

@@ -1,8 +1,9 @@
-// S10 to S15: which candidate gets a vote, and how servers react to a later term.
+// Scenarios S10 to S15: how servers decide which candidate to vote for, and how they react to a
+// higher term.
 import { describe, expect, test } from "vitest";
 import { LoneServer, logOf } from "../support/lone-server.ts";
 
-/** A vote request from a candidate whose log ends at the given position. */
+/** Returns a vote request from a candidate whose log ends at the given index and term. */
 function ask(term: number, lastLogIndex = 0, lastLogTerm = 0, from = "n2") {
   return { type: "voteRequest", from, term, lastLogIndex, lastLogTerm, isTransfer: false } as const;
 }

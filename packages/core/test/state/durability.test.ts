@@ -1,11 +1,15 @@
-// What the next write contains, and what counts as durable after truncations and snapshots.
+// Tests what goes into the next storage write, and which entries count as durable after truncations
+// and snapshots.
 import { describe, expect, test } from "vitest";
 import { InvariantViolation } from "../../src/index.ts";
 import type { Server } from "../../src/state/server.ts";
 import { bareServer, beginWrite } from "../support/bare-server.ts";
 import { entryOf, logOf } from "../support/lone-server.ts";
 
-/** Returns a server whose pending write number 1 has three entries of term 1. */
+/**
+ * Returns a server with one pending write (sequence number 1), which contains three entries from
+ * term 1.
+ */
 function writingThree(): Server {
   const server = bareServer();
   server.append(logOf(1, 1, 1));

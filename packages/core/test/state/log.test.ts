@@ -1,4 +1,4 @@
-// The entries that a log keeps in memory, and the slices that it hands out.
+// Tests which entries the log keeps cached in memory, and the slices that it returns.
 import { describe, expect, test } from "vitest";
 import { RaftLog, sizeOf } from "../../src/state/log.ts";
 import { emptyState } from "../../src/state/restored-state.ts";

@@ -1,4 +1,5 @@
-// How responses move a leader's view of one peer, and when the leader may send to it.
+// Tests how responses update the leader's record of a peer's replication progress, and when flow
+// control lets the leader send more.
 import { describe, expect, test } from "vitest";
 import { defaultLimits } from "../../src/data/options.ts";
 import { InvariantViolation } from "../../src/index.ts";
@@ -13,7 +14,10 @@ function probing(): Progress {
   return new Progress({ nextIndex: 5, now: 0, sinceRound: 0 });
 }
 
-/** Returns a peer with the entries up to 4. Two messages of 100 bytes, up to 8, are in flight. */
+/**
+ * Returns the progress of a peer that has acknowledged entries up to index 4. Two 100-byte
+ * messages, covering entries 5 to 8, are in flight.
+ */
 function streaming(): Progress {
   const progress = probing();
   progress.onAccepted(4);

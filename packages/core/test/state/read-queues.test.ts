@@ -1,8 +1,8 @@
-// Which reads count towards the limit, and when they need a heartbeat round.
+// Tests which reads count towards the pending read limit, and when they need a new heartbeat round.
 import { expect, test } from "vitest";
 import { ForwardedReads, ReadQueue } from "../../src/state/read-queues.ts";
 
-/** Returns a queue in which round 1 covers one read, and another read waits. */
+/** Returns a queue with one read covered by round 1, and another waiting for the next round. */
 function duringRound(): ReadQueue {
   const queue = new ReadQueue();
   queue.add({ readId: 1 });

@@ -1,4 +1,4 @@
-// The transitions of one server's state, apart from the rules that cause them.
+// Tests a server's state transitions, separately from the rules that trigger them.
 import { describe, expect, test } from "vitest";
 import { InvariantViolation } from "../../src/index.ts";
 import { startElection } from "../../src/rules/election.ts";

@@ -1,18 +1,22 @@
-// The state of one server without the rules, to test an addition alone. The test sets the time.
+// Helpers that create a server's state without the Raft rules around it, so that an extension can
+// be tested in isolation. The test controls the clock.
 
 import { completeOptions } from "../../src/data/options.ts";
 import type { RaftOptions } from "../../src/index.ts";
 import { emptyState } from "../../src/state/restored-state.ts";
 import { Server } from "../../src/state/server.ts";
 
-/** Returns the state of n1, a new server of three. */
+/** Returns the initial state of n1 in a new three-node cluster. */
 export function bareServer(options: Partial<RaftOptions> = {}): Server {
   const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
   const complete = completeOptions({ id: "n1", configuration, random: () => 0.5, ...options });
   return new Server(complete, emptyState);
 }
 
-/** Returns a server at the time 200 that extends its timeouts by 650 ms, after two delays. */
+/**
+ * Returns a server that has seen two delays and is therefore extending its timeouts by 650 ms. Its
+ * clock reads 200 ms.
+ */
 export function delayedServer(): Server {
   const server = bareServer({ timing: { adaptive: true } });
   for (const now of [100, 200]) {
@@ -22,13 +26,13 @@ export function delayedServer(): Server {
   return server;
 }
 
-/** Begins a write, and returns its sequence number. */
+/** Starts a storage write and returns its sequence number. */
 export function beginWrite({ durability, log, now }: Server): number {
   durability.hardStateChanged({ term: 0, votedFor: undefined });
   return durability.takeWrite(log, now)?.sequence ?? 0;
 }
 
-/** Performs writes of these durations, one after the other. */
+/** Simulates a series of back-to-back writes with the given durations. */
 export function performWrites(server: Server, durationsMs: readonly number[]): void {
   for (const ms of durationsMs) {
     const sequence = beginWrite(server);

@@ -1,5 +1,6 @@
-// A disk for the chaos tests. It completes writes in order after a delay, and a crash loses any
-// number of the latest writes. A snapshot is durable before the log is compacted.
+// A simulated disk for the chaos tests. Writes complete in order after a delay, and a crash can
+// lose any number of the most recent pending writes. Snapshots always become durable before the log
+// is compacted.
 
 import type { Configuration, Entry, EntryId, Ready, RestoredState } from "../../src/index.ts";
 import { termRunsOf } from "./lone-server.ts";
@@ -7,7 +8,7 @@ import type { LogView } from "./oracle.ts";
 
 type Write = NonNullable<Ready["write"]>;
 
-/** A snapshot as the list of all applied entries up to `position`. */
+/** A snapshot, represented as the list of all entries applied up to `position`. */
 export type Snapshot = {
   readonly position: EntryId & { readonly configuration: Configuration };
   readonly applied: readonly Entry[];
@@ -20,7 +21,6 @@ type Step = { readonly doneAt: number } & (
 
 type Content = { term: number; votedFor: string | undefined; base: EntryId; entries: Entry[] };
 
-/** The disk of one server. */
 export class ChaosDisk {
   #content: Content = { term: 0, votedFor: undefined, base: { index: 0, term: 0 }, entries: [] };
   #steps: Step[] = [];
@@ -35,7 +35,8 @@ export class ChaosDisk {
   }
 
   /**
-   * Completes the steps that are due, and returns the sequence numbers of the writes among them.
+   * Completes the pending writes and compactions that are due by `now`, and returns the sequence
+   * numbers of the writes.
    */
   complete(now: number): number[] {
     const done = this.#steps.filter(({ doneAt }) => doneAt <= now);
@@ -44,7 +45,10 @@ export class ChaosDisk {
     return done.flatMap((step) => (step.type === "write" ? [step.write.sequence] : []));
   }
 
-  /** Keeps the first `share` of the pending steps, and loses the rest. */
+  /**
+   * Simulates a crash in which only the oldest pending operations reach the disk. `share` is the
+   * fraction that survives.
+   */
   crash(share: number): void {
     for (const step of this.#steps.slice(0, Math.floor(share * (this.#steps.length + 1)))) {
       perform(step, this.#content);
@@ -52,20 +56,29 @@ export class ChaosDisk {
     this.#steps = [];
   }
 
-  /** Returns the log as a reader sees it, including pending steps. */
+  /**
+   * Returns the log as a reader would see it, including writes and compactions that are still
+   * pending.
+   */
   view(): LogView {
     const content = { ...this.#content, entries: [...this.#content.entries] };
     for (const step of this.#steps) perform(step, content);
     return { base: content.base.index, entries: content.entries };
   }
 
-  /** True if this entry would survive a crash now, in the log or in the snapshot. */
+  /**
+   * Returns true if the entry would survive an immediate crash, either in the log or in the
+   * snapshot.
+   */
   holds(index: number, term: number): boolean {
     if (index <= (this.snapshot?.position.index ?? 0)) return true;
     return this.#content.entries[index - this.#content.base.index - 1]?.term === term;
   }
 
-  /** Returns the state for a restart. A snapshot beyond the end of the log replaces the log. */
+  /**
+   * Returns the state that a server would restart from. If the snapshot extends past the end of the
+   * log, the log is discarded.
+   */
   restore(): RestoredState {
     const { snapshot } = this;
     if (snapshot !== undefined) {

@@ -1,6 +1,6 @@
-// Runs cores under every fault that Raft must survive: lost, repeated, delayed and reordered
-// messages, slow disks, crashes, partitions and lost disks. One seed determines the run. When the
-// faults end, the cluster must converge.
+// Runs a cluster of cores under every kind of fault that Raft should tolerate: dropped, duplicated,
+// delayed and reordered messages, slow disks, crashes, network partitions and lost disks. Each run
+// is fully determined by its seed. Once the faults stop, the cluster must converge.
 
 import {
   type Configuration,
@@ -21,10 +21,11 @@ type Machine = {
   readonly id: string;
   raft: Raft;
   disk: ChaosDisk;
-  /** Counts the disks that the server has had. */
+  /** The number of the server's current store, which is incremented each time its disk is wiped. */
   store: number;
   /**
-   * For each read, the index that was committed when it began. Its read index must not be lower.
+   * Maps each read ID to the cluster's commit index when the read started. A lower read index would
+   * mean a stale read.
    */
   reads: Map<number, number>;
   applied: Entry[];
@@ -32,28 +33,34 @@ type Machine = {
   wakesAt: number;
 };
 
-/** Counts what happened in a run, because a run with few events proves little. */
+/**
+ * Statistics for a run. Tests check these because a run in which little happened doesn't prove
+ * much.
+ */
 export type ChaosReport = {
   readonly committed: number;
   readonly leaders: number;
   readonly crashes: number;
   readonly truncations: number;
-  /** Configurations that came into use on some server. */
+  /** The number of configuration changes that took effect, summed over all servers. */
   readonly configurations: number;
-  /** The joint configurations among them. */
+  /** How many of those changes were to a joint configuration. */
   readonly joint: number;
-  /** Snapshots that a follower installed. */
+  /** The number of snapshots installed by followers. */
   readonly installed: number;
-  /** Servers that lost their disk. */
+  /** The number of times a server's disk was wiped. */
   readonly wiped: number;
-  /** Reads that were confirmed at servers that did not lead. */
+  /** The number of reads confirmed on a server other than the leader. */
   readonly forwarded: number;
 };
 
-/** Servers that run without belonging to the cluster until a change adds them. */
+/**
+ * The number of extra servers that start outside the cluster, so that membership changes have
+ * something to add.
+ */
 const SPARE_SERVERS = 2;
 
-/** One cluster with one seed. */
+/** A single chaos run, determined by its seed. */
 export class Chaos {
   readonly #random: () => number;
   readonly #machines: Machine[];
@@ -76,12 +83,12 @@ export class Chaos {
   #lastWipeAt = Number.NEGATIVE_INFINITY;
   #forwarded = 0;
   #lastCommitted = 0;
-  /** All snapshots of the run, by their last entry. */
+  /** Every snapshot taken during the run, keyed by the index and term of its last entry. */
   readonly #snapshots = new Map<string, Snapshot>();
   readonly #initialVoters: readonly string[];
   /**
-   * True if servers have incarnations. Without them, no disk is lost, because Raft could not
-   * survive that.
+   * Whether servers have incarnations. If they don't, disks are never wiped, because plain Raft
+   * can't tolerate losing persistent state.
    */
   readonly #hasStores: boolean;
   readonly #terms = new Set<number>();
@@ -104,8 +111,8 @@ export class Chaos {
   }
 
   /**
-   * Runs with faults, then without. Throws if an invariant is violated or the cluster does not
-   * converge.
+   * Injects faults for `faultyMs`, then lets the cluster recover. Throws if an invariant is
+   * violated or the cluster doesn't converge.
    */
   run(faultyMs: number): ChaosReport {
     for (const end = this.#now + faultyMs; this.#now < end; ) this.#millisecond(true);
@@ -133,7 +140,7 @@ export class Chaos {
   }
 
   /**
-   * Returns the members of the latest leader's configuration, or all servers if there is no leader.
+   * Returns the members of the latest leader's configuration, or all servers if there's no leader.
    */
   #members(): readonly Machine[] {
     const configuration = this.#leader()?.raft.status().configuration;
@@ -190,8 +197,8 @@ export class Chaos {
   }
 
   /**
-   * Destroys a disk, if every configuration in use can tolerate the loss. A learner may be promoted
-   * at any moment, so the same care applies to it.
+   * Wipes a server's disk, but only if every configuration in use can tolerate the loss. Learners
+   * are treated as carefully as voters because they could be promoted at any moment.
    */
   #wipe(machine: Machine): void {
     const isNeeded = this.#configurationsInUse().some(
@@ -216,7 +223,7 @@ export class Chaos {
     );
   }
 
-  /** True if every voter still has its recorded store. */
+  /** Returns true if every voter still has the store that the configuration records for it. */
   #isWhole(configuration: Configuration): boolean {
     const knownIncarnation = new Map(
       this.#machines.map(({ id, store }) => [id, incarnationOf(id, store)]),
@@ -226,7 +233,10 @@ export class Chaos {
     );
   }
 
-  /** Takes a snapshot and compacts the log. A short tail stays for peers that lag slightly. */
+  /**
+   * Takes a snapshot and compacts the log, keeping a few trailing entries for peers that are only
+   * slightly behind.
+   */
   #takeSnapshot({ raft, disk, applied, isUp }: Machine): void {
     const last = applied.at(-1);
     if (!isUp || last === undefined || last.index <= (disk.snapshot?.position.index ?? 0)) return;
@@ -240,7 +250,10 @@ export class Chaos {
     raft.compact(last.index - Math.floor(this.#random() * 5));
   }
 
-  /** Sends the latest snapshot to the peers that need one, and repeats that until they have it. */
+  /**
+   * Sends the latest snapshot to any peer that needs one, retrying at random intervals until the
+   * peer has installed it.
+   */
   #sendSnapshots({ id, raft, disk, store }: Machine, isFaulty: boolean): void {
     const { term, peers } = raft.status();
     if (disk.snapshot === undefined) return;
@@ -277,13 +290,17 @@ export class Chaos {
     this.#installed += 1;
   }
 
-  /** Proposes one to three changes as one step. The core rejects invalid changes. */
+  /**
+   * Proposes one to three random membership changes as a single step. The changes don't have to be
+   * valid, because the core rejects any that aren't.
+   */
   #changeMembership(): void {
     const changes = Array.from({ length: 1 + Math.floor(this.#random() * 3) }, () =>
       this.#someChange(),
     );
-    // Just after a disk is lost, the leader still counts the old store as live, and delayed
-    // messages support that. A change at that time could cost the cluster its majority.
+    // For a while after a disk is wiped, the leader still believes that the old store is alive, and
+    // delayed messages appear to confirm it. Changing the membership during that window could cost
+    // the cluster its majority.
     if (this.#now < this.#lastWipeAt + 2_000) return;
     const force =
       this.#chance(0.5) &&
@@ -366,7 +383,7 @@ export class Chaos {
 
   #completeWrites(machine: Machine): void {
     const done = machine.disk.complete(this.#now);
-    // Completions may be reported in another order than they happened.
+    // Storage may report write completions out of order.
     if (this.#chance(0.3)) done.reverse();
     for (const sequence of done) machine.raft.persisted(sequence);
   }
@@ -375,7 +392,7 @@ export class Chaos {
     if (!machine.isUp) return;
     this.#crashes += 1;
     machine.isUp = false;
-    // Any number of the pending writes may have reached the disk, in order.
+    // Any prefix of the pending writes may have reached the disk before the crash.
     machine.disk.crash(this.#random());
   }
 
@@ -395,7 +412,8 @@ export class Chaos {
         random: this.#random,
         checkInvariants: true,
         protection: this.#protection,
-        // Small, so that windows fill up and old entries are read back from the disk.
+        // Use small limits so that in-flight windows fill up and old entries have to be read back
+        // from disk.
         limits: {
           maxAppendBytes: 300,
           maxInflightMessages: 4,

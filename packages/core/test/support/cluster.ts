@@ -1,5 +1,5 @@
-// A few cores with a network and disks, in virtual time. The invariants that span servers are
-// checked after every event.
+// Runs several cores in virtual time with a simulated network and disks. Cluster-wide invariants
+// are checked after every event.
 
 import {
   type ChangeRequest,
@@ -16,7 +16,7 @@ import { seededRandom } from "./random.ts";
 
 export type ClusterOptions = {
   readonly size: number;
-  /** Default s1, s2, … */
+  /** The server IDs. Defaults to s1, s2 and so on. */
   readonly names?: readonly string[];
   readonly seed?: number;
   readonly timing?: RaftOptions["timing"];
@@ -25,9 +25,9 @@ export type ClusterOptions = {
   readonly reads?: RaftOptions["reads"];
   readonly membership?: RaftOptions["membership"];
   readonly witness?: boolean;
-  /** Gives each server an incarnation, and a new incarnation when it is wiped. */
+  /** Gives each server an incarnation, which changes when the server is wiped. */
   readonly stores?: boolean;
-  /** Milliseconds that a message travels. Default 1. */
+  /** One-way network latency in milliseconds. Defaults to 1. */
   readonly delayMs?: number;
 };
 
@@ -35,7 +35,9 @@ type Disk = { term: number; votedFor: string | undefined; entries: Entry[] };
 
 type Machine = {
   readonly id: string;
-  /** Counts the stores that the server has had. */
+  /**
+   * The number of the server's current store, which is incremented each time the server is wiped.
+   */
   readonly store: number;
   readonly disk: Disk;
   raft: Raft;
@@ -53,7 +55,7 @@ type Travelling = {
   readonly arrivesAt: number;
 };
 
-/** A cluster in virtual time. */
+/** A simulated cluster that runs in virtual time. */
 export class Cluster {
   readonly ids: readonly string[];
   now = 0;
@@ -87,24 +89,24 @@ export class Cluster {
     return this.#machine(id).events;
   }
 
-  /** Returns the running servers in the role of leader. */
+  /** Returns every running server that believes it's the leader. */
   leaders(): readonly string[] {
     return this.#up().filter((id) => this.status(id).role === "leader");
   }
 
-  /** The leader of the latest term, if one is running. */
+  /** Returns the running leader with the highest term, if there is one. */
   leader(): string | undefined {
     return this.leaders().toSorted((a, b) => this.status(b).term - this.status(a).term)[0];
   }
 
-  /** The commands that a server has applied, in order. */
+  /** Returns the commands that a server has applied, in order. */
   applied(id: string): readonly string[] {
     return this.#machine(id)
       .applied.filter((entry) => entry.kind === "command")
       .map(text);
   }
 
-  /** The commands of a server's stored log, in order. */
+  /** Returns the commands in a server's persisted log, in order. */
   stored(id: string): readonly string[] {
     return this.#machine(id)
       .disk.entries.filter((entry) => entry.kind === "command")
@@ -121,7 +123,9 @@ export class Cluster {
 
   // Actions
 
-  /** Proposes at a server and returns whether and where it was accepted. */
+  /**
+   * Proposes a command on a server. The result says whether it was accepted, and at which index.
+   */
   propose(id: string, command: string): ReturnType<Raft["propose"]> {
     const result = this.#machine(id).raft.propose(bytes(command));
     this.#settle(id);
@@ -154,12 +158,12 @@ export class Cluster {
     this.#settle(id);
   }
 
-  /** Cuts both directions between two servers. */
+  /** Cuts the link between two servers in both directions. */
   cut(a: string, b: string): void {
     this.#cutLinks.add(`${a}>${b}`).add(`${b}>${a}`);
   }
 
-  /** Cuts one direction. */
+  /** Drops messages from `from` to `to`, without affecting the other direction. */
   cutOneWay(from: string, to: string): void {
     this.#cutLinks.add(`${from}>${to}`);
   }
@@ -172,23 +176,23 @@ export class Cluster {
     this.#cutLinks.clear();
   }
 
-  /** Loses these messages from now on, on every link. */
+  /** Drops all future messages that match `isLost`, on every link. */
   loseMessages(isLost: (message: Message) => boolean): void {
     this.#isLost = isLost;
   }
 
-  /** From now until its restart, no write of this server reaches its disk. */
+  /** Stops the server's writes from reaching its disk until it's restarted. */
   stallDisk(id: string): void {
     this.#machine(id).isDiskStalled = true;
   }
 
-  /** Stops a server. Its volatile state and all messages to it are lost. */
+  /** Stops a server, discarding its volatile state and any messages on their way to it. */
   crash(id: string): void {
     this.#machine(id).isUp = false;
     this.#travelling = this.#travelling.filter(({ message }) => message.to !== id);
   }
 
-  /** Starts again from disk with an empty state machine. */
+  /** Restarts a server from its persisted state, with an empty state machine. */
   restart(id: string): void {
     const { disk, store: number } = this.#machine(id);
     this.#machines.set(id, this.#newMachine(id, disk, number));
@@ -200,12 +204,14 @@ export class Cluster {
     this.#machines.set(id, this.#newMachine(id, emptyDisk(), this.#machine(id).store + 1));
   }
 
-  /** Lets time pass. */
+  /** Advances virtual time by `ms`. */
   run(ms: number): void {
     for (const end = this.now + ms; this.now < end; ) this.#millisecond();
   }
 
-  /** Lets time pass until the condition holds; fails after `limitMs`. */
+  /**
+   * Advances virtual time until `condition` is true. Throws if that takes longer than `limitMs`.
+   */
   runUntil(condition: () => boolean, limitMs = 10_000, what: string = condition.toString()): void {
     for (const end = this.now + limitMs; this.now < end; ) {
       if (condition()) return;
@@ -214,7 +220,7 @@ export class Cluster {
     if (!condition()) throw new Error(`not within ${limitMs} ms: ${what}\n${this.describe()}`);
   }
 
-  /** Runs until a leader has committed an entry of its term, and returns its id. */
+  /** Runs until a leader has committed an entry in its term, and returns the leader's ID. */
   elect(): string {
     let leader: string | undefined;
     const isReady = () => {
@@ -227,10 +233,11 @@ export class Cluster {
     return leader ?? "";
   }
 
-  /** Makes one particular server the leader of a later term. */
+  /** Forces elections until the given server is the leader. */
   electThis(id: string): void {
     for (let attempt = 0; attempt < 20 && this.leader() !== id; attempt++) {
-      // The others refuse to vote while they have contact with the old leader.
+      // Isolate the old leader first, because the other servers won't vote while they can still
+      // hear from it.
       const old = this.leader();
       if (old !== undefined && old !== id) this.isolate(old);
       this.runUntil(
@@ -283,7 +290,7 @@ export class Cluster {
     this.#settle(message.to);
   }
 
-  /** Performs the outputs of a core. Writes are durable at once. */
+  /** Processes a core's output until there's no work left. Writes become durable immediately. */
   #settle(id: string): void {
     const machine = this.#machine(id);
     for (let isBusy = true; isBusy; ) {

@@ -1,4 +1,4 @@
-// One core without a cluster. The test plays the other servers and the disk.
+// Runs a single core without a cluster. The test stands in for the other servers and the disk.
 
 import {
   type Entry,
@@ -11,27 +11,30 @@ import {
 } from "../../src/index.ts";
 import { READ_LEASE_MS } from "../../src/internal.ts";
 
-/** Encodes a readable command. */
+/** Encodes a command string as UTF-8. */
 export function bytes(command: string): Uint8Array {
   return new TextEncoder().encode(command);
 }
 
-/** Decodes a readable command. */
+/** Returns an entry's command as a string, or "·" for an empty entry. */
 export function text(entry: Entry): string {
   return entry.kind === "empty" ? "·" : new TextDecoder().decode(entry.data);
 }
 
-/** Returns a log with these terms: `logOf(1, 1, 2)` has three entries. */
+/**
+ * Returns a log with one entry for each of the given terms. For example, `logOf(1, 1, 2)` has three
+ * entries.
+ */
 export function logOf(...terms: readonly number[]): readonly Entry[] {
   return terms.map((term, position) => entryOf(position + 1, term));
 }
 
-/** Returns an entry. By default its command is its index and term, such as "2:1". */
+/** Returns a command entry. The command defaults to the entry's index and term, such as "2:1". */
 export function entryOf(index: number, term: number, command = `${index}:${term}`): Entry {
   return { index, term, kind: "command", data: bytes(command) };
 }
 
-/** Returns the persistent state of a server with these entries, this term and this vote. */
+/** Returns the persisted state of a server with the given log, term and vote. */
 export function restoredFrom(
   entries: readonly Entry[],
   term: number,
@@ -59,14 +62,14 @@ type LoneOptions = Partial<RaftOptions> & {
   readonly votedFor?: string;
 };
 
-/** A core, named n1 by default, whose writes complete only when the test says so. */
+/** A single core whose writes only complete when the test allows them to. Its ID defaults to n1. */
 export class LoneServer {
   readonly raft: Raft;
   readonly id: string;
   readonly disk: Entry[];
   readonly applied: Entry[] = [];
   now = 0;
-  /** Writes that were handed out and not completed. */
+  /** Writes that the core has issued but the test hasn't completed yet. */
   readonly pendingWrites: NonNullable<Ready["write"]>[] = [];
 
   constructor({
@@ -92,7 +95,8 @@ export class LoneServer {
   }
 
   /**
-   * Takes the outputs. Log reads are served at once, and writes wait for {@link completeWrites}.
+   * Drains the core's output. Log reads are served immediately, but writes stay pending until
+   * {@link completeWrites} is called.
    */
   ready(): Ready {
     const ready = this.raft.ready();
@@ -107,7 +111,7 @@ export class LoneServer {
     return ready;
   }
 
-  /** Completes all writes, oldest first, and returns the messages that were waiting for them. */
+  /** Completes all pending writes in order, and returns the messages that were waiting for them. */
   completeWrites(): readonly Message[] {
     for (const write of this.pendingWrites.splice(0)) {
       if (write.truncateFrom !== undefined) this.disk.splice(write.truncateFrom - 1);
@@ -117,7 +121,7 @@ export class LoneServer {
     return this.ready().messages;
   }
 
-  /** Completes all writes, and returns all messages that the core sends. */
+  /** Completes all pending writes and returns every message that the core sends. */
   messages(): readonly Message[] {
     const messages: Message[] = [];
     for (let isBusy = true; isBusy; ) {
@@ -135,7 +139,7 @@ export class LoneServer {
     return this.messages();
   }
 
-  /** Lets time pass in steps of a millisecond, and returns all messages of that time. */
+  /** Advances the clock one millisecond at a time, and returns the messages sent along the way. */
   wait(ms: number): readonly Message[] {
     const said: Message[] = [];
     for (const end = this.now + ms; this.now < end; ) {
@@ -147,8 +151,8 @@ export class LoneServer {
   }
 
   /**
-   * Like `win`, and then lets the leases of earlier leaders end. During that wait, a test that
-   * expects no commit would pass for the wrong reason.
+   * Like `win`, but also waits for any previous leader's read leases to expire. Nothing can commit
+   * until then, so a test that expects no commit would otherwise pass for the wrong reason.
    */
   elect(stores?: ReadonlyMap<string, string>): void {
     const hadLeader = this.raft.status().lastIndex > 0;
@@ -157,7 +161,8 @@ export class LoneServer {
   }
 
   /**
-   * Makes the core leader of the next term with all votes. `stores` names the voters' incarnations.
+   * Elects the core leader for the next term by granting it every vote. `stores` maps voter IDs to
+   * their incarnations.
    */
   win(stores: ReadonlyMap<string, string> = new Map()): void {
     this.wait(this.raft.nextDeadline() - this.now);
@@ -179,7 +184,10 @@ export class LoneServer {
   }
 }
 
-/** Makes a bare core the leader at `now` with all votes. Writes are durable at once. */
+/**
+ * Elects a plain `Raft` instance leader at time `now` by granting it every vote. Writes become
+ * durable immediately.
+ */
 export function electByHand(raft: Raft, now: number): void {
   const { id, term, configuration } = raft.status();
   const others = configuration.voters.filter((voter) => voter !== id);

@@ -1,13 +1,13 @@
-// The timer of a lone server.
+// Helpers for inspecting and firing a `LoneServer`'s timer.
 
 import type { LoneServer } from "./lone-server.ts";
 
-/** Returns the time until the server's next deadline. */
+/** Returns the number of milliseconds until the server's next deadline. */
 export function timeoutOf(server: LoneServer): number {
   return server.raft.nextDeadline() - server.now;
 }
 
-/** Moves the time to the next deadline, or `lateMs` beyond it, and lets the timer fire. */
+/** Advances the clock to `lateMs` after the server's next deadline, and fires the timer. */
 export function expire(server: LoneServer, lateMs = 0): void {
   server.now = server.raft.nextDeadline() + lateMs;
   server.raft.tick(server.now);

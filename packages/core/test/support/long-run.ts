@@ -1,5 +1,5 @@
-// Five cores that commit batches and take snapshots. Their disks discard every write, so any entry
-// that stays in memory is held by a core.
+// Runs five cores that commit batches of entries and take snapshots, for detecting memory leaks.
+// The disks discard every write, so any entry that's still in memory must be retained by a core.
 
 import { setImmediate } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
@@ -7,17 +7,20 @@ import { runInNewContext } from "node:vm";
 import { type Entry, type LimitOptions, type Message, Raft } from "../../src/index.ts";
 import { electByHand } from "./lone-server.ts";
 
-/** The proposals in one turn of a busy server. */
+/** The number of proposals per batch, chosen to mimic a busy server. */
 const BATCH = 500;
-/** The entries that stay in the log after a snapshot. */
+/** The number of trailing entries to keep in the log after a snapshot. */
 const KEPT_LOG = 2_000;
 
-/** One in this many entries is tracked with a weak reference. */
+/**
+ * The sampling interval for leak detection: one in every `WATCHED` entries is tracked with a weak
+ * reference.
+ */
 const WATCHED = 100;
 
 const ids = ["n1", "n2", "n3", "n4", "n5"];
 
-/** Returns a function that runs the garbage collector. */
+/** Returns a function that forces a garbage collection. */
 function collector(): () => void {
   setFlagsFromString("--expose-gc");
   const collect: unknown = runInNewContext("gc");
@@ -29,7 +32,10 @@ function collector(): () => void {
 export class LongRun {
   readonly #rafts: ReadonlyMap<string, Raft>;
   readonly #collect = collector();
-  /** The tracked entries. The cores share entries, so each is tracked once. */
+  /**
+   * Weak references to the sampled entries. The cores share entry objects, so each one only needs
+   * to be tracked once.
+   */
   readonly #entries = new Set<WeakRef<Entry>>();
   #proposed = 0;
 
@@ -63,10 +69,12 @@ export class LongRun {
   }
 
   /**
-   * Collects garbage. Returns the size of the heap, and an estimate of the entries still in memory.
+   * Forces a garbage collection, then returns the heap size and an estimate of how many entries are
+   * still in memory.
    */
   async memory(): Promise<{ readonly heapBytes: number; readonly entries: number }> {
-    // The target of a dereferenced WeakRef stays alive until the current task ends.
+    // Yield first, because the target of a dereferenced WeakRef can't be collected until the
+    // current task ends.
     await setImmediate();
     this.#collect();
     const { heapUsed: heapBytes } = process.memoryUsage();
@@ -74,7 +82,7 @@ export class LongRun {
     return { heapBytes, entries: this.#entries.size * WATCHED };
   }
 
-  /** Delivers messages until none is left. */
+  /** Delivers messages until there are none left. */
   #settle(): void {
     for (let messages = this.#turn(); messages.length > 0; messages = this.#turn()) {
       for (const message of messages) this.#raft(message.to).step(message, 300);
@@ -108,7 +116,7 @@ export class LongRun {
     }
   }
 
-  /** A round of heartbeats, which tells the followers what is committed. */
+  /** Sends a round of heartbeats so that the followers learn the commit index. */
   #beat(): void {
     const leader = this.#raft("n1");
     leader.tick(leader.nextDeadline());

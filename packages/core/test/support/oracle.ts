@@ -1,16 +1,17 @@
-// Checks the invariants that no single server can check. Thesis figure 3.2.
+// Checks the cluster-wide safety properties in figure 3.2 of the Raft thesis, which no server can
+// verify on its own.
 
 import type { Entry, RaftStatus } from "../../src/index.ts";
 
-/** A stored log: its entries begin after index `base`. */
+/** A persisted log whose first entry has index `base + 1`. */
 export type LogView = { readonly base: number; readonly entries: readonly Entry[] };
 
-/** Records the history of a cluster, as far as the invariants need it. */
+/** Records enough of a cluster's history to check the safety properties. */
 export class Oracle {
   readonly #leaderOfTerm = new Map<number, string>();
   /**
-   * For each index, the first applied entry and the term of the applying server. The entry was
-   * committed no later than that term.
+   * For each index, the first entry that any server applied there, along with that server's term at
+   * the time. The entry must have been committed in that term or earlier.
    */
   readonly #appliedAt = new Map<number, { readonly entry: Entry; readonly inTerm: number }>();
   readonly #checkedApplied = new Map<readonly Entry[], number>();
@@ -29,7 +30,9 @@ export class Oracle {
     this.#leaderOfTerm.set(term, id);
   }
 
-  /** No two servers apply different entries at one index, and no server skips an index. */
+  /**
+   * No two servers may apply different entries at the same index, and no server may skip an index.
+   */
   #stateMachineSafety(id: string, inTerm: number, applied: readonly Entry[]): void {
     const checked = this.#checkedApplied.get(applied) ?? 0;
     for (let position = checked; position < applied.length; position++) {
@@ -49,7 +52,10 @@ export class Oracle {
     this.#checkedApplied.set(applied, applied.length);
   }
 
-  /** An entry that was committed in a term is in the log of every leader of a later term. */
+  /**
+   * An entry committed in a given term must be present in the logs of the leaders of all later
+   * terms.
+   */
   #leaderCompleteness(id: string, { role, term }: RaftStatus, { base, entries }: LogView): void {
     if (role !== "leader") return;
     for (const { entry, inTerm } of this.#appliedAt.values()) {

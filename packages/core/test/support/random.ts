@@ -1,6 +1,9 @@
-// Seeded random numbers, so that a failing test can be repeated exactly.
+// Seeded random numbers, so that test failures can be reproduced exactly.
 
-/** Mulberry32: uniform in [0, 1), the same sequence for the same seed. */
+/**
+ * Returns a Mulberry32 generator of uniform values in [0, 1). The same seed always produces the
+ * same sequence.
+ */
 export function seededRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {

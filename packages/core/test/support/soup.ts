@@ -1,6 +1,6 @@
-// Five servers in a network that repeats every message up to three times and reorders within a
-// window of twenty. Disks are slow, servers crash and take snapshots. One seed determines the run.
-// When the faults end, the cluster must converge.
+// Runs five servers on a network that delivers each message up to three times and reorders messages
+// within a window of 20. The servers also have slow disks, crash and take snapshots. Each run is
+// fully determined by its seed. Once the faults stop, the cluster must converge.
 
 import { encodeConfiguration, type Message, type Entry, Raft } from "../../src/index.ts";
 import { ChaosDisk, type Snapshot } from "./chaos-disk.ts";
@@ -19,14 +19,14 @@ type Machine = {
   isUp: boolean;
 };
 
-/** Counts what happened in a run. */
+/** Statistics for a run, used to check that it exercised the cluster. */
 export type SoupReport = {
   readonly delivered: number;
   readonly committed: number;
   readonly terms: number;
 };
 
-/** One cluster with one seed. */
+/** A single randomized run, determined by its seed. */
 export class Soup {
   readonly #random: () => number;
   readonly #machines: readonly Machine[];
@@ -47,8 +47,8 @@ export class Soup {
   }
 
   /**
-   * Runs `steps` milliseconds with faults, then until the cluster converges. Throws if an invariant
-   * is violated.
+   * Injects faults for `steps` milliseconds, then runs until the cluster converges. Throws if an
+   * invariant is violated.
    */
   run(steps: number): SoupReport {
     for (let step = 0; step < steps; step++) this.#step(true);
@@ -71,7 +71,7 @@ export class Soup {
     return { delivered: this.#delivered, committed: this.#lastCommitted, terms: term };
   }
 
-  /** Checks that every disk holds all committed entries. */
+  /** Checks that every server has persisted all the committed entries. */
   #scan(): void {
     const index = this.#lastCommitted;
     const missing = this.#machines.filter(({ disk }) => !disk.holds(index, this.#termOf(index)));
@@ -93,7 +93,7 @@ export class Soup {
     }
   }
 
-  /** Delivers a random message of the window. */
+  /** Delivers a message chosen at random from the oldest `WINDOW` messages in flight. */
   #deliverOne(): void {
     const place = Math.floor(this.#random() * Math.min(WINDOW, this.#soup.length));
     const [message] = this.#soup.splice(place, 1);

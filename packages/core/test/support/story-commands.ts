@@ -1,4 +1,4 @@
-// The commands that a story can use.
+// The commands that are available in a story file.
 
 import type { MembershipChange, RaftOptions } from "../../src/index.ts";
 import { bytes } from "./lone-server.ts";
@@ -12,7 +12,10 @@ type Command = {
 
 const OPENING = /^cluster (n\d[n\d ]*?)(?:, learners (n\d[n\d ]*))?(?:; (.+))?$/;
 
-/** Begins a story: `cluster n1 n2 n3, learners n4; pre-vote off`. */
+/**
+ * Creates the cluster described by a story's first command, such as `cluster n1 n2 n3, learners n4;
+ * pre-vote`.
+ */
 export function open(command: string): StoryWorld {
   const [, voters = "", learners = "", settings = ""] = OPENING.exec(command) ?? [];
   if (voters === "") {
@@ -33,7 +36,7 @@ function optionsOf(settings: string): Partial<RaftOptions> {
   };
 }
 
-/** Executes one command. */
+/** Runs a single story command. Throws if the command isn't recognized. */
 export function perform(world: StoryWorld, line: string): void {
   for (const { pattern, act } of commands) {
     const found = pattern.exec(line);
@@ -130,7 +133,10 @@ const commands: readonly Command[] = [
   { pattern: /^look$/, act: look },
 ];
 
-/** Elects this server and informs all others, for a story that is not about elections. */
+/**
+ * Elects the given server and lets the others learn the result. This is left out of the trace, so
+ * that stories about other topics stay short.
+ */
 function elect(world: StoryWorld, id = ""): void {
   quietly(world, () => {
     world.act(id, (raft) => raft.campaign());

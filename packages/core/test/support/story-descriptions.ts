@@ -1,4 +1,4 @@
-// The text of messages, events and entries in the stories.
+// Formats messages, events and log entries for story traces.
 
 import {
   decodeConfiguration,
@@ -9,7 +9,7 @@ import {
 } from "../../src/index.ts";
 import { text } from "./lone-server.ts";
 
-/** Describes a message. */
+/** Returns a one-line description of a message. */
 export function describeMessage(message: Message): string {
   switch (message.type) {
     case "preVoteRequest":
@@ -69,7 +69,9 @@ function log({
   return `${lastLogIndex}:${lastLogTerm}`;
 }
 
-/** Describes an event, as a sentence whose subject is the server. */
+/**
+ * Describes an event as a phrase that follows the server's ID, such as "becomes leader (term 2)".
+ */
 export function describeEvent(event: RaftEvent): string {
   switch (event.type) {
     case "roleChanged":
@@ -134,13 +136,16 @@ export function describeEvent(event: RaftEvent): string {
   }
 }
 
-/** Describes any other value by its type and fields. */
+/**
+ * Falls back to listing the type and fields of a message or event that has no description of its
+ * own.
+ */
 function describeOther({ type, ...fields }: { readonly type: string }): string {
   const told = Object.entries(fields).filter(([name]) => name !== "from" && name !== "to");
   return [type, ...told.map(([name, value]) => `${name} ${JSON.stringify(value)}`)].join(" ");
 }
 
-/** Describes an entry by its position and content. */
+/** Formats an entry as its index and term, followed by its contents. */
 export function describeEntry(entry: Entry): string {
   const configuration = entry.kind === "configuration" ? decodeConfiguration(entry) : undefined;
   const content =

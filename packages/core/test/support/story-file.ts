@@ -1,10 +1,11 @@
-// The format of a story. It begins with a sentence that says what it shows. Each command follows a
-// ">", and its trace stands below it. The test compares the traces.
+// Parses and replays story files. A story opens with a sentence saying what it demonstrates. Each
+// command is on a line starting with ">", and is followed by its expected trace, which the test
+// compares with the actual one.
 
 import { open, perform } from "./story-commands.ts";
 import type { StoryWorld } from "./story-world.ts";
 
-/** The sentence that a story begins with. */
+/** Returns a story's opening sentence. Throws if it doesn't have one. */
 export function openingOf(story: string): string {
   const [sentence = ""] = story.split("\n\n");
   if (!/^[A-Z].*\.$/s.test(sentence)) {
@@ -13,7 +14,7 @@ export function openingOf(story: string): string {
   return sentence.replaceAll("\n", " ");
 }
 
-/** Runs the commands of a story, and returns the story with the new traces. */
+/** Runs a story's commands, and returns the story with freshly generated traces. */
 export function tellAgain(story: string): string {
   let world: StoryWorld | undefined;
   const told: string[] = [];
@@ -32,7 +33,7 @@ export function tellAgain(story: string): string {
   return told.join("\n");
 }
 
-/** Removes the traces. A trace ends at an empty line or at the next command. */
+/** Strips the traces from a story. Each trace runs until the next blank line or command. */
 function withoutTraces(story: string): readonly string[] {
   let isTrace = false;
   return story.split("\n").filter((line) => {

@@ -1,5 +1,5 @@
-// The servers, disks and network of a story. No message arrives and no time passes unless a command
-// says so. Every event is written to a trace.
+// Simulates the servers, disks and network for a story. Messages are only delivered, and time only
+// advances, when a command says so. Every event is recorded in a trace.
 
 import {
   type Entry,
@@ -21,19 +21,19 @@ type Server = {
   isStalled: boolean;
   pendingWrites: LogWrite[];
   applied: Entry[];
-  /** The latest snapshot: it replaces everything up to its position. */
+  /** The latest snapshot, which replaces all log entries up to its position. */
   snapshot:
     | { readonly position: Parameters<Raft["snapshotInstalled"]>[0]; readonly applied: Entry[] }
     | undefined;
 };
 
 /**
- * Each server's election timeout is 30 ms longer than the previous server's, so they never time out
- * together.
+ * Staggers the election timeouts by this fraction of their range (30 ms) per server, so that no two
+ * servers time out together.
  */
 const PATIENCE = 0.2;
 
-/** The servers of one story. */
+/** The simulated cluster for a single story. */
 export class StoryWorld {
   readonly trace: string[] = [];
   now = 0;
@@ -78,15 +78,18 @@ export class StoryWorld {
     return server;
   }
 
-  /** Gives a server an input, traces the result, and performs the outputs. */
+  /**
+   * Feeds an input to a server, passes the result to `tell` for tracing, and processes the server's
+   * output.
+   */
   act<T>(id: string, input: (raft: Raft) => T, tell: (result: T) => void = () => undefined): void {
     tell(input(this.server(id).raft));
     this.settle(id);
   }
 
   /**
-   * Delivers the messages in flight that `isMeant` selects, in the order of sending. Returns their
-   * number.
+   * Delivers the in-flight messages that match `isMeant`, in the order they were sent. Returns the
+   * number of matching messages.
    */
   deliver(isMeant: (message: Message) => boolean): number {
     const due = this.inFlight.filter(isMeant);
@@ -95,7 +98,7 @@ export class StoryWorld {
     return due.length;
   }
 
-  /** Delivers one message. The other messages stay in flight. */
+  /** Delivers a single message, leaving the others in flight. */
   deliverOne(message: Message | undefined): void {
     if (message === undefined) throw new Error("no such message is in flight");
     this.inFlight = this.inFlight.filter((other) => other !== message);
@@ -110,7 +113,9 @@ export class StoryWorld {
     this.#cut.clear();
   }
 
-  /** Lets time pass in steps of a millisecond, and ticks each server at its deadline. */
+  /**
+   * Advances the clock one millisecond at a time, ticking each server when its deadline arrives.
+   */
   pass(ms: number): void {
     for (const end = this.now + ms; this.now < end; ) {
       this.now += 1;
@@ -284,7 +289,10 @@ export class StoryWorld {
   }
 }
 
-/** Returns the log in a server's memory: the entries on disk, with the pending writes applied. */
+/**
+ * Returns the log as the server sees it, which is the entries on disk with any pending writes
+ * applied.
+ */
 function logOf({ disk, pendingWrites, raft }: Server): readonly Entry[] {
   const all = pendingWrites.reduce<readonly Entry[]>(afterWrite, disk.entries);
   return all.filter(({ index }) => index >= raft.status().firstIndex);

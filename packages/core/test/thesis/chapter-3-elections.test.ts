@@ -1,4 +1,4 @@
-// The claims of thesis chapter 3 about terms and elections, with one test for each claim.
+// Tests what chapter 3 of the Raft thesis says about terms and elections, with one test per claim.
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer, logOf } from "../support/lone-server.ts";
@@ -11,7 +11,7 @@ function ask(from: string, term: number, lastLogIndex = 0, lastLogTerm = 0) {
   return { type: "voteRequest", from, term, lastLogIndex, lastLogTerm, isTransfer: false } as const;
 }
 
-/** A candidate of term 1. */
+/** Returns a candidate in term 1. */
 function candidate(members: readonly string[] = ["n1", "n2", "n3"]): LoneServer {
   const server = new LoneServer({ members, ...withoutPreVote });
   server.wait(225);

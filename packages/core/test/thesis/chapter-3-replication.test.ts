@@ -1,4 +1,5 @@
-// The claims of thesis chapter 3 about logs, commitment and restarts, with one test for each claim.
+// Tests what chapter 3 of the Raft thesis says about log replication, commitment and restarts, with
+// one test per claim.
 import { describe, expect, test } from "vitest";
 import { Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -6,7 +7,7 @@ import { bytes, entryOf, LoneServer, logOf, restoredFrom } from "../support/lone
 
 const accepted = { type: "appendResponse", accepted: true } as const;
 
-/** An append of the leader n2. */
+/** Returns an append request from the leader, n2. */
 function offer(
   term: number,
   prevLogIndex: number,
@@ -25,7 +26,7 @@ function offer(
   } as const;
 }
 
-/** A leader of term 1 whose first entry is on all servers. */
+/** Returns a leader in term 1 that has replicated its first entry to every server. */
 function leader(members: readonly string[] = ["n1", "n2", "n3"]): LoneServer {
   const server = new LoneServer({ members });
   server.elect();

@@ -1,4 +1,4 @@
-// The claims of thesis chapter 4 about membership changes, with one test for each claim.
+// Tests what chapter 4 of the Raft thesis says about membership changes, with one test per claim.
 import { describe, expect, test } from "vitest";
 import { type Configuration, encodeConfiguration, type MembershipChange } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";

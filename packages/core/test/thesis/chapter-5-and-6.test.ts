@@ -1,5 +1,5 @@
-// The claims of thesis chapters 5 (log compaction) and 6 (client interaction), with one test for
-// each claim.
+// Tests what the Raft thesis says about log compaction (chapter 5) and client interaction (chapter
+// 6), with one test per claim.
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration, Raft, type SnapshotRequest } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -24,7 +24,10 @@ function chunk(lastIncludedIndex: number, lastIncludedTerm: number, term = 5): S
   return { type: "snapshotRequest", from: "n2", to: "n1", term, ...place, ...content };
 }
 
-/** A leader that has applied its five entries. n2 has all of them, and n3 only the first. */
+/**
+ * Returns a leader that has applied all five of its entries. Follower n2 is up to date, while n3
+ * only has the first entry.
+ */
 function leader(): LoneServer {
   const server = new LoneServer();
   server.elect();

@@ -1,5 +1,6 @@
-// The figures of the Raft paper: 2 (the rules on one page), 7 (the logs a new leader may meet), 8
-// (why old entries are not committed by counting).
+// Tests based on three figures in the Raft paper: figure 2 (the summary of the algorithm), figure 7
+// (the follower logs that a new leader may find) and figure 8 (why entries from earlier terms can't
+// be committed by counting replicas).
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
@@ -155,7 +156,7 @@ describe("figure 2, rules for servers", () => {
   });
 });
 
-/** The leader of term 8 in figure 7. */
+/** The terms of the entries in the log of figure 7's leader, which is elected for term 8. */
 const leaderTerms = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 
 describe("figure 7: whatever a follower's log looks like, it becomes the leader's", () => {

@@ -1,4 +1,5 @@
-// When a server claims the ticket, and what it does with a win.
+// Tests when a server in a two-node cluster claims the witness ticket, and what it does after
+// winning.
 import { describe, expect, test } from "vitest";
 import { Raft } from "../../src/index.ts";
 import { acknowledgement, append, heartbeat, step, tickAfter } from "../rules/situations.ts";
@@ -13,7 +14,7 @@ function claimAfter(server: LoneServer, ms: number): string | undefined {
 }
 
 describe("a leader", () => {
-  /** Like `claimAfter`, but n2 responds to a heartbeat at the end. */
+  /** Like `claimAfter`, except that n2 responds to a heartbeat at the end of the wait. */
   function claimAfterResponse(server: LoneServer, ms: number, disk = {}): string | undefined {
     server.now += ms;
     const { term } = server.raft;

@@ -1,4 +1,4 @@
-// Situations for the tests of this folder. The server is n1, and its election timeout is 225 ms.
+// Fixtures for the witness tests. The server under test is n1, and its election timeout is 225 ms.
 
 import type { Configuration, RaftOptions } from "../../src/index.ts";
 import { acknowledgement, configurationEntry, following, leading } from "../rules/situations.ts";
@@ -7,7 +7,7 @@ import type { LoneServer } from "../support/lone-server.ts";
 export const twoVoters: Configuration = { voters: ["n1", "n2"], learners: [] };
 export const pair: Configuration = { ...twoVoters, ticket: "t1" };
 
-/** Returns the options of a server whose log has this configuration. */
+/** Returns the options for a server whose log contains the given configuration. */
 export function storing(configuration: Configuration): Parameters<typeof leading>[0] {
   return { witness: true, term: 1, log: [configurationEntry(1, configuration)] };
 }
@@ -23,13 +23,13 @@ export function followerIn(
   return following({ ...storing(configuration), ...options });
 }
 
-/** Ends the turn, and returns the configuration in use. */
+/** Processes the server's pending output, then returns its latest configuration. */
 export function configurationOf(server: LoneServer): Configuration {
   server.messages();
   return server.raft.latestConfiguration.configuration;
 }
 
-/** Lets n2 acknowledge the whole log. */
+/** Has n2 acknowledge the leader's entire log. */
 export function acknowledge(server: LoneServer): void {
   server.tell(acknowledgement(server, "n2"));
 }

@@ -1,10 +1,14 @@
-// The five rules of additions/witness.ts, and leases. Without its rule, each scenario ends with two
-// leaders that commit different entries, or with an old read.
+// Tests the five safety rules in additions/witness.ts, and how the witness interacts with read
+// leases. Without the rule it tests, each scenario would end in a stale read or a split brain,
+// where two leaders commit different entries.
 import { describe, expect, test } from "vitest";
 import type { MembershipChange } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
 
-/** Returns a cluster in which s1 leads s2 with the ticket t1. A third server is a learner. */
+/**
+ * Returns a cluster in which s1 is the leader, s2 is the other voter and the ticket is t1. If
+ * there's a third server, it's a learner.
+ */
 function pair(size = 2): Cluster {
   const cluster = new Cluster({ size, stores: true, witness: true });
   cluster.electThis("s1");
@@ -28,7 +32,10 @@ function ticketOf(cluster: Cluster, id: string): string | undefined {
   return cluster.status(id).configuration.ticket;
 }
 
-/** Plays the witness: each server claims the ticket that it knows, and the first claim wins. */
+/**
+ * Acts as the witness. Each server in turn claims the ticket in its own configuration, and the
+ * first claim for each ticket wins.
+ */
 function claimInOrder(cluster: Cluster, ids: readonly string[]): void {
   const won = new Set<string>();
   for (const id of ids) {
@@ -39,7 +46,7 @@ function claimInOrder(cluster: Cluster, ids: readonly string[]): void {
   }
 }
 
-/** Proposes a write at each server, and returns the servers that commit theirs. */
+/** Proposes a write on every server, and returns the servers that manage to commit theirs. */
 function writers(cluster: Cluster): readonly string[] {
   cluster.run(30);
   for (const id of cluster.ids) cluster.propose(id, id);

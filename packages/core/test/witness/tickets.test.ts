@@ -1,4 +1,4 @@
-// How a ticket enters and leaves the configuration.
+// Tests how witness tickets are added to and removed from the configuration.
 import { describe, expect, test } from "vitest";
 import { isConfiguration } from "../../src/data/configuration.ts";
 import type { Configuration, MembershipChange } from "../../src/index.ts";

@@ -1,4 +1,5 @@
-// An empty node bootstraps no cluster while its archive has one, or cannot be listed.
+// Tests that a node with no data refuses to bootstrap if its archive already contains a cluster or
+// can't be listed. Otherwise a lost disk could silently turn into an empty database.
 import { memoryDisk } from "@quorate/memory";
 import { expect, test } from "vitest";
 import type { NodeEvent } from "../../src/index.ts";
@@ -8,7 +9,7 @@ import { word } from "../support/cluster.ts";
 const hint = expect.stringContaining("quorate restore");
 const used = { code: "QUORATE_NOT_BOOTSTRAPPED", reason: "onlyInArchive", hint };
 
-/** Adds the objects of a lost cluster to the archive. */
+/** Leaves another cluster's objects in the archive, as if that cluster had lost all its disks. */
 async function fillArchive(cluster: ArchivedCluster): Promise<ArchivedCluster> {
   const lost = await new ArchivedCluster(1, { archive: cluster.archive }).startAll();
   await lost.stop("n1");

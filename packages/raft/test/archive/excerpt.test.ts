@@ -1,4 +1,4 @@
-// A restore stops its listing early, but not before it has all segments that it needs.
+// Tests that a restore doesn't stop listing the archive until it has found every segment it needs.
 import { memoryArchive } from "@quorate/memory";
 import { assert, expect, test } from "vitest";
 import { clustersIn } from "../../src/archive/format/clusters.ts";

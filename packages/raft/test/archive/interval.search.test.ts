@@ -1,4 +1,5 @@
-// The option archiveIntervalMs saves requests, and causes neither gaps nor false reports.
+// Tests that the `archiveIntervalMs` option reduces the number of archive requests without causing
+// gaps or false warnings.
 import { expect, test } from "vitest";
 import { ArchivedCluster } from "../support/archived-cluster.ts";
 

@@ -1,4 +1,5 @@
-// Restored clusters continue their parents in one archive, until two of them run side by side.
+// Tests archives that hold a lineage of clusters, each restored from the one before. A restored
+// cluster continues its parent's history, unless two clusters run at the same time and fork it.
 import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { listArchive, type ReadArchiveOptions, verifyArchive } from "../../src/index.ts";
@@ -67,7 +68,9 @@ test("a cluster that is lost during its first uploads loses no inherited write",
   expect(await cluster.restore()).toBe("abcdefg");
 });
 
-/** The successor begins with a snapshot, and writes "xyz" while its archive is away. */
+/**
+ * Restores a successor cluster from a snapshot and has it write "xyz" while the archive is down.
+ */
 async function withLateFirstUpload(retainBytes: number) {
   const snapshots = { everyEntries: 2, retainBytes };
   const cluster = await new ArchivedCluster(1, {

@@ -1,4 +1,6 @@
-// Lost times of entries without a write make no moment ambiguous. Lost times of writes still do.
+// Tests point-in-time restores after a crash has lost the commit timestamps of some entries. The
+// requested time is only ambiguous if those entries include a write, since idle entries don't
+// change the state.
 import type { Entry } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import { ArchivedCluster } from "../support/archived-cluster.ts";
@@ -27,7 +29,10 @@ test.each([1, 3])("a quiet time before several crashes of %i nodes is restored",
   expect(await cluster.restore({ at })).toBe("a");
 });
 
-/** Loses the times of idle entries that fill more than a segment, and of `letters` after them. */
+/**
+ * Commits more than a segment of idle entries followed by `letters`, crashes so that their
+ * timestamps are lost, and then restores to just before the crash.
+ */
 async function restoreAfterLongQuiet(letters: string): Promise<string> {
   const cluster = await new ArchivedCluster(1, { isIdleEntry }).startAll();
   await cluster.write("a");

@@ -1,4 +1,5 @@
-// A restore reaches exactly the requested point, or lists the choices.
+// Tests that a restore either reaches exactly the requested index or time, or fails with an error
+// that lists the points it could restore instead.
 import { memoryDisk } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { expect, test } from "vitest";
@@ -6,13 +7,15 @@ import { Timeline } from "../../src/archive/upload/timeline.ts";
 import { listArchive, readArchive, verifyArchive } from "../../src/index.ts";
 import { ArchivedCluster, YEAR_MS } from "../support/archived-cluster.ts";
 
-/** The error for `reason`, whose choices end at these indexes. */
+/**
+ * Builds the expected error for `reason`, with one suggested choice ending at each of `indexes`.
+ */
 function rejection(reason: string, ...indexes: readonly number[]) {
   const choices = indexes.map((index) => ({ to: { index } }));
   return { code: "QUORATE_NOT_RESTORABLE", details: { reason, choices } };
 }
 
-/** The letters have the indexes from 2 on, and one segment each. */
+/** Starts a cluster and archives each letter in its own segment. The first letter gets index 2. */
 async function archived(letters: string, archiveRetentionMs?: number) {
   const cluster = await new ArchivedCluster(1, { archiveRetentionMs }).startAll();
   await cluster.write(letters);
@@ -237,7 +240,8 @@ test("a restore lists only the segments near its point", async () => {
       }
     };
     await readArchive({ ...cluster.archive, list }, { at });
-    // Snapshots are 21 segments apart. A time needs three such stretches, and the last one.
+    // Snapshots are 21 segments apart. Restoring to a time has to list three snapshot intervals
+    // plus the latest one, so it gets a higher limit.
     expect(listed.size).toBeLessThan(at === time ? 100 : 40);
   }
 });

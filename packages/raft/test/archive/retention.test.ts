@@ -1,4 +1,5 @@
-// The retention deletes only objects that no moment within its time needs.
+// Tests that archive retention only deletes objects that aren't needed to restore a point within
+// the retention period.
 import { expect, test } from "vitest";
 import { verifyArchive } from "../../src/index.ts";
 import { ArchivedCluster, YEAR_MS } from "../support/archived-cluster.ts";

@@ -1,4 +1,5 @@
-// The leader's uploads while leaders change and the archive fails.
+// Tests how the leader uploads to the archive, including during leadership changes, shutdowns and
+// archive outages.
 import { archiveFailed } from "@quorate/contracts/adapter-kit";
 import { memoryDisk } from "@quorate/memory";
 import { expect, test } from "vitest";

@@ -1,5 +1,5 @@
-// The limits and deadlines of forwarded proposals, at their exact bounds. The test plays the
-// leader, n1, and the rest of the follower, n2.
+// Unit tests for the limits and deadlines of forwarded proposals, checked at their exact
+// boundaries. The tests stub out both the leader (n1) and the rest of the forwarding follower (n2).
 import { setImmediate } from "node:timers/promises";
 import type { RaftEvent } from "@quorate/core";
 import { beforeEach, describe, expect, test } from "vitest";
@@ -30,7 +30,7 @@ beforeEach(() => {
   const loop = { raft, capacity: { commandBytes: MIB }, scheduleTurn() {} };
   const call = (_to: string, _data: Uint8Array, options: CallOptions) =>
     new Promise((resolve) => calls.push({ ...options, resolve }));
-  // The parts have only the members that forwarded proposals use.
+  // The casts are needed because these stubs only implement what `ForwardedProposals` uses.
   forwarded = new ForwardedProposals(loop as never, {
     peerCalls: { call } as never,
     proposals: { follow() {} } as never,
@@ -151,7 +151,7 @@ function add(data = word("a"), options?: CallOptions): Waiting<Proposed<string>>
   return caller;
 }
 
-/** Like `add`, and then sends the bundle. */
+/** Adds a proposal and immediately flushes the bundle to the leader. */
 function send(data?: Uint8Array, options?: CallOptions): Waiting<Proposed<string>> {
   const caller = add(data, options);
   forwarded.flush();

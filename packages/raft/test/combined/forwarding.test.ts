@@ -1,17 +1,19 @@
-// Forwarded proposals with several faults at once: a new or restarted node, at every stage of a
-// request, with a late or lost response, and with a copy of the request. A shortcut that is right
-// for one fault at a time fails here.
+// Tests forwarded proposals under combined faults. Each case changes the leader or restarts a node
+// at some stage of a request, then delays or drops the response and may duplicate the request. This
+// catches shortcuts that are only correct for one fault at a time.
 import type { CommittedCommand, Message, QuorateError } from "@quorate/contracts";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { TestCluster, word, WordList } from "../support/cluster.ts";
 
 let cluster: TestCluster;
-/** The nodes, by their roles at the start. The follower forwards the proposals. */
+/**
+ * Node IDs, named after each node's initial role. `follower` is the one that forwards proposals.
+ */
 let leader: string;
 let follower: string;
 let third: string;
 let isDropped: (message: Message) => boolean;
-/** All messages so far, including the dropped ones. */
+/** Every message sent so far, including dropped ones, so that tests can deliver them later. */
 let sent: Message[];
 const senders = new Map<string, (message: Message) => void>();
 
@@ -39,7 +41,7 @@ const restarts: Change[] = [
   ["the follower restarts", () => restart(follower)],
 ];
 
-/** A request stays at its stage, because the messages of the next step are dropped. */
+/** To hold a request at a given stage, the test drops every message of the `nextStep` type. */
 const stages = [
   { stage: "on its way", nextStep: "callRequest" },
   { stage: "only in the leader's log", nextStep: "appendRequest" },
@@ -47,7 +49,9 @@ const stages = [
   { stage: "committed", nextStep: "callResponse" },
 ];
 
-/** The messages of the first call that arrive after the change, in their order. */
+/**
+ * Which of the first call's messages are delivered after the leader change or restart, in order.
+ */
 const arrivals: [string, Message["type"][]][] = [
   ["the response is late", ["callResponse"]],
   ["the request is repeated before the late response", ["callRequest", "callResponse"]],
@@ -63,7 +67,8 @@ describe.each([...leaderships, ...restarts])("if %s", (_change, change) => {
       await change();
       const ofEarlier = sent.splice(0);
 
-      // These calls wait meanwhile, and must not take a late response for their own.
+      // These calls are still pending when the first call's late response arrives, and must not
+      // mistake that response for their own.
       const later = await forward("c", "d");
       const ofLater = sent.splice(0);
       isDropped = () => false;
@@ -79,8 +84,9 @@ describe.each([...leaderships, ...restarts])("if %s", (_change, change) => {
   });
 });
 
-// The outcome "unknown" is always true, so the table above would accept it here too. Restarts are
-// absent, because a node drops the messages of a process once it knows its successor.
+// The tests above would pass even if late responses were ignored, because "unknown" is always a
+// valid outcome. Restarts aren't covered here, since a node drops messages from a peer's old
+// process once it has heard from the new one.
 test.each(leaderships)("if %s, a late response brings the results", async (_, change) => {
   isDropped = isResponse;
   const calls = [...(await forward("a")), ...(await forward("b", "a"))];
@@ -91,11 +97,11 @@ test.each(leaderships)("if %s, a late response brings the results", async (_, ch
   expect(await cluster.clock.settle(Promise.all(calls))).toMatchObject(expected);
 });
 
-// Calls and their ends.
+// Call and outcome helpers
 
 type End = { readonly command: string; readonly result?: unknown; readonly outcome?: string };
 
-/** Sends the commands in one request, and returns their calls. */
+/** Forwards the commands in a single request and returns a promise for each command's outcome. */
 async function forward(...commands: string[]): Promise<Promise<End>[]> {
   const options = { forward: true, timeoutMs: 1000 };
   const calls = commands.map((command) =>
@@ -125,12 +131,15 @@ async function committedWords(): Promise<readonly string[]> {
   return (await cluster.clock.settle(read)).result;
 }
 
-// Nodes.
+// Node helpers
 
-/** Its results are objects, which a node keeps only if it expects a caller for them. */
+/**
+ * A state machine that returns objects as results, because a node only retains object results when
+ * it expects a caller to be waiting for them.
+ */
 class Positions extends WordList {
   override apply(batch: readonly CommittedCommand[]): never[] {
-    // `TestCluster` declares its results as numbers.
+    // The cast is needed because `TestCluster` types its results as numbers.
     return super.apply(batch).map((position) => ({ position }) as never);
   }
 }
@@ -157,7 +166,7 @@ async function replaceLeader(successor: string): Promise<void> {
   await elect(successor);
 }
 
-/** Lets only this node campaign until it leads, and then heals the network. */
+/** Makes `id` the leader by dropping other nodes' pre-vote requests, then heals the network. */
 async function elect(id: string): Promise<void> {
   const isOfRival = ({ type, from }: Message) => type === "preVoteRequest" && from !== id;
   isDropped = (message) => isResponse(message) || isOfRival(message);
@@ -177,13 +186,13 @@ function followerIsReady(): Promise<void> {
   return cluster.clock.settle(cluster.node(follower).ready({ timeoutMs: 1000 }));
 }
 
-// Messages.
+// Message helpers
 
 function isResponse({ type }: Message): boolean {
   return type === "callResponse";
 }
 
-/** Delivers the messages of one type, whether or not they have arrived before. */
+/** Delivers every message of the given type, including any that were already delivered once. */
 async function deliver(messages: readonly Message[], type: Message["type"]): Promise<void> {
   for (const message of messages.filter((each) => each.type === type)) {
     senders.get(message.from)?.(message);

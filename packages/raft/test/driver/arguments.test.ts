@@ -1,5 +1,5 @@
-// Programs without a type checker: a value of a wrong type is rejected before it has any effect,
-// with an error that names the value.
+// Tests runtime argument validation, which protects applications that don't use a type checker. An
+// invalid value must be rejected before it has any effect, with an error that names the value.
 import { memoryNetwork, memoryLogStorage } from "@quorate/memory";
 import {
   clusterDataFromSnapshot,
@@ -15,7 +15,7 @@ import { afterEach, describe, expect, test } from "vitest";
 let cluster: TestCluster;
 afterEach(() => cluster?.close());
 
-/** The methods of a node as a program without types sees them. */
+/** A node's methods as they appear to a plain JavaScript caller. */
 type Untyped = Readonly<
   Record<
     "propose" | "query" | "changeMembership" | "transferLeadership",
@@ -82,7 +82,7 @@ describe("a call with a wrong argument", () => {
   ])("%s(%j) is rejected", async (call, values, message) => {
     const node = await leader();
     const { lastIndex } = node.currentStatus();
-    // The real types would not allow these calls.
+    // Bypass the type checker, which would otherwise reject these calls at compile time.
     const untyped = node as unknown as Untyped;
     await expect(untyped[call](...values)).rejects.toMatchObject({
       code: "QUORATE_ARGUMENT_INVALID",
@@ -168,7 +168,7 @@ describe("a start with a wrong option", () => {
   });
 
   test("no options at all are rejected", async () => {
-    // As a program without types would call it.
+    // The cast simulates a plain JavaScript caller that forgets the argument.
     await expect(RaftNode.start(undefined as never)).rejects.toThrow(
       "the argument with the options must be an object, not undefined.",
     );

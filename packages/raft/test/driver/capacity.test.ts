@@ -1,4 +1,5 @@
-// Every message whose size a node chooses fits into its transport after encoding, with any codec.
+// Tests that a node sizes its messages so that they fit within the transport's limit after
+// encoding, whichever codec is used.
 import { deflateSync } from "node:zlib";
 import type { Codec, Envelope, Message, Transport } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
@@ -8,7 +9,10 @@ import { TestCluster, type TestNode, word, WordList } from "../support/cluster.t
 
 const MAX_MESSAGE_BYTES = 20_000;
 
-/** The nodes only measure these codecs, and the network in memory delivers the objects. */
+/**
+ * Creates an encode-only codec. Nodes only use it to measure message sizes, and the in-memory
+ * network passes objects directly, so `decode` is never called.
+ */
 function codecOf(name: string, write: (envelope: Envelope) => string | Uint8Array): Codec {
   const decode = () => expect.unreachable();
   return { name, version: 1, encode: (envelope) => Buffer.from(write(envelope)), decode };

@@ -1,5 +1,5 @@
-// A node that has stopped for any reason must not report that it leads. Programs decide by its
-// status whether to do a leader's work.
+// Tests what a node reports when it closes, fails or is paused. A stopped node must never claim to
+// be the leader, because applications use its status to decide whether to run leader-only work.
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import type { NodeEvent, NodeStatus } from "../../src/index.ts";
@@ -11,7 +11,7 @@ afterEach(async () => {
   await cluster.close();
 });
 
-/** A state machine that fails at the word "bad". */
+/** Creates a state machine that throws when it applies the command "bad". */
 function fragile(): WordList {
   const machine = new WordList();
   const apply = machine.apply.bind(machine);
@@ -24,7 +24,7 @@ function fragile(): WordList {
   return machine;
 }
 
-/** Collects the values of `status()` until the iteration ends. */
+/** Collects every value that `node.status()` yields until the iterator finishes. */
 async function watch(node: TestNode): Promise<readonly NodeStatus[]> {
   const seen: NodeStatus[] = [];
   for await (const status of node.status()) seen.push(status);
@@ -90,8 +90,8 @@ test("a command at which the state machine fails stops every server, again after
   const failed = rejectionOf(leader.propose(word("bad")));
   await cluster.clock.run(2_000);
   expect(await failed).toMatchObject({ code: "QUORATE_APPLY_FAILED", outcome: "unknown" });
-  // The followers learn from the next leader that the command is committed. That leader fails too,
-  // and the last member has no majority.
+  // The next leader commits the command and fails too. The last node can't form a majority by
+  // itself, so it may never learn that the command was committed.
   expect(failures.size).toBeGreaterThan(1);
   for (const failure of failures.values()) {
     expect(failure).toMatchObject({

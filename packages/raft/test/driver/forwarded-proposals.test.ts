@@ -1,5 +1,6 @@
-// With `forward`, a follower takes a proposal. Its command takes effect at most once, and its
-// outcome is true, whatever happens to the request and to the response.
+// Tests proposals that a follower forwards to the leader with the `forward` option. Whatever
+// happens to the request or the response, the command must run at most once and the reported
+// outcome must be correct.
 import type { Message } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
@@ -17,7 +18,7 @@ let follower: TestNode;
 let leaderId: string;
 let followerId: string;
 let mustHold: (message: Message) => boolean;
-/** Each function sends a message that was held back. */
+/** One callback per delayed message. Calling it sends the message. */
 let held: (() => void)[];
 
 beforeEach(async () => {

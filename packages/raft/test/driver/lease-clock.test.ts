@@ -1,16 +1,19 @@
-// P87: a machine that was suspended must not rely on its earlier leases, and setting the wall clock
-// must do no harm.
+// P87: Tests that a node doesn't rely on leases it obtained before its host was suspended, and that
+// changing the wall clock can't cause a stale read.
 
 import type { Clock } from "@quorate/contracts";
 import type { ReadLease } from "@quorate/core";
 import { expect, test } from "vitest";
 import { LeaseClock } from "../../src/calls/lease-clock.ts";
 
-/** A monotonic clock and a wall clock, which a test can move even between two readings. */
+/**
+ * A fake monotonic clock and wall clock that a test can move independently, even between two
+ * readings.
+ */
 class TwoClocks implements Clock {
   monotonicMs = 5_000;
   wallMs = 1_700_000_000_000;
-  /** Called after each reading of either clock. */
+  /** Called every time either clock is read. */
   afterReading = (): void => {};
 
   now(): number {
@@ -34,7 +37,7 @@ class TwoClocks implements Clock {
   }
 }
 
-/** Returns a clock for leases whose first 25 ms, in which it trusts no lease, are over. */
+/** Creates a `LeaseClock` and skips its first 25 ms, during which it doesn't trust any lease. */
 function started(clocks: TwoClocks): LeaseClock {
   const clock = new LeaseClock(clocks);
   clocks.pass(25);

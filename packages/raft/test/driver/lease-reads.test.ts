@@ -1,4 +1,5 @@
-// Reads that a lease serves without a message, on any node and on a node that runs alone.
+// Tests lease reads, which are served locally without sending any messages, on leaders, followers
+// and single-node clusters.
 import type { Message } from "@quorate/contracts";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test } from "vitest";
@@ -10,7 +11,7 @@ afterEach(() => cluster.close());
 
 const lease = { consistency: "lease" } as const;
 
-/** Starts three nodes, and returns the ids of the leader and of a follower. */
+/** Starts a three-node cluster and returns the IDs of the leader and one follower. */
 async function startThree() {
   cluster = await TestCluster.started(3);
   const leader = await cluster.elect();
@@ -125,7 +126,7 @@ describe.each(["lease", "linearizable"] as const)(
 test("other threads get the lease before an acknowledgement or a commit leaves", async () => {
   cluster = new TestCluster(3);
   const shared = new Map<string, number | undefined>();
-  /** For each message that reveals an index: by how much the shared lease was behind it. */
+  /** How far the shared lease's index lagged behind the index in each outgoing message. */
   const lags: number[] = [];
   for (const id of cluster.ids) {
     const transport = cluster.network.transport(id);

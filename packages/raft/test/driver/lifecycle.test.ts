@@ -1,5 +1,5 @@
-// Start, restart, failure and close: a node accepts only its own store, recovers its data, and
-// leaves no timer behind.
+// Tests starting, restarting, failing and closing a node. A node must only accept its own store,
+// recover its data after a restart and cancel all its timers when it closes.
 import type { LogStorage } from "@quorate/contracts";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test } from "vitest";
@@ -8,7 +8,7 @@ import { membersOf, TestCluster, type TestNode, word, WordList } from "../suppor
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-/** Returns a leader that has committed these words. */
+/** Starts a cluster, commits `words` and returns the leader. */
 async function leaderWith(size: number, ...words: readonly string[]): Promise<TestNode> {
   cluster = await TestCluster.started(size);
   const leader = cluster.node(await cluster.elect());
@@ -120,7 +120,7 @@ describe("a store belongs to one node of one cluster", () => {
 });
 
 describe("a failure stops the node", () => {
-  /** Storage whose writes fail from the moment `fail` is called. */
+  /** Wraps `storage` so that every write fails once `fail()` has been called. */
   function failing(storage: LogStorage): { readonly storage: LogStorage; fail(): void } {
     let hasFailed = false;
     const write: LogStorage["write"] = (batch) =>

@@ -1,4 +1,5 @@
-// A node whose files are gone acknowledges nothing, and keeps running.
+// Tests that a node whose files are deleted keeps running but stops acknowledging writes and
+// granting votes.
 import type { LogStorage } from "@quorate/contracts";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { expect, onTestFinished, test } from "vitest";

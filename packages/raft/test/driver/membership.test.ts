@@ -1,4 +1,4 @@
-// Changes of the members of a running cluster.
+// Tests membership changes in a running cluster.
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
 import { membersOf, TestCluster, word, WordList } from "../support/cluster.ts";
@@ -8,7 +8,7 @@ afterEach(() => cluster.close());
 
 const initialVoters = { voters: ["n1", "n2", "n3"], learners: [] };
 
-/** Starts three initial voters, and the node n4, which is not a member yet. */
+/** Starts three initial voters and a spare node, n4, that isn't a member yet. */
 async function withSpareNode(): Promise<{ readonly leaderId: string; readonly machine: WordList }> {
   cluster = new TestCluster(4);
   const machine = new WordList();

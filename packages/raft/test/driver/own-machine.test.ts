@@ -1,5 +1,6 @@
-// Ordinary JavaScript in a state machine or in its caller is either right, or rejected with the
-// name of the method.
+// Tests common JavaScript patterns in user-written state machines and their callers, such as
+// reusing buffers or returning promises. Each pattern must either work correctly or be rejected
+// with an error that names the offending method.
 import { buffer, text } from "node:stream/consumers";
 import type { CommittedCommand, DurableStateMachine, StateMachine } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
@@ -14,7 +15,10 @@ type Commands = readonly CommittedCommand[];
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-/** Adds up the first bytes of its commands. It passes on its state wherever it can. */
+/**
+ * A state machine that sums the first byte of each command. It deliberately exposes its internal
+ * state wherever it can, so that aliasing bugs show up.
+ */
 class Sum implements StateMachine<unknown, unknown, unknown> {
   state: Uint8Array = new Uint8Array(1);
 
@@ -43,7 +47,7 @@ function startWith(id: string, machine: object): Promise<Node> {
   return cluster.start(id, "persist" in machine ? options : { ...options, snapshots }) as never;
 }
 
-/** Starts or restarts a node. */
+/** Starts a node, closing it first if it's already running. */
 async function start(id: string, changes: Changes = {}): Promise<Node> {
   await cluster.nodes.get(id)?.close();
   return startWith(id, Object.assign(new Sum(), changes));

@@ -1,4 +1,5 @@
-// A member handles each call of another member once, however late a copy of it arrives.
+// Tests that a node handles each peer RPC only once, however late a duplicate arrives, and that it
+// limits the number of concurrent calls.
 import { VirtualClock } from "@quorate/memory";
 import { expect, test, vi } from "vitest";
 import { PeerCalls } from "../../src/loop/peer-calls.ts";

@@ -1,4 +1,5 @@
-// Every proposal ends: as committed, as rejected, as dropped, or with an unknown outcome.
+// Tests that every proposal eventually settles as committed, rejected, dropped or unknown, and how
+// proposals are batched into disk writes.
 import type { CommittedCommand, LogStorage } from "@quorate/contracts";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
@@ -185,7 +186,7 @@ test("committed entries are applied after the writes and messages of their turn 
     read: (range) => disk.read(range),
     compact: (base) => disk.compact(base),
     close: () => disk.close(),
-    // Like a store that collects the writes of one turn.
+    // Yield before writing, to imitate a store that batches the writes from one turn.
     write: async (write) => {
       await Promise.resolve();
       steps.push("write");
@@ -196,7 +197,8 @@ test("committed entries are applied after the writes and messages of their turn 
   await cluster.start("n2", { storage, stateMachine: new TracedWords(), raft: patient });
   const transport = cluster.network.transport("n1");
   const send = transport.send.bind(transport);
-  // Without messages that carry only a new commit index, followers learn it with the next entries.
+  // Drop the heartbeats that only announce a new commit index, so that the follower receives the
+  // commit index in the same message as the next entries.
   transport.send = (message) => {
     if (message.type !== "heartbeatRequest" || message.round > 0) send(message);
   };

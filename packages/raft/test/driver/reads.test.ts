@@ -1,4 +1,4 @@
-// The state that a query sees at each consistency level, and the cases in which it is rejected.
+// Tests which state a query sees at each consistency level, and when a query is rejected.
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
 import { TestCluster, WordList, word } from "../support/cluster.ts";

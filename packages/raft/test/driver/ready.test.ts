@@ -1,4 +1,5 @@
-// `ready` resolves when the node can take calls, and says why it cannot.
+// Tests that `ready()` resolves once the node can serve requests, and that its errors explain why
+// the node isn't ready.
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
 import { TestCluster, word } from "../support/cluster.ts";

@@ -1,4 +1,5 @@
-// Each call that fails at a removed node names the removal, and advises no retry there.
+// Tests that every call that fails on a removed node says that the node was removed, and isn't
+// marked as retryable.
 import { messageOf } from "@quorate/contracts";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test } from "vitest";

@@ -1,4 +1,5 @@
-// A result is copied only for a caller, and no caller receives a part of the state.
+// Tests how state machine results are copied. A result is only copied if a caller is waiting for
+// it, and a caller must never receive a reference into the state machine's state.
 import { buffer } from "node:stream/consumers";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test } from "vitest";

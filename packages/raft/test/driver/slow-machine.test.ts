@@ -1,5 +1,5 @@
-// A node continues to work while its state machine applies or installs asynchronously, and never
-// shows a state that is changed only in part.
+// Tests that a node keeps working while its state machine is asynchronously applying commands or
+// installing a snapshot, and that it never exposes a partially updated state.
 
 import type { CommittedCommand } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
@@ -19,13 +19,13 @@ afterEach(async () => {
   if (overlaps.length > 0) throw new Error(`the node called ${overlaps.join(", ")}`);
 });
 
-/** A list of words whose `apply` and `restore` end only when the test allows it. */
+/** A word list whose `apply()` and `restore()` calls don't finish until the test lets them. */
 class SlowWords {
   readonly list = new WordList();
-  /** The calls that arrived during another call. */
+  /** Records any call that the node makes while another is still running, which would be a bug. */
   readonly overlaps: string[] = [];
   running: string | undefined;
-  /** The next call ends when this promise resolves. */
+  /** `apply()` and `restore()` await this before they return, so tests replace it to stall them. */
   wait = (): Promise<void> => Promise.resolve();
   resume = (): void => {};
 
@@ -80,7 +80,7 @@ async function start(id: string, options: TestOptions = {}) {
   return { id, node, machine };
 }
 
-/** Starts three nodes, and returns the leader first. */
+/** Starts a three-node cluster and returns its members by role. */
 async function startThree(options: TestOptions = {}) {
   cluster = new TestCluster(3);
   const members = [];
@@ -224,7 +224,10 @@ describe("while a batch is applied", () => {
   });
 });
 
-/** Cuts a member off until the others have compacted the word "a" away. */
+/**
+ * Partitions a member, then has the leader commit "a" and compact its log, so that the member can
+ * only catch up from a snapshot.
+ */
 async function leaveBehind(id: string) {
   cluster.isolate(id);
   await cluster.clock.run(1_000);
@@ -234,7 +237,7 @@ async function leaveBehind(id: string) {
   return { leader, index: position?.index };
 }
 
-/** Returns a follower whose install of the word "a" has begun, and does not end. */
+/** Returns a follower that's stalled partway through installing a snapshot that contains "a". */
 async function installing() {
   const { follower } = await startThree();
   const { lastApplied } = follower.node.currentStatus();

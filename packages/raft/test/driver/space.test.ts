@@ -1,4 +1,5 @@
-// A leader with a nearly full disk rejects new commands. Reads and elections still work.
+// Tests that a leader whose disk is nearly full rejects new commands, while reads and elections
+// keep working.
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
@@ -7,7 +8,7 @@ import type { NodeEvent } from "../../src/index.ts";
 import { TestCluster, type TestNode, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
-/** The ids of the nodes that are short of space. */
+/** IDs of the nodes whose storage should report low disk space. */
 const short = new Set<string>();
 afterEach(async () => {
   await cluster.close();
@@ -43,7 +44,7 @@ async function proposed(id: string, text: string): Promise<unknown> {
   return proposing;
 }
 
-/** Collects the events of a node from now on. */
+/** Returns an array that fills up with the node's events from now on. */
 function eventsOf(node: TestNode): NodeEvent[] {
   const events: NodeEvent[] = [];
   void (async () => {
@@ -159,7 +160,8 @@ test("a snapshot for which there is no space is postponed, and the node continue
     retryInMs: 10_000,
   });
   isFull = false;
-  // A leader that is short of space accepts no command that could cause the next attempt.
+  // Check that the retry happens without another command, because a leader that's low on disk space
+  // wouldn't accept one.
   await cluster.clock.run(10_000);
   expect(attempts).toBe(2);
   expect(cluster.disks.get("n1")?.snapshot?.stored.index).toBeGreaterThan(20);

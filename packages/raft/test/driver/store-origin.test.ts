@@ -1,4 +1,5 @@
-// Every part of a store belongs to one cluster, and no node starts from a store written in part.
+// Tests that a store's log, metadata and snapshot must all come from the same cluster, and that a
+// node refuses to start from a partially written store.
 
 import {
   memoryDisk,
@@ -39,7 +40,10 @@ async function write(cluster: TestCluster, count: number): Promise<void> {
   }
 }
 
-/** Runs and stops a new cluster of one node, always with the same name. Returns its stored data. */
+/**
+ * Starts a new single-node cluster, writes `words` commands, stops it and returns its disk. Every
+ * call uses the same cluster name but gets a different cluster ID.
+ */
 async function stoppedNode(cluster: TestCluster, words: number) {
   const disk = memoryDisk();
   const node = await start(cluster, storesOn(disk));
@@ -143,7 +147,10 @@ test("no cluster begins from the store of a node that has received nothing", asy
   });
 });
 
-/** Returns stores on this disk, and collects a copy of the disk before each change of the log. */
+/**
+ * Returns stores backed by `disk` that add a copy of the disk to `copies` before every log
+ * operation. Each copy is what a crash at that point would leave behind.
+ */
 function recordedStores(disk: MemoryDisk, copies: MemoryDisk[]): Stores {
   const { storage, snapshots } = storesOn(disk);
   const recorded =
@@ -167,7 +174,8 @@ describe("writeNewCluster", () => {
     const { disk } = await stoppedNode(cluster, words);
     const copies: MemoryDisk[] = [];
     await restore(storesOn(disk), recordedStores(memoryDisk(), copies));
-    // Before the first change of the log, the target may still be untouched.
+    // Skip the first copy, because the target may still be untouched before the first log
+    // operation.
     for (const partial of copies.slice(1)) {
       const rejection = await rejectionOf(start(cluster, storesOn(partial)));
       expect(rejection).toMatchObject({ code: "QUORATE_LOG_CORRUPT" });

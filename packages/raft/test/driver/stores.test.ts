@@ -1,4 +1,5 @@
-// Nodes that return with an empty disk, with a disk that has lost entries, or after a long absence.
+// Tests nodes that come back with an empty disk, a disk that has lost entries or a different member
+// list. Also covers automatic promotion and reads on followers.
 import { memoryDisk } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";

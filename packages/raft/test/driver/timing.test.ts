@@ -1,9 +1,10 @@
-// The default timing of nodes: the first election, and calls in an idle cluster.
+// Tests the default timing settings, including how quickly the first election happens and how an
+// idle cluster handles calls.
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { expect, test } from "vitest";
 import { TestCluster } from "../support/cluster.ts";
 
-/** A cluster that n1 leads, 200 ms after a heartbeat. */
+/** Starts a cluster led by n1 and lets it idle until the last heartbeat is over 200 ms old. */
 async function idleCluster(): Promise<TestCluster> {
   const cluster = await TestCluster.started(3);
   await cluster.clock.run(970);

@@ -1,4 +1,4 @@
-// Transfers of leadership. Thesis 3.10.
+// Tests leadership transfer (thesis 3.10).
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
 import { TestCluster, word } from "../support/cluster.ts";

@@ -1,4 +1,5 @@
-// The work of one turn is bounded, however many calls are waiting.
+// Tests that a node does a bounded amount of work in each turn of its event loop, however many
+// calls are waiting.
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { BlockingCluster } from "../support/blocking-cluster.ts";
 import { type TestNode, WordList, word } from "../support/cluster.ts";
@@ -14,7 +15,10 @@ afterEach(() => cluster.close());
 
 const times = <T>(length: number, make: () => T): T[] => Array.from({ length }, make);
 
-/** Returns the roles, and the sizes of the commands in each write of the leader. */
+/**
+ * Starts a cluster and returns its nodes by role, along with a live list of the command sizes in
+ * each of the leader's disk writes.
+ */
 async function startWithRecordedWrites() {
   const writes = new Map<string, number[][]>();
   for (const id of cluster.ids) {

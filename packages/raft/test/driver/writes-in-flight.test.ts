@@ -1,10 +1,13 @@
-// The driver while several disk writes, proposals or a change of members are in flight.
+// Tests the driver while several disk writes, proposals or a membership change are in flight.
 import type { LogStorage } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { expect, onTestFinished, test } from "vitest";
 import { TestCluster, word } from "../support/cluster.ts";
 
-/** Reports the end of a write only when the test says so, once `isHolding` is set. */
+/**
+ * Wraps a log storage so that, while `isHolding` is set, each write only completes when the test
+ * calls its callback in `waiting`.
+ */
 class HeldWrites {
   isHolding = false;
   readonly waiting: (() => void)[] = [];
@@ -19,7 +22,9 @@ class HeldWrites {
   }
 }
 
-/** Starts three nodes, and cuts one follower off. Every commit then needs the other follower. */
+/**
+ * Starts three nodes and partitions one follower, so that every commit depends on the other one.
+ */
 async function started() {
   const cluster = new TestCluster(3);
   onTestFinished(() => cluster.close());
@@ -42,7 +47,7 @@ async function started() {
 
 test.each([
   { slow: "followerId", expected: ["", "a", "ab", "abc"] },
-  // Proposals that arrive during a write of the leader share its next write.
+  // Proposals that arrive while the leader is writing are batched into its next write.
   { slow: "leaderId", expected: ["", "a", "abc"] },
 ] as const)("each write at $slow resolves only its own proposals", async ({ slow, expected }) => {
   const { cluster, leader, hold, ...ids } = await started();

@@ -1,5 +1,5 @@
-// Members find each other through their announcements, even if their lists and their logs are
-// outdated.
+// Tests that members find each other through announcements, even when the addresses in their
+// `members` options and logs are out of date, and that a clone can't take over a member's place.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { encodeAddress } from "../../src/index.ts";

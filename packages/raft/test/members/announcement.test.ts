@@ -1,4 +1,5 @@
-// An announcement fits into a message, because its receiver admits nothing else without it.
+// Tests that an announcement is trimmed to fit in a single message. It has to fit, because the
+// receiver won't admit any other messages from the sender until it has an announcement.
 import { expect, test } from "vitest";
 import { encodeJson } from "../../src/loop/json.ts";
 import {
@@ -14,7 +15,7 @@ const known = ["old", "new"].map((incarnation) => ({
   mark: 1,
 }));
 const lists: unknown = { routes, known };
-// Only the lists are shortened.
+// Encoding only trims the two lists, so the other announcement fields can be left out.
 const announcement = lists as Announcement;
 
 test.each([

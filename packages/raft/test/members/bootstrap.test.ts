@@ -1,4 +1,5 @@
-// When empty nodes bootstrap a cluster, and when they must not.
+// Tests when empty nodes bootstrap a cluster, and when they must refuse to because that could cause
+// a split brain.
 
 import type { Message } from "@quorate/contracts";
 import { memoryDisk, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
@@ -60,7 +61,7 @@ test("initial voters that wait exchange announcements about once a second", asyn
   site.messages.length = 0;
   await site.run(10_000);
   const announcements = site.messages.filter(({ from, to }) => from === "a" && to === "b");
-  // The announcements of a that want a reply, and its replies to the announcements of b.
+  // Over 10 s, node a sends about ten announcements of its own and ten replies to node b's.
   expect(announcements.length).toBeLessThanOrEqual(22);
 });
 

@@ -1,10 +1,11 @@
-// Members on a transport that ignores their addresses, as a broker does.
+// Tests members on a broker-style transport, which routes messages by node ID and ignores
+// addresses.
 
 import { memoryDisk, memoryLogStorage, memoryNetwork, VirtualClock } from "@quorate/memory";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { startMember } from "../support/member.ts";
 
-/** Returns a cluster of a, b and c that has bootstrapped. */
+/** Bootstraps a cluster with members a, b and c. */
 async function bootstrap() {
   const clock = new VirtualClock();
   const network = memoryNetwork();

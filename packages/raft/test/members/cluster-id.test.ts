@@ -1,5 +1,5 @@
-// Clusters with the same name and the same node ids, such as staging and production. Their logs
-// match by index and term, so only the cluster id keeps them apart.
+// Tests clusters that share a name and node IDs, such as staging and production. Their log entries
+// can match by index and term, so only the cluster ID keeps them apart.
 
 import { memoryDisk, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -14,8 +14,8 @@ beforeEach(() => {
 afterEach(() => site.close());
 
 /**
- * Bootstraps a cluster with 1 hit and stops it. Then bootstraps another cluster of that name with
- * 20 hits.
+ * Bootstraps a staging cluster with 1 hit and stops it, then bootstraps a production cluster with
+ * the same name and 20 hits.
  */
 async function stagingAndProduction() {
   const staging = await site.bootstrap(1);
@@ -23,7 +23,7 @@ async function stagingAndProduction() {
   return { staging, production: await site.bootstrap(20) };
 }
 
-/** Returns a disk with the data of a stopped process, as the only member of a new cluster. */
+/** Recovers a stopped process's data onto a new disk, as the only member of a new cluster. */
 async function recovered({ id: nodeId, disk: from }: Process) {
   const storesOn = (disk = from) => ({
     storage: memoryLogStorage(disk),
@@ -142,14 +142,15 @@ test("a recovered cluster has a new id, and old members of its name do not rejoi
 });
 
 /**
- * Recovers a cluster with 3 hits, but leaves its leader running. An empty node starts before that
- * leader has stepped down, and receives the old log. Two of three nodes then have the old id.
+ * Recovers a cluster with 3 hits while its old leader is still running. An empty node starts before
+ * the old leader steps down and receives the old log, so two of the three nodes end up with the old
+ * cluster ID.
  */
 async function recoveredBesideOldLeader() {
   const old = await site.bootstrap(3);
   const oldLeader = site.leader;
   const [first = oldLeader, second = oldLeader] = old.filter((member) => member !== oldLeader);
-  // A leader readmits a member only after the old store of that member has been silent for a while.
+  // The leader only readmits a member once the member's old store has been silent for a while.
   await second.close();
   await site.run(2000);
   await first.close();

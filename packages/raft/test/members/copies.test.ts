@@ -1,4 +1,5 @@
-// Copies of a directory that run beside their originals.
+// Tests clones, which are processes that run on a copy of a data directory while the original is
+// still running.
 
 import { expect, test } from "vitest";
 import { addressOf, type Instance, reported } from "../support/fleet.ts";
@@ -9,7 +10,7 @@ useFleet();
 
 const REJECTED = { code: "QUORATE_DUPLICATE_ID", hint: expect.stringContaining("aside") };
 
-/** Copies the disks of both followers, and then makes a write that the copies lack. */
+/** Copies both followers' disks, then commits a write so that the copies are out of date. */
 async function copyFollowers(members: readonly Instance[]) {
   await fleet.run(500);
   const leader = members.find(({ raft }) => raft.currentStatus().role === "leader");
@@ -108,7 +109,9 @@ test("copies of a laptop's directory serve nothing until one is left", async () 
   expect(await fleet.writing([one])).toEqual([1]);
 });
 
-/** Moves a cluster to the hosts from 4 on, and returns the instances of the old and new hosts. */
+/**
+ * Moves a cluster to new hosts, numbered from 4, and returns both the old and the new instances.
+ */
 async function moveCluster(voters: number) {
   const numbers = [1, 2, 3].slice(0, voters);
   fleet.publish(numbers);

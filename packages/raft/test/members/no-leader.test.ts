@@ -1,4 +1,4 @@
-// How a node explains that it has no leader, and which remedy it gives.
+// Tests how a node explains why it has no leader, and which hints it gives.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { startMember } from "../support/member.ts";
@@ -34,7 +34,10 @@ test("a member advises no recovery for silent voters, because they may have a le
   expect(a.raft.explain()).not.toContain("recover");
 });
 
-/** Makes the transport of a report these peers as unreachable. The code reveals no cause. */
+/**
+ * Makes node "a"'s transport report the given peers as unreachable. The error code is meaningless,
+ * so the hint can only depend on `isRejection`.
+ */
 function reportFailures(ids: string, { rejecting }: { readonly rejecting: string }): void {
   for (const peer of ids) {
     const failure = { peer, code: "X", detail: "the cause", isRejection: rejecting.includes(peer) };
@@ -84,7 +87,7 @@ test.each([
   },
 );
 
-/** Makes the transport of a report data that its codec rejects, once a second. */
+/** Makes node "a"'s transport report a decoding failure once a second. */
 async function receiveUndecodable(seconds: number): Promise<void> {
   for (let count = 1; count <= seconds; count += 1) {
     const garbage = { from: "x", code: "QUORATE_DECODE_FAILED", detail: `Codec json: ${count}` };

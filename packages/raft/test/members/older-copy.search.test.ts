@@ -1,5 +1,5 @@
-// A store that was replaced by an older copy of itself: a restored backup, or a virtual machine
-// that was set back. The copy is not corrupted, but it has forgotten its node's later votes and
+// Tests what happens when a store is replaced by an older copy of itself, such as a restored backup
+// or a reverted VM. The copy isn't corrupt, but it's missing the node's later votes and log
 // entries.
 import { memoryDisk } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
@@ -28,10 +28,11 @@ async function restart(id: string, copy?: ReturnType<typeof copyOf>): Promise<Wo
 }
 
 /**
- * Runs the scenario in which an undetected copy would lose a write, and expects that n2 stops.
+ * Runs a scenario that would lose a write if the older copy went undetected, and checks that n2
+ * stops instead. Returns n3's state machine.
  *
- * n1 and n2 acknowledge a write without n3. Then n1 stops, n2 is set back to `copy`, and n3
- * returns. n2 and n3 would form a majority that lacks the write. Returns the state machine of n3.
+ * n1 and n2 acknowledge a write while n3 is down. Then n1 stops, n2 is rolled back to `copy` and n3
+ * returns, so n2 and n3 could form a majority that's missing the write.
  */
 async function loseWriteUnless(copy: ReturnType<typeof copyOf>): Promise<WordList> {
   await cluster.node("n3").close();
@@ -104,13 +105,16 @@ test("a restart on the same store is not an older copy, even if the peers have m
   ]);
 });
 
-/** Stops a node. Its next start uses this copy, or by default an empty disk. */
+/** Stops a node and replaces its disk with `copy`, which defaults to an empty disk. */
 async function replaceDisk(id: string, copy = memoryDisk()): Promise<void> {
   await cluster.node(id).close();
   cluster.disks.set(id, copy);
 }
 
-/** Copies a store, and then restarts its node. All reachable peers see the later generation. */
+/**
+ * Copies a node's store, then restarts the node so that every reachable peer sees a later
+ * generation than the copy's.
+ */
 async function olderCopyOf(id: string) {
   const copy = copyOf(id);
   await restart(id);
@@ -131,7 +135,7 @@ function statusOf(id: string) {
   return cluster.node(id).currentStatus();
 }
 
-/** The words of the leader, once there is one. */
+/** Waits for a leader and returns the words in its state machine. */
 async function wordsOfLeader(): Promise<readonly string[]> {
   const words = cluster.node(await cluster.elect()).query("all");
   await cluster.clock.run(50);
@@ -215,7 +219,7 @@ describe("peers without the later generation do no harm:", () => {
   });
 });
 
-// These are the limits that docs/operate/disks.md states.
+// These known limitations are documented in docs/operate/disks.md.
 describe("an older copy is not recognised, and an acknowledged write is lost,", () => {
   test("with a peer that was away since the copy was taken: one term has two leaders", async () => {
     cluster = await TestCluster.started(3);

@@ -1,4 +1,4 @@
-// When instances with `peers` bootstrap a cluster, and when they must not.
+// Tests when nodes that use the `peers` option bootstrap a cluster, and when they must refuse to.
 
 import type { Message } from "@quorate/contracts";
 import { memoryArchive } from "@quorate/memory";
@@ -62,7 +62,8 @@ test("new nodes behind a partition bootstrap no cluster", async () => {
   await fleet.run(30_000);
   expect(fleet.clusterIds).toHaveLength(1);
   expect(reported(four)).toEqual([expect.stringContaining("no node responds at 10.0.0.1:7100")]);
-  // An instance without a secret only closes the connection, which looks like a partition.
+  // A node that has no secret just closes the connection, which looks the same as a partition, so
+  // the hint has to mention the secret too.
   expect(reported(four)).toEqual([expect.stringContaining("secret")]);
 });
 
@@ -145,7 +146,10 @@ test("too few nodes report that, and bootstrap a cluster with the last one", asy
 });
 
 describe("a first start that is interrupted", () => {
-  /** Lets one initial voter win the first election, and drops its messages to the others. */
+  /**
+   * Lets one initial voter win the first election, but drops its messages so that the others never
+   * find out.
+   */
   async function winUnnoticed(): Promise<{ winner: Instance; others: Instance[] }> {
     fleet.publish([1, 2, 3]);
     const instances = await fleet.startEach([1, 2, 3]);

@@ -1,4 +1,5 @@
-// Nodes with random ids: their identity, their addresses, their options and their conditions.
+// Tests nodes that have random IDs instead of configured names, covering their identity, addresses,
+// options and conditions.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
 import { describe, expect, test, vi } from "vitest";
@@ -171,7 +172,7 @@ describe("addresses", () => {
     Object.assign(fleet.counts, { announcements: 0, lookups: 0, handshakes: 0 });
     await fleet.run(60_000);
     expect(fleet.counts).toMatchObject({ lookups: 6, handshakes: 0 });
-    // An announcement and a reply on each link, for the new generation of each store.
+    // Each store starts one new generation, which takes an announcement and a reply per peer.
     expect(fleet.counts.announcements).toBeLessThanOrEqual(12);
   });
 });

@@ -1,4 +1,5 @@
-// The rules of the option `voters`, each with the failure that it prevents.
+// Tests the automatic membership changes that the `voters` option enables. Each test covers one
+// rule and the failure it prevents.
 
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { memoryDisk } from "@quorate/memory";
@@ -15,7 +16,8 @@ beforeEach(() => {
 afterEach(() => site.close());
 
 /**
- * Bootstraps a, b and c, of which a leads. Afterwards, no node may bootstrap a cluster any more.
+ * Bootstraps nodes a, b and c with a as leader, then waits for `bootstrapUntil` to pass so that no
+ * later node can bootstrap a cluster.
  */
 async function bootstrap(voters = 3): Promise<[Process, Process, Process]> {
   const initialVoters = await site.bootstrap(1, { ...automatic, voters });
@@ -33,7 +35,7 @@ async function join(id: string, voters = 3): Promise<Process> {
   return process;
 }
 
-/** Returns the members as "voters/learners". */
+/** Formats the membership as "voters/learners", such as "abc/d". */
 function members(): string {
   const { learners } = site.leader.raft.currentStatus().configuration;
   return `${votersOf(site.leader)}/${learners.toSorted().join("")}`;

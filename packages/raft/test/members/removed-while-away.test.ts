@@ -1,4 +1,5 @@
-// A member that is removed while it is cut off or down. The others reject its messages afterwards.
+// Tests how a member finds out that it was removed while it was partitioned or down, given that the
+// remaining members reject its messages.
 import { afterEach, expect, test, vi } from "vitest";
 import type { NodeEvent } from "../../src/index.ts";
 import { TestCluster } from "../support/cluster.ts";
@@ -6,7 +7,7 @@ import { TestCluster } from "../support/cluster.ts";
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-/** Starts three nodes, and then cuts one follower off and removes it. */
+/** Starts three nodes, then isolates one follower and removes it from the cluster. */
 async function removing() {
   cluster = await TestCluster.started(3);
   const leaderId = await cluster.elect();

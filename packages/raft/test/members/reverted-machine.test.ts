@@ -1,8 +1,8 @@
-// A virtual machine that is set back with its memory. Its process does not restart, so only its
-// peers can detect that.
+// Tests what happens when a VM is reverted to a memory snapshot. The process doesn't restart, so
+// only its peers can detect the rollback.
 //
-// In these tests, an unplugged process stands for the machine at the time of its snapshot. A second
-// process on a copy of its disk stands for the machine after that time.
+// In these tests, an unplugged process represents the VM at the time of the snapshot, and a second
+// process on a copy of its disk represents the VM after the snapshot.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { startMember } from "../support/member.ts";
@@ -14,7 +14,10 @@ beforeEach(() => {
 });
 afterEach(() => site.close());
 
-/** a and the later b acknowledge 10 hits without c. Then a is cut off, and b is set back. */
+/**
+ * Has node a and the post-snapshot node b acknowledge 10 hits without node c, then partitions a and
+ * reverts b.
+ */
 async function revert({ cSeesLaterLife }: { readonly cSeesLaterLife: boolean }) {
   const [a, b, c] = await site.bootstrap(0);
   if (!cSeesLaterLife) site.unplug("c");
@@ -85,7 +88,7 @@ test("a copy that is recognised at its start reports no loss", async () => {
 test("a machine that counts the same generations again is still recognised", async () => {
   const [, b] = await site.bootstrap(0);
   await b.close();
-  // Equal disks and equal random numbers give two processes the same run.
+  // With identical disks and random numbers, both processes get the same run ID.
   const start = () => site.start("b", { disk: structuredClone(b.disk), random: () => 0.5 });
   const later = await start();
   await site.run(70_000);

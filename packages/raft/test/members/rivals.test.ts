@@ -1,4 +1,5 @@
-// Clusters with different ids that find each other. At most one of them may serve.
+// Tests competing clusters, which have different cluster IDs but discover each other. At most one
+// of them may serve requests.
 
 import { expect, test } from "vitest";
 import { type Instance, type InstanceOptions, reported, voterIdsOf } from "../support/fleet.ts";
@@ -6,7 +7,7 @@ import { ALONE, fleet, listing, useFleet } from "../support/fleet-setup.ts";
 
 useFleet();
 
-/** Starts an instance with `peers` on a directory with which it has run alone. */
+/** Runs a node as a single-node cluster, then restarts it on the same data with `peers` set. */
 async function afterRunningAlone(number: number, options?: InstanceOptions): Promise<Instance> {
   const alone = await fleet.start(number, ALONE);
   await fleet.settle(alone.hit());
@@ -14,7 +15,7 @@ async function afterRunningAlone(number: number, options?: InstanceOptions): Pro
   return fleet.start(number, { ...options, disk: alone.disk });
 }
 
-/** Bootstraps two clusters behind a partition, and lets them find each other. */
+/** Bootstraps a cluster on each side of a partition, then heals it so they find each other. */
 async function twoClusters() {
   const first = await fleet.bootstrap();
   fleet.partition([1, 2, 3], [4, 5, 6]);

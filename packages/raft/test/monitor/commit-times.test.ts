@@ -1,4 +1,5 @@
-// The index below which a member counts as behind. `members wait` relies on it.
+// Tests the settled index. A member that hasn't reached this index counts as lagging, which the
+// `members wait` command relies on.
 import { expect, test } from "vitest";
 import { CommitTimes } from "../../src/monitor/commit-times.ts";
 

@@ -1,4 +1,4 @@
-// Each member has a readable name that no other member has.
+// Tests that every member gets a unique, human-readable display name.
 
 import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";

@@ -1,4 +1,5 @@
-// The health lists the conditions that only their events reveal, for as long as they last.
+// Tests conditions that are only known from events. The health report has to keep listing them for
+// as long as they last.
 
 import { memoryLogStorage, VirtualClock } from "@quorate/memory";
 import { expect, onTestFinished, test } from "vitest";

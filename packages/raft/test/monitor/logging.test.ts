@@ -1,4 +1,4 @@
-// The text that a node without `logger` and `onEvent` prints.
+// Tests what a node prints when neither `logger` nor `onEvent` is set.
 
 import { expect, test, vi } from "vitest";
 import { type NodeEvent, NodeMonitor } from "../../src/index.ts";

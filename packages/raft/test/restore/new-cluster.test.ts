@@ -1,4 +1,5 @@
-// The data of a cluster's last server continues in a new cluster, which rejects the old members.
+// Tests recovering a new cluster from the last surviving node's data. The new cluster must reject
+// the old members.
 import type { StoredSnapshot } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";
 import {
@@ -34,7 +35,7 @@ async function write(node: TestNode, count: number): Promise<void> {
   }
 }
 
-/** Commits `count` words on three nodes and stops them. Returns the id of a follower. */
+/** Commits `count` words on a three-node cluster, stops it and returns a follower's ID. */
 async function survivorOf(count: number, everyEntries = 1000): Promise<string> {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) {
@@ -48,7 +49,7 @@ async function survivorOf(count: number, everyEntries = 1000): Promise<string> {
   return cluster.ids.find((id) => id !== leader) ?? "";
 }
 
-/** Starts the only member of the new cluster, and returns its state machine when it leads. */
+/** Starts the new cluster's only member, and returns its state machine once it's the leader. */
 async function restart(id: string, disk: MemoryDisk): Promise<WordList> {
   const stateMachine = new WordList();
   const restoredOptions = {

@@ -1,4 +1,5 @@
-// A state machine that blocks its node for a snapshot causes no election, and fails no call.
+// Tests that a state machine that blocks the event loop while taking or restoring a snapshot
+// doesn't trigger an election or cause requests to fail.
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { BlockingCluster } from "../support/blocking-cluster.ts";
 import { type TestNode, word } from "../support/cluster.ts";
@@ -12,7 +13,10 @@ beforeEach(() => {
 });
 afterEach(() => cluster.close());
 
-/** Writes and reads at these nodes while `work` runs, and expects a calm cluster. */
+/**
+ * Sends reads and writes to these nodes while `work` runs, and checks that they all succeed and
+ * that no node changes role.
+ */
 async function expectCalm(nodes: readonly TestNode[], work?: Promise<unknown>): Promise<void> {
   const calls = nodes.map(async (node) => {
     for (let round = 0; round < 5; round++) {

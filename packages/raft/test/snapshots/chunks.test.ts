@@ -1,5 +1,5 @@
-// A node continues to work during the snapshot of a large state. Its log is compacted by entries
-// and by bytes.
+// Tests that a node keeps working while it snapshots a large state, and that log compaction
+// respects both the entry limit and the byte limit.
 import { buffer } from "node:stream/consumers";
 import type { Clock, CommittedCommand, SnapshotContent, StateMachine } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
@@ -14,7 +14,8 @@ afterEach(() => cluster.close());
 const CHUNK_BYTES = 64 * 1024;
 
 /**
- * A state of many chunks that counts its commands, and records the calls of its methods in order.
+ * A state machine that counts commands and produces a snapshot with many chunks. It records each
+ * step in `done`, so that tests can check how the steps interleave.
  */
 class LargeState implements StateMachine<"all", readonly string[], number> {
   readonly zeroCopy = true;
@@ -78,14 +79,14 @@ async function startWith(
   return cluster.node(await cluster.elect());
 }
 
-/** Applies one command after the first snapshot, so that the next snapshot has a new index. */
+/** Applies one command after the initial snapshot, so that the next snapshot has a new index. */
 async function passFirstSnapshot(leader: TestNode, machine: LargeState): Promise<void> {
   await cluster.clock.settle(leader.propose(word("x")));
   await cluster.clock.run(20);
   machine.done.length = 0;
 }
 
-/** Proposes one command after the other until `isEnough` returns true. */
+/** Proposes commands one at a time until `isEnough` returns true. */
 async function keepWriting(leader: TestNode, isEnough: () => boolean): Promise<void> {
   while (!isEnough()) await leader.propose(word("x"));
 }
@@ -108,8 +109,8 @@ test("writes continue while a snapshot of a large state is taken, and no turn ma
 });
 
 /**
- * The cluster's clock, but deferred work can run in real turns of the event loop. All promises
- * settle between two such turns.
+ * Wraps the cluster's virtual clock so that deferred work can run in real event loop turns. This
+ * lets all pending promises settle between one turn and the next.
  */
 class Macrotasks implements Clock {
   areReal = false;

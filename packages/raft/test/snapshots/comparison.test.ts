@@ -1,4 +1,4 @@
-// The leader reports nodes whose states differ, and stops none of them.
+// Tests that the leader reports nodes whose states have diverged, without stopping any of them.
 import { memoryDisk } from "@quorate/memory";
 import { describe, expect, test, vi } from "vitest";
 import { word } from "../support/cluster.ts";
@@ -113,7 +113,7 @@ test("a request that arrives after later commands causes no alarm", async () => 
 });
 
 describe.each([false, true])("under constant writes, with zeroCopy %s", (zeroCopy) => {
-  /** A slow `apply` receives long batches, which the comparison must cut. */
+  /** Slows down `apply` so that it gets large batches, which the comparison has to split. */
   async function runBusyCluster(initialSumOfN2: number) {
     const cluster = new SumCluster();
     const { clock } = cluster;
@@ -122,7 +122,7 @@ describe.each([false, true])("under constant writes, with zeroCopy %s", (zeroCop
     await cluster.startAll((id) => {
       const machine = cluster.machine(id);
       const apply: SumMachine["apply"] = async (commands) => {
-        // Each call of a node first applies the waiting entries, such as the rest of a cut batch.
+        // Any call to the node first applies pending entries, such as the rest of a split batch.
         void cluster.node(id).query("all", { consistency: "stale" });
         if (id === "n1") indexesAtN1.push(...commands.map(({ index }) => index));
         const endMs = clock.now() + (zeroCopy ? 70 : 13);

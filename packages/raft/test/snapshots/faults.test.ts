@@ -1,5 +1,5 @@
-// The snapshots and the log are stored independently. One store may be slow, full or corrupted
-// while the other store works.
+// Tests storage faults. Snapshots and the log are stored independently, so one store can be slow,
+// full or corrupt while the other keeps working.
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
@@ -15,8 +15,8 @@ function start(id: string, options: TestOptions = {}): Promise<TestNode> {
 }
 
 /**
- * Stops the first leader and returns its id. The next leader compacts entries that the first leader
- * lacks.
+ * Stops the first leader and returns its ID. The next leader then compacts entries that the stopped
+ * node doesn't have, so it will need a snapshot to catch up.
  */
 async function leftBehind(text = "a"): Promise<string> {
   cluster = new TestCluster(3);
@@ -31,7 +31,7 @@ async function leftBehind(text = "a"): Promise<string> {
   return behind;
 }
 
-/** The log of a node whose writes and compactions never reach the disk. */
+/** Returns log storage whose writes and compactions never complete. */
 function stalled(id: string): LogStorage {
   const never = new Promise<void>(() => {});
   return { ...cluster.storage(id), write: () => never, compact: () => never };

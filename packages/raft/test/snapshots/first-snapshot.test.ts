@@ -1,4 +1,5 @@
-// A state that outlives its node gets no command twice, because every start begins with `restore`.
+// Tests the initial snapshot. Because every start begins with `restore`, a state machine whose data
+// survives a restart never applies a command twice.
 import { text } from "node:stream/consumers";
 import { QuorateError } from "@quorate/contracts";
 import { memoryArchive, memoryDisk, memorySnapshotStore } from "@quorate/memory";

@@ -1,4 +1,5 @@
-// A snapshot is due when the log has grown enough, in comparison with the latest snapshot.
+// Tests when a snapshot is due, which depends on how much the log has grown relative to the size of
+// the latest snapshot.
 import type { CommittedCommand, SnapshotContent, StateMachine } from "@quorate/contracts";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
@@ -12,7 +13,7 @@ const command = new Uint8Array(MiB);
 let cluster: TestCluster;
 afterEach(() => cluster?.close());
 
-/** A state whose size only the test changes. */
+/** A state machine whose snapshot size is set by the test and isn't affected by commands. */
 class SizedState implements StateMachine<"all", readonly string[], number> {
   readonly zeroCopy = true;
   sizeMiB: number;
@@ -38,13 +39,13 @@ class SizedState implements StateMachine<"all", readonly string[], number> {
 
 async function start(stateMachine: SizedState, tuning: SnapshotTuning = {}): Promise<TestNode> {
   const store = memorySnapshotStore(cluster.disks.get("n1"));
-  // A large snapshot is installed over many turns of the clock.
+  // Installing a large snapshot takes many event loop turns, so keep the clock running.
   const started = cluster.start("n1", { stateMachine, snapshots: { ...tuning, store } });
   await Promise.all([started, cluster.clock.run(100)]);
   return cluster.node(await cluster.elect());
 }
 
-/** The state is empty in its first snapshot. */
+/** Starts a new single-node cluster, keeping the state empty for the initial snapshot. */
 async function startNew(stateMachine: SizedState): Promise<TestNode> {
   cluster = new TestCluster(1);
   const { sizeMiB } = stateMachine;
@@ -55,8 +56,8 @@ async function startNew(stateMachine: SizedState): Promise<TestNode> {
 }
 
 /**
- * Writes commands of 1 MiB, one at a time. Returns for each snapshot how many commands were written
- * before it.
+ * Writes 1 MiB commands one at a time, and returns the number of commands that had been written
+ * when each snapshot was taken.
  */
 async function write(leader: TestNode, count: number): Promise<readonly number[]> {
   const latestIndex = () => cluster.disks.get("n1")?.snapshot?.stored.index ?? 0;

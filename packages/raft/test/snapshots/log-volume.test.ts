@@ -1,10 +1,10 @@
-// `LogVolume` finds the index after which the log has a given size.
+// Tests `LogVolume`, which converts a size limit in bytes to a log index.
 import { expect, test } from "vitest";
 import { LogVolume } from "../../src/snapshots/growth.ts";
 
 const KiB = 1024;
 
-/** Entries from `first` to `last`, of 32 KiB each. */
+/** Creates 32 KiB entries with indexes from `first` to `last`, inclusive. */
 function entries(first: number, last: number) {
   return Array.from({ length: last - first + 1 }, (_, at) => {
     const data = new Uint8Array(32 * KiB);

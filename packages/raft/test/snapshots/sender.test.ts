@@ -1,5 +1,5 @@
-// A transfer may end while a chunk is being read, because the peer has caught up or the leader has
-// changed.
+// Tests how the snapshot sender handles interrupted transfers. For example, a transfer can end in
+// the middle of reading a chunk because the peer has caught up or the leader has changed.
 import {
   QuorateError,
   type SnapshotReader,
@@ -13,7 +13,10 @@ import { SnapshotLink } from "../support/snapshot-link.ts";
 
 const closed = new QuorateError({ code: "QUORATE_CLOSED", message: "closed", hint: "none" });
 
-/** A store whose reads never end. They reject when the reader is closed, as the port allows. */
+/**
+ * Returns a store whose reads hang until the reader is closed and then reject, which the
+ * `SnapshotReader` interface allows.
+ */
 function endlessStore(): { readonly store: SnapshotStore; readonly reading: Promise<void> } {
   const begun = Promise.withResolvers<void>();
   const ended = Promise.withResolvers<Uint8Array>();
@@ -39,7 +42,7 @@ test("a read that fails because its transfer has ended is not a failure of the d
   const { store, reading } = endlessStore();
   const errors: unknown[] = [];
   const onStorageFailed = (error: unknown): void => void errors.push(error);
-  // A sender that never gets a chunk uses no other part of the loop.
+  // The sender never gets a chunk, so it only needs these parts of the loop.
   const raft = { options: { id: "n1", timing: { heartbeatMs: 50 } }, status: () => ({ term: 1 }) };
   const transport = { maxMessageBytes: 20 };
   const sizes = { transport, capacity: { dataBytes: Infinity } };
@@ -49,7 +52,7 @@ test("a read that fails because its transfer has ended is not a failure of the d
   sender.begin("n2");
   await reading;
   sender.close();
-  // The rejected read is settled after a few turns of the promise queue.
+  // The rejection takes a few microtasks to reach the sender.
   for (let turn = 0; turn < 10; turn++) await Promise.resolve();
   expect(errors).toEqual([]);
 });

@@ -1,4 +1,5 @@
-// Snapshots keep the log short, are the start of a restart, and bring a lagging node up to date.
+// Tests the three uses of snapshots: compacting the log, restoring state after a restart and
+// catching up a lagging node.
 import type { SnapshotStore, Transport } from "@quorate/contracts";
 import { faultyNetwork, memorySnapshotStore } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
@@ -20,7 +21,7 @@ type Settings = {
   readonly decorate?: (store: SnapshotStore) => SnapshotStore;
 };
 
-/** Starts a node with a new state machine and the snapshots of its disk. */
+/** Starts a node with a fresh state machine and a snapshot store backed by the node's disk. */
 async function start(id: string, settings: Settings = {}): Promise<TestNode> {
   const { everyEntries = 20, retainEntries = 5, pinnedBytes = 2 ** 30 } = settings;
   const { initialVoters = cluster.ids, decorate = (store) => store } = settings;
@@ -184,7 +185,7 @@ test("a snapshot of 200 chunks needs far fewer than 200 round trips of 20 ms", a
   expect(leader.currentStatus().term).toBe(term);
 });
 
-/** A transport for chunks of 4 KiB, which delays the messages that it sends. */
+/** Returns a transport that delays outgoing messages and limits snapshot chunks to 4 KiB. */
 function distant(id: string, delayMs: number): Transport {
   const network = faultyNetwork({ clock: cluster.clock });
   if (delayMs > 0) network.set({}, { delayMs: [delayMs, delayMs] });
@@ -198,7 +199,7 @@ test("a node reports the snapshot that it receives until it is installed", async
   await write(leader, 60, "x".repeat(40_000));
   const incoming = () => cluster.node(down).currentStatus().incomingSnapshot;
   const reported: ReturnType<typeof incoming>[] = [];
-  // Reads the status before each chunk is written.
+  // Record the status just before each chunk is written.
   const decorate = (store: SnapshotStore): SnapshotStore => ({
     load: () => store.load(),
     openLatest: () => store.openLatest(),
@@ -335,7 +336,7 @@ test("P61 a peer that takes too long does not keep the log growing, and is sent 
   expect(machines.get(down)?.words).toHaveLength(200);
 });
 
-/** Collects the node's events of one type. */
+/** Returns an array that collects the node's events of the given type as they occur. */
 function reportsOf(node: TestNode, type: NodeEvent["type"]): readonly NodeEvent[] {
   const reports: NodeEvent[] = [];
   const collect = async () => {
@@ -345,7 +346,10 @@ function reportsOf(node: TestNode, type: NodeEvent["type"]): readonly NodeEvent[
   return reports;
 }
 
-/** Returns a leader whose transfer of a snapshot reads no chunk until the test releases it. */
+/**
+ * Starts a snapshot transfer to a lagging follower, but blocks the leader's snapshot reads until
+ * the test calls `release`.
+ */
 async function stalledTransfer(settings: Settings = {}) {
   let release = (): void => {};
   const isReleased = new Promise<void>((resolve) => (release = resolve));

@@ -1,4 +1,5 @@
-// A snapshot travels in a window of chunks, over links and disks that are slow or faulty.
+// Tests snapshot transfers, which send a sliding window of chunks, over slow or faulty links and
+// disks.
 import { QuorateError, type SnapshotReader, systemClock } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";
 import { memorySnapshotStore } from "@quorate/memory";
@@ -15,7 +16,7 @@ function seeded(seed: number): () => number {
   return () => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;
 }
 
-/** Returns a function that is true for the first value that matches, and never again. */
+/** Returns a predicate that's only true for the first matching value. */
 function once<Value>(matches: (value: Value) => boolean): (value: Value) => boolean {
   let isOver = false;
   return (value) => !isOver && (isOver = matches(value));
@@ -26,7 +27,7 @@ function withoutChecksum(reader: SnapshotReader): SnapshotReader {
   return { ...reader, snapshot };
 }
 
-/** A reader that changes a byte of some reads, and reports no error. */
+/** Wraps a reader so that it silently corrupts one byte of each read that `isHit` selects. */
 function corrupted(
   reader: SnapshotReader,
   isHit: (offsetBytes: number) => boolean,

@@ -1,4 +1,5 @@
-// `withSnapshots` keeps the contract of a durable state machine, and never needs a whole snapshot.
+// Tests that `withSnapshots` satisfies the durable state machine contract without ever holding a
+// whole snapshot in memory.
 
 import { durableStateMachineConformance } from "@quorate/conformance";
 import {
@@ -14,7 +15,10 @@ import { describe, expect, test } from "vitest";
 import { withSnapshots } from "../../src/snapshots/with-snapshots.ts";
 import { WordList, word } from "../support/cluster.ts";
 
-/** A store that can crash before and after it replaces its snapshot. */
+/**
+ * Returns a store that calls `step` just before and after it replaces its snapshot, so that the
+ * test can simulate a crash at either point.
+ */
 function crashingStore(disk: MemoryDisk, step: () => void): SnapshotStore {
   const set = (target: MemoryDisk, key: string, value: unknown): boolean => {
     step();
@@ -49,7 +53,10 @@ const positionAt = (index: number) => ({
   configuration: { voters: ["a"], learners: [] },
 });
 
-/** A large state that records the calls of its methods. `changes` replaces methods. */
+/**
+ * Creates a state machine with a large snapshot that records each step in `done`. Use `changes` to
+ * override its methods.
+ */
 async function largeState(changes: Partial<StateMachine<never, never, never>> = {}) {
   const done: string[] = [];
   const store = memorySnapshotStore();

@@ -1,4 +1,5 @@
-// A test cluster with an archive, whose objects and failures a test controls.
+// A test cluster with an in-memory archive. Tests can inspect or modify the archive's objects and
+// inject failures.
 
 import { type Archive, fullCodeOf } from "@quorate/contracts";
 import { memoryArchive, memoryDisk, memorySnapshotStore } from "@quorate/memory";
@@ -20,11 +21,13 @@ type Settings = Omit<TestOptions, "snapshots"> & { readonly snapshots?: Snapshot
 
 export class ArchivedCluster extends TestCluster {
   readonly objects = new Map<string, Uint8Array>();
-  /** The objects without the failures of `before`. */
+  /** Direct access to the archive, bypassing any failures injected by `before`. */
   readonly archive = memoryArchive(this.objects);
-  /** The conditions and incidents of the archive, as "node code". */
+  /** The archive-related conditions and incidents so far, each formatted as "node code". */
   readonly reports: string[] = [];
-  /** Runs before each call of a node. It may throw or wait. */
+  /**
+   * Runs before each archive call that a node makes. Throw to fail the call, or wait to delay it.
+   */
   before: (action: string, key: string) => void | Promise<void> = () => {};
   readonly #settings: Settings;
 
@@ -49,7 +52,8 @@ export class ArchivedCluster extends TestCluster {
         if (fullCodeOf(event).includes("ARCHIVE")) this.reports.push(`${id} ${fullCodeOf(event)}`);
       },
       ...this.#settings,
-      // Like tables and SQLite, this machine is durable, so its archive begins with entry 1.
+      // This state machine is durable, like the tables and SQLite ones, so its archive starts at
+      // entry 1.
       stateMachine: withSnapshots(new WordList(), { store, clock: this.clock }),
       snapshots: { ...this.#settings.snapshots },
       ...options,
@@ -60,7 +64,7 @@ export class ArchivedCluster extends TestCluster {
     this.before = () => (isAway ? Promise.reject(new Error("connection refused")) : undefined);
   }
 
-  /** Makes each upload take this long. */
+  /** Delays every upload by this many milliseconds. */
   set uploadMs(ms: number) {
     const { clock } = this;
     const wait = () => new Promise<void>((resolve) => clock.schedule(clock.now() + ms, resolve));
@@ -75,7 +79,9 @@ export class ArchivedCluster extends TestCluster {
     return this.node(await this.elect());
   }
 
-  /** Writes each letter, and then lets `pauseMs` pass. Returns the last index. */
+  /**
+   * Writes each letter as a command, waiting `pauseMs` after each. Returns the last one's index.
+   */
   async write(letters: string, pauseMs = 1000): Promise<number> {
     let index = 0;
     for (const letter of letters) {
@@ -94,7 +100,7 @@ export class ArchivedCluster extends TestCluster {
     return [...this.objects.keys()].filter((key) => key.includes(`/${folder}/`)).toSorted();
   }
 
-  /** Flips a bit in the body of an object. */
+  /** Corrupts an archive object by flipping one bit in its body. */
   corrupt(key = ""): void {
     const content = this.objects.get(key) ?? new Uint8Array(0);
     this.objects.set(key, content.with(content.length - 5, (content.at(-5) ?? 0) ^ 1));
@@ -105,7 +111,7 @@ export class ArchivedCluster extends TestCluster {
     return clusters.flatMap(({ periods }) => periods.map(({ from, to }) => [from.index, to.index]));
   }
 
-  /** Starts a new cluster from the archive, and returns its letters. */
+  /** Restores the archive into a separate cluster and returns the letters that it contains. */
   async restore(options: ReadArchiveOptions = {}): Promise<string> {
     const data = await readArchive(this.archive, options);
     const restored = new TestCluster(1);
@@ -118,7 +124,7 @@ export class ArchivedCluster extends TestCluster {
     return result.join("");
   }
 
-  /** Replaces all disks, and restores the archive on n1, which does not start yet. */
+  /** Stops the cluster, wipes every disk and restores the archive onto n1, without starting it. */
   async loseAndRestore(
     options: ReadArchiveOptions = {},
     changes: Partial<ArchivedData> = {},
@@ -134,7 +140,10 @@ export class ArchivedCluster extends TestCluster {
     await writeNewCluster(data, { cluster: data.cluster, id: "n1", commands: [] }, stores);
   }
 
-  /** Starts an unrelated cluster, which does not see the objects that exist at its start. */
+  /**
+   * Replaces the cluster with an unrelated one that uses the same archive. Existing objects are
+   * hidden during startup, because the new nodes would otherwise refuse to bootstrap.
+   */
   async startUnrelated(): Promise<void> {
     await this.clock.settle(this.close());
     const hidden = new Map(this.objects);

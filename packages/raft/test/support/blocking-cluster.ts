@@ -1,4 +1,4 @@
-// Three nodes whose state machines block their event loops, for as long as a test says.
+// A three-node test cluster whose state machines block their event loops for a configurable time.
 
 import type { CommittedCommand } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
@@ -6,7 +6,7 @@ import type { NodeEvent } from "../../src/index.ts";
 import { TestCluster, type TestNode, type TestOptions, WordList, word } from "./cluster.ts";
 import { EventLoop } from "./event-loop.ts";
 
-/** Milliseconds for one call of each method. */
+/** How long each state machine method blocks per call, in milliseconds. */
 type Costs = Record<"apply" | "query" | "snapshot" | "restore", number>;
 
 class BlockingWords extends WordList {
@@ -46,7 +46,10 @@ export class BlockingCluster extends TestCluster {
     super(3);
   }
 
-  /** Even a pre-vote fails the calls of its node, so every change of a role counts. */
+  /**
+   * The events that disrupted the cluster. Every role change counts, because even a pre-vote fails
+   * the node's pending requests.
+   */
   get disturbances(): readonly NodeEvent[] {
     return this.events.filter(({ type }) => type === "roleChanged" || type === "steppedDown");
   }
@@ -65,7 +68,7 @@ export class BlockingCluster extends TestCluster {
     });
   }
 
-  /** Starts all nodes, elects a leader, and forgets the events of that. */
+  /** Starts all the nodes, waits for a leader and then clears the events recorded so far. */
   async begin(options: TestOptions = {}) {
     for (const id of this.ids) await this.start(id, options);
     const roles = await this.roles();
@@ -75,7 +78,7 @@ export class BlockingCluster extends TestCluster {
     return { ...roles, otherId };
   }
 
-  /** Adds a megabyte to the state, which then takes `ms` for a snapshot. */
+  /** Adds 1 MiB to the state and makes subsequent snapshots block for `ms` milliseconds. */
   async grow(leader: TestNode, ms: number): Promise<void> {
     await this.clock.settle(leader.propose(word("a".repeat(2 ** 20))));
     await this.clock.run(100);

@@ -1,4 +1,5 @@
-// Gives one node of a cluster in virtual time an event loop that it can block, while others go on.
+// Simulates a separate event loop for one node in virtual time, so that the node can block while
+// the rest of the cluster keeps running.
 
 import type { Clock, Transport } from "@quorate/contracts";
 
@@ -10,7 +11,9 @@ export class EventLoop implements Clock {
     this.#shared = shared;
   }
 
-  /** Lets time pass within synchronous code. The node sends and receives nothing meanwhile. */
+  /**
+   * Simulates `ms` milliseconds of synchronous work, during which the node can't send or receive.
+   */
   block(ms: number): void {
     this.#blockedUntilMs = this.now() + ms;
   }
@@ -36,7 +39,10 @@ export class EventLoop implements Clock {
     this.#shared.defer(() => this.#run(callback));
   }
 
-  /** Like a socket, the result sends at the end of a turn, and a message takes a millisecond. */
+  /**
+   * Makes a transport behave like a socket on this event loop: messages are sent at the end of the
+   * current turn and take 1 ms to arrive.
+   */
   attach(transport: Transport): Transport {
     const send = transport.send.bind(transport);
     const start = transport.start.bind(transport);

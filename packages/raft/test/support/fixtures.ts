@@ -1,4 +1,4 @@
-// The helpers that the tests of other packages use. This entry point is not published.
+// Test helpers that are shared with other packages. This entry point isn't published.
 
 export { keyOf } from "../../src/archive/format/keys.ts";
 export { putObject } from "../../src/archive/format/object.ts";

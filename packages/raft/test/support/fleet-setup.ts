@@ -1,13 +1,13 @@
-// The set-up that the tests of `peers` share: a new fleet for each test, and the usual options.
+// Shared setup for tests of the `peers` option: a fresh fleet for each test, plus common options.
 
 import { afterEach, beforeEach } from "vitest";
 import { addressOf, Fleet, type InstanceOptions } from "./fleet.ts";
 import { startMember } from "./member.ts";
 
-/** The fleet of the running test. */
+/** The current test's fleet. */
 export let fleet: Fleet;
 
-/** Call it once at the top of a test file. */
+/** Gives each test a fresh `fleet`. Call this once at the top of the test file. */
 export function useFleet(): void {
   beforeEach(() => {
     fleet = new Fleet(startMember);
@@ -17,7 +17,7 @@ export function useFleet(): void {
 
 export const ALONE = { peers: undefined, voters: undefined, transport: undefined };
 
-/** Returns the options of an instance that lists these instances. */
+/** Returns options that set `peers` to a static list of these instances' addresses. */
 export function listing(...numbers: readonly number[]): InstanceOptions {
   return { peers: numbers.map(addressOf) };
 }

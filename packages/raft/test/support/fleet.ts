@@ -1,5 +1,5 @@
-// Instances with `peers`, in virtual time on a network in memory. Instance number n
-// listens at 10.0.0.n:7100.
+// A test harness for nodes that use the `peers` option. They run in virtual time on an in-memory
+// network, where instance n listens on 10.0.0.n:7100.
 
 import type { Message, Transport } from "@quorate/contracts";
 import {
@@ -19,7 +19,7 @@ import { WALL_START } from "./site.ts";
 
 export type InstanceOptions = Partial<MemberOptions> & {
   readonly disk?: MemoryDisk;
-  /** The addresses that DNS returns to this instance alone. */
+  /** Overrides DNS for this instance only, returning the numbers of the instances it can find. */
   readonly sees?: () => readonly number[];
 };
 
@@ -30,7 +30,7 @@ export type Instance<Node = RaftMember> = Node & {
 };
 
 export const NAME = "app.internal:7100";
-/** Allows bootstrapping during the whole test. */
+/** A `bootstrapUntil` value that's late enough to allow bootstrapping throughout a test. */
 const TODAY = "2027-01-15T12:00Z";
 export const YESTERDAY = "2027-01-14T12:00Z";
 
@@ -43,7 +43,7 @@ export class Fleet<Node extends Member = RaftMember> {
   readonly network: MemoryNetwork = memoryNetwork();
   readonly instances: Instance<Node>[] = [];
   readonly counts = { announcements: 0, lookups: 0, handshakes: 0 };
-  /** A message is dropped if this returns true. */
+  /** Return true to drop a message. */
   isLost: (message: Message) => boolean = () => false;
   readonly #random = seededRandom(1);
   readonly #startMember: StartMember<Node>;
@@ -52,12 +52,15 @@ export class Fleet<Node extends Member = RaftMember> {
     this.#startMember = startMember;
   }
 
-  /** Sets the DNS response. */
+  /** Points the cluster's DNS name at these instances. */
   publish(numbers: readonly number[]): void {
     this.network.dns.set(NAME, numbers.map(addressOf));
   }
 
-  /** Defaults: an empty disk, the DNS name, three voters and the permission to bootstrap. */
+  /**
+   * Starts an instance. By default it has an empty disk, finds its peers through DNS, expects three
+   * voters and is allowed to bootstrap.
+   */
   async start(number: number, options: InstanceOptions = {}): Promise<Instance<Node>> {
     const { disk = memoryDisk(), sees, ...others } = options;
     const events: NodeEvent[] = [];
@@ -94,7 +97,7 @@ export class Fleet<Node extends Member = RaftMember> {
     return started;
   }
 
-  /** Publishes and starts the instances 1, 2 and 3, and waits until they are ready. */
+  /** Adds instances 1, 2 and 3 to DNS, starts them and waits until they're ready. */
   async bootstrap(
     options?: InstanceOptions,
   ): Promise<[Instance<Node>, Instance<Node>, Instance<Node>]> {
@@ -110,7 +113,7 @@ export class Fleet<Node extends Member = RaftMember> {
     await this.settle(Promise.all(instances.map((instance) => instance.ready())));
   }
 
-  /** Makes a write at each instance. Returns the numbers of those that acknowledge it. */
+  /** Attempts a write through each instance, and returns the numbers of those that succeed. */
   async writing(instances: readonly Instance<Node>[]): Promise<readonly number[]> {
     const writes = instances.map((instance) => instance.hit({ timeoutMs: 3000 }));
     const results = await this.settle(Promise.allSettled(writes));
@@ -129,7 +132,7 @@ export class Fleet<Node extends Member = RaftMember> {
     }
   }
 
-  /** The ids of all clusters whose data any instance has had. */
+  /** The distinct cluster IDs of all instances that have had data, including stopped ones. */
   get clusterIds(): readonly string[] {
     return [...new Set(this.instances.flatMap(({ raft }) => raft.clusterId ?? []))];
   }
@@ -138,7 +141,7 @@ export class Fleet<Node extends Member = RaftMember> {
     for (let passedMs = 0; passedMs < ms; passedMs += 10) await this.clock.jump(10);
   }
 
-  /** Lets time pass until the condition holds, for at most 60 s. */
+  /** Advances the clock until `holds` returns true, or throws after 60 s. */
   async until(holds: () => boolean): Promise<void> {
     for (let step = 0; !holds() && step < 6000; step += 1) await this.run(10);
     if (holds()) return;
@@ -156,7 +159,7 @@ export class Fleet<Node extends Member = RaftMember> {
     return promise;
   }
 
-  /** Stops instances without a transfer of leadership or votes. */
+  /** Simulates a crash by stopping instances without handing over their leadership or votes. */
   async crash(instances: readonly Node[] = this.instances): Promise<void> {
     await Promise.all(instances.map((instance) => instance.close()));
   }
@@ -184,7 +187,7 @@ export class Fleet<Node extends Member = RaftMember> {
   }
 }
 
-/** Returns the warnings that an instance has reported, each with its hint. */
+/** Returns the conditions and incidents that an instance has reported, including their hints. */
 export function reported({ events }: Pick<Instance, "events">): readonly string[] {
   return events.flatMap((event) =>
     event.type === "condition" || event.type === "incident"

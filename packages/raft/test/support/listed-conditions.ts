@@ -1,17 +1,21 @@
-// A condition lasts, so the health of a node must list every condition that the node reports.
-// The clusters of many tests check this rule, for whichever conditions their tests cause.
+// Checks that every condition a node emits as an event also appears in its health report, since
+// conditions stay active until they're resolved. Many test clusters run this check, so it covers
+// whichever conditions their tests trigger.
 
 import { healthOf, type NodeEvent } from "../../src/index.ts";
 import type { MonitoredNode } from "../../src/monitor/monitored-node.ts";
 
 export class ListedConditions {
-  /** Undefined until the node has started. */
+  /** The node to check, or undefined until it has started. */
   node: MonitoredNode | undefined;
 
-  /** Fails the run with an unhandled error if the health lacks the condition of this event. */
+  /**
+   * Fails the test run with an unhandled error if the event is a condition that's missing from the
+   * health report.
+   */
   check(event: NodeEvent): void {
     if (event.type !== "condition") return;
-    // The status must not be read in the middle of a turn.
+    // Defer the check, because it isn't safe to read the node's status in the middle of a turn.
     queueMicrotask(() => {
       if (this.node?.raft.currentStatus().state !== "running") return;
       if (healthOf(this.node).conditions.some(({ code }) => code === event.code)) return;

@@ -1,4 +1,4 @@
-// Two instances with a witness, and a bucket whose faults a test controls.
+// A two-node test cluster whose witness is an in-memory bucket that tests can inject faults into.
 
 import { type Archive, fullCodeOf } from "@quorate/contracts";
 import { memoryArchive } from "@quorate/memory";
@@ -8,7 +8,7 @@ import { addressOf, Fleet, type Instance, type InstanceOptions } from "./fleet.t
 import { startMember } from "./member.ts";
 
 export type BucketCall = {
-  /** The number of the instance that calls. */
+  /** The number of the instance making the call. */
   readonly number: number;
   readonly action: "put" | "list" | "delete";
   readonly key: string;
@@ -16,7 +16,7 @@ export type BucketCall = {
 
 export class Pair extends Fleet {
   readonly objects = new Map<string, Uint8Array>();
-  /** Runs before each call takes effect. It may throw or wait. */
+  /** Runs before each bucket call takes effect. Throw to fail the call, or wait to delay it. */
   before: (call: BucketCall) => void | Promise<void> = () => {};
 
   constructor() {
@@ -24,7 +24,7 @@ export class Pair extends Fleet {
     onTestFinished(() => this.crash());
   }
 
-  /** Starts the instances 1 and 2, and returns the leader and the follower of the whole pair. */
+  /** Starts instances 1 and 2, and returns the leader and follower once the pair can fail over. */
   async form(optionsOf?: (number: number) => InstanceOptions): Promise<[Instance, Instance]> {
     await this.start(1, optionsOf?.(1));
     await this.start(2, optionsOf?.(2));
@@ -41,17 +41,19 @@ export class Pair extends Fleet {
     return this.start(number, { disk, ...options });
   }
 
-  /** Stops instances without a last upload. */
+  /** Simulates a crash by stopping instances without a final upload to the archive. */
   override async crash(instances: readonly Instance[] = this.instances): Promise<void> {
     await Promise.all(instances.map(({ raft }) => raft.close({ timeoutMs: 0 })));
   }
 
-  /** Waits until one instance may fail. Returns the leader and a follower. */
+  /** Waits until the cluster can tolerate one failure, then returns the leader and a follower. */
   whole(): Promise<[Instance, Instance]> {
     return this.rolesWhen((instance) => healthOf(instance).tolerates === 1);
   }
 
-  /** Waits for an instance of which `holds` is true. Returns it and another that runs. */
+  /**
+   * Waits until a running instance satisfies `holds`, then returns it and another running instance.
+   */
   async rolesWhen(holds: (instance: Instance) => boolean): Promise<[Instance, Instance]> {
     const running = this.instances.filter(({ hasStopped }) => !hasStopped);
     await this.until(() => running.some(holds));
@@ -69,7 +71,9 @@ export class Pair extends Fleet {
     return new Promise((resolve) => this.clock.schedule(this.clock.now() + ms, resolve));
   }
 
-  /** The kinds of the witness's objects, such as `open` and `process`. */
+  /**
+   * The kind of each witness object in the bucket, such as `open` or `process`, in sorted order.
+   */
   get kinds(): readonly string[] {
     const keys = [...this.objects.keys()].filter((key) => key.startsWith("witness/"));
     return keys.map((key) => /\/([a-z]+)[^/]*$/.exec(key)?.[1] ?? key).toSorted();
@@ -101,7 +105,7 @@ export function ticketOf({ raft }: Instance): string | undefined {
   return raft.currentStatus().configuration.ticket;
 }
 
-/** Returns the conditions of an instance, each as `CODE/reason`. */
+/** Returns an instance's active conditions, formatted as `CODE/reason`. */
 export function codesOf({ raft }: Instance): readonly string[] {
   return raft.currentStatus().conditions.map((condition) => fullCodeOf(condition));
 }

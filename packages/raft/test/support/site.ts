@@ -1,5 +1,6 @@
-// Processes in virtual time, on a network that delivers by address. So two processes
-// can have one node id, and a node can move. Like a broker, the network reports no connections.
+// A test harness that runs processes in virtual time. Its network routes messages by address, so
+// two processes can share a node ID and a node can move to a new address. Like a message broker,
+// the network doesn't report connections to peers.
 
 import type {
   Message,
@@ -24,25 +25,31 @@ type Options = Partial<MemberOptions>;
 export type Process<Node = RaftMember> = Node & {
   readonly disk: MemoryDisk;
   readonly events: readonly NodeEvent[];
-  /** Connects the process to its address again, after another process has had that address. */
+  /** Reconnects the process to its address after it was unplugged or another process took over. */
   readonly plugIn: () => void;
 };
 
-/** The wall clock of all processes at time 0. */
+/** The wall-clock time that every process sees at virtual time 0. */
 export const WALL_START = "2027-01-15T08:00Z";
 
-/** Returns `members` for these ids. The address of each node is its id with `suffix`. */
+/**
+ * Builds a `members` option with one node per character of `ids`. Each node's address is its ID
+ * followed by `suffix`.
+ */
 export function listOf(ids: string, suffix = ""): Record<string, string> {
   return Object.fromEntries(ids.split("").map((id) => [id, id + suffix]));
 }
 
 export class Site<Node extends Member = RaftMember> {
   readonly clock = new VirtualClock();
-  /** The messages that were delivered. */
+  /** Every message that has been delivered so far. */
   readonly messages: Message[] = [];
-  /** Returns the message to deliver in place of each message, or undefined to drop it. */
+  /** Intercepts each message. Return the message to deliver, or undefined to drop it. */
   tamper: (message: Message) => Message | undefined = (message) => message;
-  /** If true, a message reaches every process with the id of its receiver, at any address. */
+  /**
+   * If true, each message is delivered to every process with the recipient's node ID, regardless of
+   * address, as a broker would do.
+   */
   isBroker = false;
   readonly #listeners = new Map<string, TransportReceiver>();
   readonly #deliveries = new WeakMap<Message, () => void>();
@@ -54,7 +61,7 @@ export class Site<Node extends Member = RaftMember> {
     this.#startMember = startMember;
   }
 
-  /** Starts a process. Defaults: an empty disk, and the members a, b and c. */
+  /** Starts a process. By default it has an empty disk, and its members are a, b and c. */
   async start(id: string, options: Options & { disk?: MemoryDisk } = {}): Promise<Process<Node>> {
     const { disk = memoryDisk(), members = listOf("abc"), ...others } = options;
     const events: NodeEvent[] = [];
@@ -80,7 +87,7 @@ export class Site<Node extends Member = RaftMember> {
     return process;
   }
 
-  /** Starts the initial voters a, b and c, and increments the counter `hits` times. */
+  /** Bootstraps a cluster with voters a, b and c, and increments the counter `hits` times. */
   async bootstrap(
     hits: number,
     options: Options = {},
@@ -94,28 +101,28 @@ export class Site<Node extends Member = RaftMember> {
     return [a, b, c];
   }
 
-  /** Closes a process, and starts another one on its disk. */
+  /** Closes a process and starts a new one on the same disk. */
   async restart(process: Process<Node>, options: Options = {}): Promise<Process<Node>> {
     await process.close();
     return this.start(process.id, { disk: process.disk, ...options });
   }
 
-  /** Delivers one of `messages` again, as a late duplicate. */
+  /** Redelivers a message from `messages` to simulate a delayed duplicate. */
   repeat(message: Message): void {
     this.#deliveries.get(message)?.();
   }
 
-  /** Makes the transport at this address report an event. */
+  /** Makes the transport at `address` emit an event. */
   report(address: string, event: TransportEvent): void {
     this.#listeners.get(address)?.onEvent(event);
   }
 
-  /** Disconnects the process at this address, in both directions. */
+  /** Disconnects the process at `address`, so that it can't send or receive messages. */
   unplug(address: string): void {
     this.#listeners.delete(address);
   }
 
-  /** The running process that leads. */
+  /** The current leader. Throws unless there's exactly one. */
   get leader(): Process<Node> {
     const leaders = this.processes.filter(({ raft }) => raft.currentStatus().role === "leader");
     const [leader] = leaders;
@@ -127,7 +134,7 @@ export class Site<Node extends Member = RaftMember> {
     for (let passedMs = 0; passedMs < ms; passedMs += 10) await this.clock.jump(10);
   }
 
-  /** Lets time pass until the promise is settled, for at most 20 s. */
+  /** Advances the clock until the promise settles, or throws after 20 s. */
   async settle<T>(promise: Promise<T>): Promise<T> {
     const progress = { isSettled: false };
     const note = (): void => {
@@ -188,12 +195,12 @@ export async function closeAll(processes: readonly Process<Member>[]): Promise<v
   for (const process of processes) await process.close({ timeoutMs: 0 });
 }
 
-/** Returns the codes of a process's current conditions. */
+/** Returns the codes of a process's active conditions. */
 export function warningsOf({ raft }: Process<Member>): readonly string[] {
   return raft.currentStatus().conditions.map(({ code }) => code);
 }
 
-/** Returns the event with which a process has stopped by itself. */
+/** Returns the process's `failed` event, if it stopped because of a fatal error. */
 export function failureOf({ events }: Pick<Process, "events">): NodeEvent | undefined {
   return events.find(({ type }) => type === "failed");
 }

@@ -1,4 +1,5 @@
-// A sender and a receiver of one snapshot, joined by a link with latency, bandwidth and faults.
+// Connects a snapshot sender to a receiver over a simulated link with configurable latency,
+// bandwidth and faults.
 
 import type { SnapshotReader, SnapshotStore } from "@quorate/contracts";
 import type { Message, SnapshotRequest, SnapshotResponse } from "@quorate/core";
@@ -14,13 +15,16 @@ type Sent = SnapshotRequest | SnapshotResponse;
 
 export type LinkSettings = {
   readonly chunks?: number;
-  /** The time of one direction. */
+  /** The link's one-way latency. */
   readonly latencyMs?: number;
-  /** The time for which a chunk occupies the link. */
+  /** How long it takes to transmit one chunk, which determines the link's bandwidth. */
   readonly chunkMs?: number;
-  /** Chunks that may wait for the link. More are dropped. */
+  /** How many chunks the link can queue before it starts dropping them. */
   readonly queueChunks?: number;
-  /** Returns the additional delay of each copy of a message. No copy is a loss. */
+  /**
+   * Returns an extra delay in milliseconds for each copy of the message to deliver. An empty array
+   * drops the message.
+   */
   readonly copies?: (message: Sent) => readonly number[];
   readonly reader?: (reader: SnapshotReader) => SnapshotReader;
   readonly beforeWrite?: (offsetBytes: number) => Promise<void> | undefined;
@@ -29,15 +33,15 @@ export type LinkSettings = {
 export class SnapshotLink {
   readonly clock = new VirtualClock();
   readonly content: Uint8Array;
-  /** Every request with data that the sender passed to the link. */
+  /** Every chunk that the sender has passed to the link, including resends but not empty probes. */
   readonly chunks: SnapshotRequest[] = [];
   readonly errors: unknown[] = [];
   readonly peer = { id: "n2", mode: "snapshot", matchIndex: 0, lastContactMs: 0 };
   readonly target = memoryDisk();
   clusterId = "c1";
-  /** The longest time for which a heartbeat would have waited behind chunks. */
+  /** The longest that a heartbeat would have been queued behind snapshot chunks. */
   longestQueueMs = 0;
-  /** The most bytes that were sent and not yet written. */
+  /** The peak number of bytes that had been sent but not yet written by the receiver. */
   mostUnwrittenBytes = 0;
   readonly #settings: LinkSettings;
   #sender: SnapshotSender | undefined;
@@ -60,7 +64,7 @@ export class SnapshotLink {
     return link;
   }
 
-  /** Starts a sender in a new term, in place of the previous sender. */
+  /** Replaces the current sender with a new one in the next term. */
   async startSender({ id = "n1", chunkBytes = CHUNK_BYTES } = {}): Promise<void> {
     const { reader: decorate = (reader) => reader } = this.#settings;
     this.#sender?.close();
@@ -72,13 +76,13 @@ export class SnapshotLink {
     await writer.write(this.content);
     await writer.commit();
     const reader = await store.openLatest();
-    // A sender only opens its store.
+    // The sender only calls `openLatest`, so the other methods can be left out.
     const source = { openLatest: async () => reader && decorate(reader) } as SnapshotStore;
     this.#sender = new SnapshotSender(this.#loop(id, chunkBytes), source);
     this.#sender.begin("n2");
   }
 
-  /** Starts a receiver without the unfinished snapshot of the previous receiver. */
+  /** Starts a new receiver. Any partial snapshot that the previous receiver had is lost. */
   async startReceiver(): Promise<void> {
     const store = memorySnapshotStore(this.target);
     await store.load();
@@ -97,7 +101,10 @@ export class SnapshotLink {
     this.#receiver = new SnapshotReceiver(this.#loop("n2", CHUNK_BYTES), store, onError);
   }
 
-  /** Runs until the snapshot is received, or `limitMs` have passed. Returns the time. */
+  /**
+   * Advances the clock until the snapshot is received or `limitMs` has elapsed, and returns the
+   * current virtual time.
+   */
   async run(limitMs = 60_000): Promise<number> {
     const endMs = this.clock.now() + limitMs;
     while (!this.#isReceived && this.clock.now() < endMs) {
@@ -109,7 +116,9 @@ export class SnapshotLink {
     return this.clock.now();
   }
 
-  /** True if the receiver has stored and reported exactly the sender's bytes. */
+  /**
+   * True once the receiver has stored an exact copy of the snapshot and reported it to the core.
+   */
   get isComplete(): boolean {
     const stored = this.target.snapshot?.content;
     return this.#isReceived && stored !== undefined && Buffer.compare(stored, this.content) === 0;
@@ -133,7 +142,7 @@ export class SnapshotLink {
         this.#sender = undefined;
       },
     };
-    // A transfer uses no other part of the loop.
+    // The cast is safe because snapshot transfers don't use the rest of the loop.
     return parts as Loop;
   }
 
@@ -147,7 +156,9 @@ export class SnapshotLink {
     }
   }
 
-  /** Returns when the request leaves the queue of the link. Undefined if the queue is full. */
+  /**
+   * Queues a request and returns the time when it will leave, or undefined if the queue is full.
+   */
   #queue(request: SnapshotRequest): number | undefined {
     const { chunkMs = 0, queueChunks = Number.POSITIVE_INFINITY } = this.#settings;
     const { offsetBytes, data } = request;
@@ -163,7 +174,7 @@ export class SnapshotLink {
   }
 
   #deliver(message: Sent): void {
-    // The core drops messages of earlier terms.
+    // Drop messages from earlier terms, as the Raft core would.
     if (message.term < this.#term) return;
     if (message.type === "snapshotRequest") this.#receiver?.onRequest(message);
     else this.#sender?.onResponse(message);

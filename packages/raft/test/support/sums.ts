@@ -1,4 +1,5 @@
-// A cluster that counts its commands. The sums outlive the nodes, as files would.
+// A test cluster whose state machines count commands. The sums survive node restarts, as they would
+// if they were stored in files.
 
 import { text } from "node:stream/consumers";
 import { memorySnapshotStore } from "@quorate/memory";
@@ -11,7 +12,7 @@ export type SumMachine = StateMachine<"all", readonly string[], number>;
 export class SumCluster extends TestCluster {
   readonly files = new Map<string, number>();
   readonly events: NodeEvent[] = [];
-  /** Returns the amount that a command adds on a node. */
+  /** Returns how much each command adds on a node. Override this to make the nodes diverge. */
   amount = (_id: string): number => 1;
 
   constructor(size = 3) {

@@ -3,7 +3,7 @@ import { ALONE, listing } from "../support/fleet-setup.ts";
 import { type Instance, type InstanceOptions, voterIdsOf } from "../support/fleet.ts";
 import { codesOf, Pair, ticketOf } from "../support/pair.ts";
 
-/** Restarts the instances one by one. The others must accept a write during each restart. */
+/** Performs a rolling restart, checking that the others accept writes while each node is down. */
 async function deploy(pair: Pair, instances: readonly Instance[], options?: InstanceOptions) {
   const restarted: Instance[] = [];
   for (const instance of instances) {

@@ -1,4 +1,4 @@
-// The calls of a leader to its partner, over a link that loses messages.
+// Tests the leader's RPCs to its partner over a link that drops messages.
 import { expect, test } from "vitest";
 import { encodeJson } from "../../src/loop/json.ts";
 import { Partner } from "../../src/witness/partner.ts";

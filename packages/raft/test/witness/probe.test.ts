@@ -4,7 +4,10 @@ import { expect, test } from "vitest";
 import type { Instance } from "../support/fleet.ts";
 import { codesOf, Pair, ticketOf } from "../support/pair.ts";
 
-/** A gateway that lists a folder only once, and then adds what it stores itself. */
+/**
+ * Simulates a caching storage gateway. It only lists each witness folder once, and after that the
+ * listing only picks up objects written through this gateway.
+ */
 function cachingGateway(objects: Map<string, Uint8Array>): Archive {
   const archive = memoryArchive(objects);
   const cache = new Map<string, ArchiveObject[]>();
