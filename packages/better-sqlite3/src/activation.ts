@@ -1,6 +1,7 @@
-// The program's side of `QUORATE_STANDBY`, whose rules are in node-thread/standby.ts. The program
-// waits until its node is active, and exits when that node ends. Another program may write from
-// then on, so the caches of this one must not survive.
+// Implements the application's side of `QUORATE_STANDBY` (see node-thread/standby.ts for the
+// rules). The application blocks until its node is active, and exits when that node stops. It has
+// to exit because another instance may start writing at that point, which would make this one's
+// caches stale.
 
 import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
 import { errorOf } from "./errors.ts";
@@ -9,10 +10,10 @@ import { print } from "./print.ts";
 import type { Activation } from "./protocol.ts";
 import { processSettings } from "./variables.ts";
 
-/** `EX_TEMPFAIL` of sysexits.h: the process may be started again. */
+/** `EX_TEMPFAIL` from sysexits.h, which signals that the process can be restarted. */
 const EXIT_CODE = 75;
 const POLL_MS = 100;
-/** Worker threads inherit this flag. */
+/** The environment data key that tells worker threads that their parent thread is active. */
 const IS_ACTIVE = "quorate.isActive";
 const WAITING_NOTICE =
   "quorate: this process waits until its node is active. " +
@@ -25,7 +26,10 @@ const noLongerActive = {
   outcome: "none",
 } as const;
 
-/** Blocks until the node is active, or has no peers. `currentLink` changes with each takeover. */
+/**
+ * Blocks until the node is active. A node without peers doesn't have to wait. `currentLink` is a
+ * function because the link is replaced after each takeover.
+ */
 export function waitUntilActive(currentLink: () => Link): void {
   const canExit = isMainThread || getEnvironmentData(IS_ACTIVE) === true;
   const restoreHandlers = removeSignalHandlers();
@@ -51,10 +55,11 @@ function exitWith(link: Link): void {
     if (link.hasEnded() && !isExiting) process.exit(EXIT_CODE);
   };
   setEnvironmentData(IS_ACTIVE, true);
-  // A program that retries its statement in a loop would never let the timer run.
+  // Check on every late call as well as on a timer, because an application that retries a statement
+  // in a tight loop would never let the timer fire.
   link.final = { failure: noLongerActive, onLateCall: exitIfEnded };
   setInterval(exitIfEnded, POLL_MS).unref();
-  // This also covers a program that ends by itself, because a statement has thrown.
+  // Set the exit code here too, in case the application exits on its own after a statement throws.
   process.prependListener("exit", () => {
     isExiting = true;
     if (!link.hasEnded() || !isMainThread) return;
@@ -63,7 +68,10 @@ function exitWith(link: Link): void {
   });
 }
 
-/** A blocked thread runs no handler, so a standby with one could not be stopped. */
+/**
+ * Removes the signal handlers and returns a function that restores them. A blocked thread can't run
+ * handlers, so leaving them installed would stop signals from terminating a standby.
+ */
 function removeSignalHandlers(): () => void {
   const emitter: NodeJS.EventEmitter = process;
   const names = ["SIGTERM", "SIGINT", "SIGHUP"];

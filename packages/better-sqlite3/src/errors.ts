@@ -1,22 +1,23 @@
-// The errors of the interface: the class of better-sqlite3, with Quorate's outcome and hint.
+// Defines the errors that the driver throws. They use better-sqlite3's `SqliteError` class,
+// extended with Quorate's outcome and hint.
 
 import type { Failure } from "./protocol.ts";
 
-/** An error of SQLite, such as `SQLITE_CONSTRAINT_UNIQUE`, or of the cluster (`QUORATE_…`). */
+/** An error from SQLite, such as `SQLITE_CONSTRAINT_UNIQUE`, or from the cluster (`QUORATE_…`). */
 export class SqliteError extends Error {
   code: string;
-  /** After `unknown`, the write may have taken effect, or may still do so. */
+  /** If this is `unknown`, the write may already have taken effect or may still do so. */
   declare readonly outcome?: "none" | "unknown";
-  /** True if the same call may succeed later. Check `outcome` before you retry a write. */
+  /** True if the same call might succeed later. Check `outcome` before you retry a write. */
   declare readonly retryable?: boolean;
-  /** The remedy, for people. */
+  /** A human-readable suggestion for fixing the problem. */
   declare readonly hint?: string;
 
   static {
     Object.defineProperty(this.prototype, "name", { value: "SqliteError", writable: true });
   }
 
-  /** Also matches the errors of the original, which databases that are not replicated throw. */
+  /** Also matches the original better-sqlite3's errors, which unreplicated databases throw. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     if (this !== SqliteError) return super[Symbol.hasInstance](value);
     return value instanceof Error && value.name === "SqliteError";
@@ -31,14 +32,15 @@ export class SqliteError extends Error {
 
 export function errorOf({ code, message, hint, outcome, retryable = false }: Failure): Error {
   if (code === undefined) return new RangeError(message);
-  // Tools print only the message, so it gets the hint. But they parse SQLite's own messages.
+  // Append the hint, because most tools only print the message. SQLite's own messages are left
+  // unchanged because tools parse them.
   const period = /[.?]$/.test(message) ? "" : ".";
   const remedy = hint === "" ? "" : `${period} To do: ${hint}`;
   const text = code.startsWith("SQLITE_") ? message : `${code}: ${message}${remedy}`;
   return Object.assign(new SqliteError(text, code), { outcome, retryable, hint });
 }
 
-/** Returns the error for a part of the interface that cannot work in a cluster. */
+/** Creates the error for a better-sqlite3 feature that can't work in a cluster. */
 export function unsupported(message: string, hint: string): Error {
   return errorOf({ code: "QUORATE_SQL_REJECTED", message, hint, outcome: "none" });
 }
@@ -62,7 +64,7 @@ export const cannotOpen = {
   outcome: "none",
 } as const;
 
-/** Returns `options[name]`, or false if it is absent. */
+/** Returns `options[name]`, which defaults to false. Throws a `TypeError` if it isn't a boolean. */
 export function booleanOption(options: object, name: string): boolean {
   const value: unknown = name in options ? Reflect.get(options, name) : false;
   if (typeof value === "boolean") return value;

@@ -1,10 +1,11 @@
-// Turns errors into the data from which the program's thread creates them again.
+// Converts errors to plain data so that they can be sent to the application thread and rebuilt
+// there.
 
 import { messageOf, QuorateError, reasonOf } from "@quorate/contracts";
 import { SqliteError } from "./errors.ts";
 import type { Failure } from "./protocol.ts";
 
-/** The extended codes that a statement can cause, and that @quorate/sqlite does not name. */
+/** Extended result codes that a statement can produce but that @quorate/sqlite has no name for. */
 const extendedCodes = new Map<unknown, string>([
   [257, "SQLITE_ERROR_MISSING_COLLSEQ"],
   [267, "SQLITE_CORRUPT_VTAB"],
@@ -22,7 +23,7 @@ export const IGNORED_FILE_HINT: string =
 export function failureOf(error: unknown): Failure {
   const message = messageOf(error);
   if (error instanceof RangeError) return { code: undefined, message, hint: "", outcome: "none" };
-  // Its message already has the hint.
+  // A `SqliteError` already has its hint in the message, so don't add it twice.
   if (error instanceof SqliteError) return { code: error.code, message, hint: "", outcome: "none" };
   if (!(error instanceof QuorateError)) {
     return { code: "QUORATE_INTERNAL", message, hint: "", outcome: "unknown" };
@@ -32,7 +33,10 @@ export function failureOf(error: unknown): Failure {
   return { code, message, hint: hintOf(error), outcome, retryable };
 }
 
-/** The hint of an error is for a caller of `openDatabase`. A program has variables instead. */
+/**
+ * Adapts an error's hint for users of the driver. Hints are written in terms of `openDatabase`
+ * options, whereas the driver is configured through environment variables.
+ */
 function hintOf(error: QuorateError): string {
   const { code, hint, details } = error;
   if (reasonOf(error) === "notImported") return IGNORED_FILE_HINT;
@@ -40,13 +44,13 @@ function hintOf(error: QuorateError): string {
     return `Give a command the QUORATE_DATA of its server. For a further node: ${hint}`;
   }
   const { option } = details;
-  // The driver sets `from` itself, to the program's file.
+  // Users don't set `from`, because the driver points it at the application's database file.
   if (option === undefined || option === "from" || "variable" in details) return hint;
   if (option === "listen") return `${hint} (for listen, set QUORATE_LISTEN)`;
   return `${hint} (options without a variable are in the module that QUORATE_OPTIONS_FILE names)`;
 }
 
-/** Returns the error for a call that had no effect. */
+/** Creates the error for a call that's known to have had no effect. */
 export function rejection(code: string, message: string, hint: string): QuorateError {
   return new QuorateError<string>({ code, message, hint, outcome: "none" });
 }

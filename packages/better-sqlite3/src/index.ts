@@ -1,21 +1,26 @@
-// The *driver*: the interface of better-sqlite3 (the *original*) on a replicated database, for an
-// unchanged *program*. Read these rules, and then register.ts for the path to the first query.
+// The *driver* implements the API of better-sqlite3 (the *original*) on top of a replicated
+// database, so that existing applications run unmodified. Start with these design rules, then read
+// register.ts to follow the path from startup to the first query.
 //
-// 1. With variables such as `QUORATE_DATABASE`, a process has one *configured* node. It runs until
-//    the exit, because an idle process must still vote. Without them, each file has a node that
-//    stops with its last connection. (nodes.ts)
-// 2. The interface is synchronous, so the node has its own thread. A call sends a request over a
-//    message channel, the *link*, and blocks until the response. (api/, link/, node-thread/)
-// 3. Most reads need no request. The node grants a *loan*: the right to read one committed version
-//    of its files directly, until the node revokes that right. (local-reads.ts)
-// 4. A blocked thread receives no events, and would wait for a crashed node for ever. So a third
-//    thread, the *supervisor*, starts the node's thread and reports its end. (supervisor/)
-// 5. A data directory has one node. The supervisor that locks the directory runs it, as the *host*.
-//    Those of other processes and threads are *guests*, and relay their links over a socket. When
-//    the host ends, a guest becomes the host: a *takeover*.
-// 6. The program's file is imported once. A short text, the *marker*, then replaces it, so that no
-//    tool uses outdated data. The *manifest* in the data directory names that file. (file/)
-// 7. With `QUORATE_STANDBY`, the program runs on only one node. (node-thread/standby.ts)
+// 1. If environment variables such as `QUORATE_DATABASE` are set, the process has a single
+//    *configured* node. It runs until the process exits, because an idle process still has to vote.
+//    Otherwise each file gets its own node, which stops when its last connection closes. (nodes.ts)
+// 2. The API is synchronous, so the node runs on its own thread. Each call sends a request over a
+//    message channel (the *link*) and blocks until the response arrives. (api/, link/,
+//    node-thread/)
+// 3. Most reads skip that round trip. The node grants a *loan*, which is permission to read one
+//    committed version of its files directly until the node revokes it. (local-reads.ts)
+// 4. A blocked thread can't receive events, so it would wait forever if the node crashed. A third
+//    thread, the *supervisor*, therefore starts the node thread and reports when it exits.
+//    (supervisor/)
+// 5. There's only one node per data directory. The supervisor that locks the directory is the
+//    *host* and runs the node. Supervisors in other processes and threads are *guests*, which relay
+//    their links over a socket. When the host exits, a guest replaces it in a *takeover*.
+// 6. The application's database file is imported once and then replaced by a short text file (the
+//    *marker*), so that other tools can't use stale data. The *manifest* in the data directory
+//    records the file's path. (file/)
+// 7. With `QUORATE_STANDBY`, the application only runs on one node at a time.
+//    (node-thread/standby.ts)
 
 import { createRequire } from "node:module";
 import { createConstructor, type DatabaseConstructor } from "./api/constructor.ts";
@@ -26,15 +31,16 @@ import type * as transactions from "./api/transaction.ts";
 import { invalidSetting, SqliteError } from "./errors.ts";
 import { startConfiguredNode } from "./nodes.ts";
 
-// For a program that imports this package by its name. The preload does not load this file.
+// Start the node for applications that import this package directly. The preload script
+// (register.ts) doesn't load this file.
 startConfiguredNode();
 
 /**
- * Opens a connection, with or without `new`. The first one blocks until its node has caught up.
- * Throws a `SqliteError` if the node cannot start.
+ * Opens a connection, and can be called with or without `new`. The first connection blocks until
+ * the node has caught up. Throws a `SqliteError` if the node can't start.
  *
- * `:memory:`, a `Buffer`, and any file other than that of `QUORATE_DATABASE` are not replicated. They
- * need the package better-sqlite3.
+ * Databases opened from `:memory:`, a `Buffer`, or a file other than `QUORATE_DATABASE` aren't
+ * replicated, and require the better-sqlite3 package to be installed.
  *
  * @example
  * const db = new Database("shop.db");
@@ -46,7 +52,7 @@ type Database = ReplicatedDatabase;
 function loadOriginal(): DatabaseConstructor {
   try {
     const original: DatabaseConstructor = createRequire(import.meta.url)("better-sqlite3");
-    // An alias may lead back to this package.
+    // If better-sqlite3 is aliased to this package, `require` returns our own constructor.
     if (original !== Database) return original;
   } catch (error) {
     if (Object(error).code !== "MODULE_NOT_FOUND") throw error;
@@ -57,7 +63,9 @@ function loadOriginal(): DatabaseConstructor {
   );
 }
 
-/** Programs name the types in this way, because `@types/better-sqlite3` does. */
+/**
+ * Mirrors the namespace in `@types/better-sqlite3`, so that existing type annotations still work.
+ */
 // oxlint-disable-next-line typescript/no-namespace
 declare namespace Database {
   export type Database = ReplicatedDatabase;
@@ -76,7 +84,7 @@ declare namespace Database {
     transactions.Transaction<Body>;
 }
 
-// With the name "module.exports", `require` returns the constructor itself.
+// The "module.exports" export makes `require` return the constructor itself.
 // oxlint-disable-next-line import/no-default-export
 export { Database as default, Database as "module.exports", SqliteError };
 export type { ReplicatedDatabase as Database };

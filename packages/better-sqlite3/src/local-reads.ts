@@ -1,5 +1,6 @@
-// Runs queries and `prepare` in the program's thread, under a loan (rule 3 of index.ts). A method
-// returns undefined if the node must do the work instead, as for every statement that fails.
+// Runs queries and `prepare` directly on the application thread, using a read loan from the node
+// (rule 3 in index.ts). Methods return undefined when the caller should fall back to the node
+// thread, which includes any statement that fails locally.
 
 import {
   Borrower,
@@ -14,27 +15,30 @@ import {
 import type { Column, Executed, Execution, Methods, Prepared } from "./protocol.ts";
 import { analyse, type Analysis, columnsOf } from "./sql-text.ts";
 
-/** A connection, as far as its local reads need it. */
+/** The subset of a connection that local reads need. */
 export type LocalCaller = {
   readonly saved: SavedSession;
   readonly consistency: SqlConsistency;
   /** See `ReadPolicy`. */
   readonly needsMigrationLock: () => boolean;
-  /** Asks the node's thread for a loan, and blocks until it responds. */
+  /** Asks the node thread for a read loan and blocks until it responds. */
   readonly borrow: (...args: Parameters<Methods["borrow"]>) => Loan | undefined;
 };
 
-/** `skippedRuns` is the number of next runs that go straight to the node. */
+/** `skippedRuns` counts how many upcoming executions should go straight to the node thread. */
 type CachedAnalysis = Analysis & { skippedRuns: number };
 
 const MAX_CACHED_ANALYSES = 500;
 const MAX_CACHED_SQL_LENGTH = 20_000;
-/** A query that calls a user-defined function fails here, and runs again in the node's thread. */
+/**
+ * A query that calls a user-defined function fails locally and has to be rerun on the node thread,
+ * so skip this many local attempts before trying again.
+ */
 const SKIPPED_AFTER_FUNCTION = 100;
 
 export class LocalReads {
   readonly #borrower: Borrower;
-  /** ORMs prepare each statement anew for every call. */
+  /** Cached by SQL text, because ORMs prepare the same statement again on every call. */
   readonly #analyses = new Map<string, CachedAnalysis>();
   readonly #states = new WeakMap<SavedSession, SessionState>();
   #mayHaveWritten = false;
@@ -43,7 +47,10 @@ export class LocalReads {
     this.#borrower = new Borrower(revocations);
   }
 
-  /** Any loan will do, however old, because a change of the schema revokes it. */
+  /**
+   * Compiles a statement locally. The age of the loan doesn't matter here, because any schema
+   * change revokes it.
+   */
   prepare(sql: string, caller: LocalCaller): Prepared | undefined {
     const analysis = this.#analysisOf(sql);
     const { control, parameters } = analysis;
@@ -74,7 +81,10 @@ export class LocalReads {
     return { columns, rows, changes, lastInsertRowid: session.lastInsertRowid };
   }
 
-  /** Makes the next read ask the node, so that it sees this write even if a clock is wrong. */
+  /**
+   * Forces the next read to check with the node, which guarantees read-your-writes even if a clock
+   * is wrong.
+   */
   onRemoteStatement(): void {
     this.#mayHaveWritten = true;
   }
@@ -84,7 +94,8 @@ export class LocalReads {
   }
 
   #read(analysis: CachedAnalysis, statement: Statement, caller: LocalCaller): Result | undefined {
-    // A transaction has a version of its own, and perhaps writes.
+    // Reads inside a transaction must go to the node, since they need the transaction's own
+    // snapshot and any uncommitted writes.
     if (!analysis.mayRunLocally || caller.saved.transaction !== undefined) return undefined;
     if (analysis.skippedRuns > 0) {
       analysis.skippedRuns -= 1;
@@ -94,7 +105,8 @@ export class LocalReads {
     const isCurrent = !this.#mayHaveWritten && borrower.admitsRead(caller.consistency);
     if (!isCurrent && !this.#borrow("rows", caller)) return undefined;
     this.#mayHaveWritten = false;
-    // Check after `#borrow`: it may have reached a new node, which needs the migration lock again.
+    // Check this after `#borrow`, which may have reconnected to a new node where the migration lock
+    // has to be taken again.
     if (analysis.concernsSchema && caller.needsMigrationLock()) return undefined;
     const { functionCalls } = borrower;
     const result = borrower.read(statement);

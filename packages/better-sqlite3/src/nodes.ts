@@ -1,4 +1,4 @@
-// Decides which files are replicated, and when their nodes start and stop (rule 1 of index.ts).
+// Decides which files are replicated and when their nodes start and stop (rule 1 in index.ts).
 
 import { existsSync } from "node:fs";
 import { waitUntilActive } from "./activation.ts";
@@ -20,11 +20,11 @@ import {
   usesStandby,
 } from "./variables.ts";
 
-/** By data directory. */
+/** The running nodes, keyed by data directory. */
 const nodes = new Map<string, NodeHandle>();
-/** The file of the configured node, once the program has opened it. */
+/** The configured node's database file, set once the application has opened it. */
 let openedFile: string | undefined;
-/** Set when the node starts early, and called at the first connection. */
+/** Set if the node starts before the first connection, and called when that connection opens. */
 let checkVariablesUnchanged: (() => void) | undefined;
 
 export function isReplicated(filename: unknown): boolean {
@@ -37,7 +37,10 @@ export function isReplicated(filename: unknown): boolean {
   return false;
 }
 
-/** Starts the node before any connection, if a variable or the manifest names its file. */
+/**
+ * Starts the node without waiting for a connection, provided that `QUORATE_DATABASE` or the
+ * manifest says which file to replicate.
+ */
 export function startConfiguredNode(): void {
   if (isBackgroundThread || nodes.size > 0) return;
   const file = configuredFile() ?? fileInManifest();
@@ -51,11 +54,12 @@ export function startConfiguredNode(): void {
   const node = new NodeHandle({ ...paths, timeoutMs: 0 }, { isEager: true });
   nodes.set(paths.directory, node);
   if (isStandby) waitUntilActive(() => node.link);
-  // A new machine has no marker yet, so the program would conclude that it has no database.
+  // A new server doesn't have the marker yet. Wait for it, or the application would conclude that
+  // its database doesn't exist.
   if (!existsSync(file)) node.link.call({ type: "waitForMarker" });
 }
 
-/** Returns the node for a new connection. With the preload, that node has already started. */
+/** Returns the node for a new connection, starting it unless the preload script already has. */
 export function acquireNode({ file, mustExist, timeoutMs }: ConnectionSettings): NodeHandle {
   if (isBackgroundThread) throw openedInBackground(file);
   if (openedFile === undefined) checkVariablesUnchanged?.();
@@ -74,7 +78,7 @@ export function acquireNode({ file, mustExist, timeoutMs }: ConnectionSettings):
   return node;
 }
 
-/** Call it once for each result of `acquireNode`. */
+/** Releases a node. Call this exactly once for each successful `acquireNode`. */
 export function releaseNode(node: NodeHandle): void {
   node.connectionCount -= 1;
   if (node.connectionCount > 0 || isConfigured()) return;
@@ -82,7 +86,9 @@ export function releaseNode(node: NodeHandle): void {
   node.stop();
 }
 
-/** Blocks until the nodes have stopped. Call it only at the end of the process. */
+/**
+ * Stops all nodes and blocks until they've shut down. Only call this when the process is exiting.
+ */
 export function stopNodes(): void {
   for (const node of nodes.values()) node.stop();
 }

@@ -1,5 +1,6 @@
-// Prints to standard error at once. The `console` of a worker passes through the main thread, so
-// the reason for which a call waits would appear after that call, or never if the process exits.
+// Writes synchronously to stderr. A worker's `console` output goes through the main thread, so a
+// message explaining why a call is blocked wouldn't appear until the call returned, or at all if
+// the process exited first.
 
 import { writeSync } from "node:fs";
 import { format } from "node:util";
@@ -10,6 +11,6 @@ export function print(...parts: unknown[]): void {
   try {
     writeSync(STDERR, `${format(...parts)}\n`);
   } catch {
-    // A full or closed pipe must not stop the node.
+    // Drop the message rather than let a full or closed pipe crash the node.
   }
 }

@@ -1,4 +1,4 @@
-// The messages on a link, between the program's thread and the node's thread.
+// Defines the messages that the application thread and the node thread exchange over a link.
 
 import type {
   LentVersion,
@@ -9,32 +9,40 @@ import type {
   Value,
 } from "@quorate/sqlite/internal";
 
-/** Increment it with every change of a message: a guest and its host may be different releases. */
+/**
+ * Increment this whenever a message changes, because a guest and its host may be running different
+ * versions.
+ */
 export const PROTOCOL_VERSION = 5;
 
-/** The values of the variables that decide where writes are copied to, if they are set. */
+/**
+ * The values of the environment variables that control replication. Unset variables are omitted.
+ */
 export type ReplicationVariables = Readonly<Record<string, string>>;
 
 export type ProcessSettings = {
-  /** Keep it at `settings.protocolVersion` of `open`, where every other release looks for it. */
+  /**
+   * This must stay at `settings.protocolVersion` in the `open` request, because that's where other
+   * versions look for it.
+   */
   readonly protocolVersion: number;
   readonly replicationVariables: ReplicationVariables;
-  /** `QUORATE_STANDBY`. If it is not set, that of the host applies. */
+  /** The value of `QUORATE_STANDBY`. If it's unset, the host's setting applies. */
   readonly usesStandby: boolean | undefined;
 };
 
-/** The arguments of the constructor, and the settings of the process that has called it. */
+/** The `Database` constructor's arguments, plus the settings of the calling process. */
 export type ConnectionSettings = ProcessSettings & {
   readonly file: string;
   readonly isReadonly: boolean;
   readonly mustExist: boolean;
   readonly timeoutMs: number;
   readonly beginsImmediate: boolean;
-  /** Undefined for the level of the node. */
+  /** If undefined, the node's consistency level is used. */
   readonly consistency: SqlConsistency | undefined;
 };
 
-/** The state with which a connection continues after its node has ended. */
+/** The state needed to resume a connection after its node restarts. */
 export type SavedConnection = {
   readonly session: SavedSession;
   readonly functions: ReadonlyMap<string, FunctionTraits>;
@@ -43,13 +51,13 @@ export type SavedConnection = {
 export type Prepared = {
   readonly returnsRows: boolean;
   readonly isReadonly: boolean;
-  /** The name of each parameter with its prefix, or null for a plain `?`. */
+  /** Each parameter's name, including its prefix, or null for a plain `?`. */
   readonly parameters: readonly (string | null)[];
 };
 
 export type Execution = {
   readonly sql: string;
-  /** One for each of `Prepared.parameters`. */
+  /** One value for each entry in `Prepared.parameters`. */
   readonly values: readonly Value[];
   readonly isReadonly: boolean;
   readonly maxRows: number;
@@ -66,18 +74,19 @@ export type Column = Origin & { readonly name: string; readonly type: string | n
 export type FunctionKind = "scalar" | "aggregate" | "window";
 export type FunctionTraits = { readonly kind: FunctionKind; readonly isDirectOnly: boolean };
 
-/** The calls on an open connection. */
+/** The methods that can be called on an open connection. */
 export type Methods = {
   prepare(sql: string): Promise<Prepared>;
   columns(sql: string): Promise<Column[]>;
   execute(execution: Execution): Promise<Executed>;
   /**
-   * Returns a loan for local-reads.ts, or undefined for a guest. With `rows`, the node first
-   * confirms that its version is current. `held` is the version of the previous loan.
+   * Grants a read loan for local-reads.ts, or returns undefined if the caller is a guest. If `need`
+   * is `rows`, the node first confirms that it's up to date. `held` is the version from the
+   * caller's previous loan.
    */
   borrow(need: "schema" | "rows", held: LentVersion | undefined): Promise<Loan | undefined>;
   executeScript(script: string): Promise<void>;
-  /** Returns each statement of `sql`, with the values in place of its parameters. */
+  /** Splits `sql` into statements and substitutes the values for their parameters. */
   expand(sql: string, values: readonly Value[]): string[];
   addFunction(name: string, traits: FunctionTraits): void;
   hasExtension(path: string): boolean;
@@ -90,18 +99,24 @@ export type Call = {
   readonly id: number;
   readonly method: keyof Methods;
   readonly args: readonly unknown[];
-  /** True if a node has ended without a response to this call. */
+  /** True if this call was already sent to a node that stopped without responding. */
   readonly mayHaveRun: boolean;
 };
 
-/** A guest that must wait first gets "standby". "closed" is never sent: its link has ended. */
+/**
+ * The result of `WaitUntilActive`. A guest that has to wait receives "standby" first. "closed" is
+ * never actually sent, because it means that the link has gone.
+ */
 export type Activation = "active" | "standby" | "noPeers" | "closed";
 
-/** Returns an `Activation`. */
+/** Asks the node to respond with an `Activation` once the application is allowed to run. */
 export type WaitUntilActive = {
   readonly type: "waitUntilActive";
   readonly settings: ProcessSettings;
-  /** False in a worker whose main thread is not active. That thread would outlive the lock. */
+  /**
+   * False in a worker whose main thread isn't active, because the main thread would keep running
+   * after the lock was lost.
+   */
   readonly canExit: boolean;
 };
 
@@ -118,23 +133,27 @@ export type Request =
   /** See `SharedNode.waitForMarker`. */
   | { readonly type: "waitForMarker" };
 
-/** An error as plain data, because `postMessage` would drop its code and its hint. */
+/**
+ * An error represented as plain data, because `postMessage` would drop an `Error`'s code and hint.
+ */
 export type Failure = {
   /** Undefined for a `RangeError`. */
   readonly code: string | undefined;
   readonly message: string;
   readonly hint: string;
   readonly outcome: "none" | "unknown";
-  /** Default false. */
+  /** Defaults to false. */
   readonly retryable?: boolean;
 };
 
-/** A running statement calls a function of the program. The response is a `Returned`. */
+/**
+ * Sent when a statement calls a user-defined function. The application replies with a `Returned`.
+ */
 export type Callback = {
   readonly type: "callback";
   readonly name: string;
   readonly step: "call" | "step" | "inverse" | "result";
-  /** Identifies the accumulator of an aggregate. */
+  /** Identifies which accumulator an aggregate call belongs to. */
   readonly group: number;
   readonly args: readonly Value[];
 };
@@ -145,23 +164,32 @@ export type Response = {
   readonly value?: unknown;
   readonly failure?: Failure;
   readonly session?: SavedSession | undefined;
-  /** Present while the connection may use local-reads.ts. */
+  /** Only present while the connection is allowed to use local-reads.ts. */
   readonly readPolicy?: ReadPolicy | undefined;
 };
 
 export type ReadPolicy = {
   readonly consistency: SqlConsistency;
-  /** If true, statements about the schema go to the node, which takes the migration lock first. */
+  /**
+   * If true, schema-related statements must go to the node so that it can take the migration lock
+   * first.
+   */
   readonly needsMigrationLock: boolean;
 };
 
-/** The last message of a node that stops cleanly. It has responded to each call that has run. */
+/**
+ * The last message from a node that shuts down cleanly. It guarantees that every call that ran has
+ * been answered.
+ */
 export type Goodbye = { readonly type: "goodbye" };
 
-/** The supervisor's message that a link is dead, because its node has ended or cannot start. */
+/** Sent by the supervisor when a link is dead because its node has stopped or failed to start. */
 export type Disconnect = {
   readonly type: "disconnect";
   readonly failure: Failure;
-  /** True if the node starts again at once, here or elsewhere. A new link will reach it. */
+  /**
+   * True if the node is restarting right away, in this process or another, so a new link will reach
+   * it.
+   */
   readonly isTakeover: boolean;
 };

@@ -1,18 +1,23 @@
-// The preload: `node --import @quorate/better-sqlite3/register`. index.ts defines the terms.
+// The preload script, used as `node --import @quorate/better-sqlite3/register`. See index.ts for
+// terminology. From startup to shutdown, the sequence is:
 //
-// 1. This file runs before the program, hooks the loading of the original, and restores a lost
-//    marker. It starts no node, because `npm start` and every child process run this file too.
-// 2. The program imports better-sqlite3, and gets api/constructor.ts. `startConfiguredNode` starts
-//    supervisor/main.ts, which as the host starts node-thread/main.ts. There, shared-node.ts joins
-//    the cluster, imports an existing file, and writes the marker, while the program continues.
-//    Only if the file is missing does the program wait for the cluster, which may have a database.
-//    With `QUORATE_STANDBY`, it always waits here, until its node is active: activation.ts.
-// 3. `new Database(file)` creates an api/connection.ts, which sends the request `open`. That blocks
-//    until `SharedNode.open` has a database that has caught up. Other files go to the original.
-// 4. `prepare` and queries get a loan, and run in local-reads.ts. Writes, and all statements of
-//    guests and of transactions, run in node-thread/open-connection.ts. With peers, so does the
-//    first statement about the schema, which takes node-thread/migration-lock.ts.
-// 5. The node stops at the exit, or in signals.ts before a signal ends the program.
+// 1. This file runs before the application, installs a hook that intercepts the original
+//    better-sqlite3, and restores the marker if it's missing. It doesn't start a node, because `npm
+//    start` and every child process run this file too.
+// 2. The application imports better-sqlite3 and gets the constructor from api/constructor.ts.
+//    `startConfiguredNode` starts supervisor/main.ts, which starts node-thread/main.ts if it
+//    becomes the host. While the application carries on, shared-node.ts joins the cluster, imports
+//    any existing file and writes the marker. The application only waits here if its file is
+//    missing, since the cluster may already have a database. With `QUORATE_STANDBY`, it always
+//    waits until its node is active (activation.ts).
+// 3. `new Database(file)` creates a connection (api/connection.ts), which sends an `open` request
+//    and blocks until `SharedNode.open` has an up-to-date database. Any other file is opened by the
+//    original.
+// 4. `prepare` and queries get a loan and run in local-reads.ts. Writes, statements inside
+//    transactions and all statements from guests run in node-thread/open-connection.ts. If the node
+//    has peers, so does the first schema-related statement, which takes the lock in
+//    node-thread/migration-lock.ts.
+// 5. The node stops when the process exits, or in signals.ts just before a signal terminates it.
 
 import { existsSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
@@ -29,14 +34,16 @@ import { wrapOriginalOnLoad } from "./wrap-original.ts";
 const PRELOAD_SPECIFIER = /(?<=--import[ =]+"?)@quorate\/better-sqlite3\/register/;
 
 checkRuntime();
-// A child of `fork` inherits `--import` even without the variables, and may need no database.
+// A forked child inherits `--import` even if it isn't given our environment variables, and it may
+// not need a database at all.
 const isUnrelatedChild = process.send !== undefined && configuredFile() === undefined;
 if (isMainThread && !isUnrelatedChild) prepareProcess(configuredFileOrThrow());
 
 wrapOriginalOnLoad((original) => {
   configuredFileOrThrow();
   startConfiguredNode();
-  // Even without a connection, the node may have the writes of guests or peers to upload.
+  // Listen for signals even if no connection is ever opened, because the node may have writes from
+  // guests or peers to upload.
   setImmediate(listenForSignals).unref();
   return createConstructor(() => original);
 });
@@ -46,9 +53,11 @@ function prepareProcess(file: string): void {
   rememberIfExists(file);
   watchForBypass(file);
   enableSignals();
-  // If the file is missing, this process may be npm, which starts the program in another folder.
+  // If the file is missing, leave the paths relative. This process may be npm, which could start
+  // the application in a different directory.
   if (existsSync(file)) makePathsAbsolute();
-  // A child process outside of the project would not find this package by its name.
+  // Replace the package name with an absolute URL, because a child process outside the project
+  // wouldn't be able to resolve the name.
   const flags = process.env["NODE_OPTIONS"];
   if (flags) process.env["NODE_OPTIONS"] = flags.replace(PRELOAD_SPECIFIER, () => import.meta.url);
 }

@@ -1,64 +1,78 @@
-// Stops the node before a signal ends the program. Otherwise each deploy would cost an election,
-// and the archive would lack the last writes. Only the preload enables this: a program that imports
-// the driver can have a handler of its own.
+// Shuts the node down gracefully before a signal terminates the process. Otherwise every deploy
+// would trigger an election, and the latest writes wouldn't reach the archive. Only the preload
+// script enables this, since an application that imports the driver directly can install its own
+// handler.
 //
-// The listener stands in for the default action, so it is installed only while a signal has no
-// other listener. Libraries such as signal-exit count the listeners, and would never end a process
-// that has one more. If a handler calls `process.exit`, link/node-handle.ts stops the node.
+// Our listener replaces the signal's default action, so it's only installed while there are no
+// other listeners. Libraries such as signal-exit count listeners, and would never terminate the
+// process if they saw an extra one. If an application's handler calls `process.exit`,
+// link/node-handle.ts stops the node.
 
 import { constants } from "node:os";
 import { isatty } from "node:tty";
 import { stopNodes } from "./nodes.ts";
 import { stopWorkerHost, watchForWorkerHost } from "./worker-host.ts";
 
-/** Windows never delivers SIGTERM, and cannot raise SIGHUP. */
+/** Windows never delivers SIGTERM and can't raise SIGHUP, so we only handle SIGINT there. */
 const SIGNALS: readonly NodeJS.Signals[] =
   process.platform === "win32" ? ["SIGINT"] : ["SIGTERM", "SIGINT", "SIGHUP"];
 
 let state: "disabled" | "enabled" | "listening" = "disabled";
 
-/** Does not listen yet, because this process may be npm, which never loads the driver. */
+/**
+ * Enables signal handling but doesn't install listeners yet, because this process may be npm, which
+ * never loads the driver.
+ */
 export function enableSignals(): void {
   state = "enabled";
   watchForWorkerHost(listenForSignals);
 }
 
-/** Call it after the waits of the start, because a blocked thread runs no listener. */
+/**
+ * Installs the signal listeners. Call this after any blocking waits at startup, because a blocked
+ * thread can't run them.
+ */
 export function listenForSignals(): void {
   if (state !== "enabled") return;
   state = "listening";
   updateListeners();
   process.on("newListener", onListenersChanged);
   process.on("removeListener", onListenersChanged);
-  // A handler of `once` has left no listener, so a second signal would interrupt the last upload.
+  // Reinstall our listener on exit. A `once` handler leaves the signal with no listeners, so a
+  // second signal would interrupt the final upload.
   process.prependListener("exit", updateListeners);
   process.prependOnceListener("beforeExit", receivePendingSignal);
   interceptKill();
 }
 
 function onSignal(signal: NodeJS.Signals, signalNumber?: number): void {
-  // A program's own `process.emit("SIGINT")` has no number, and no default action.
+  // Ignore events from `process.emit("SIGINT")`, which have no signal number and wouldn't normally
+  // terminate the process.
   if (signalNumber !== undefined && !hasOtherListener(signal)) stopAndRaise(signal);
 }
 
 function stopAndRaise(signal: NodeJS.Signals): never {
-  // A signal often arrives twice, from a terminal and from npm. That must not interrupt the upload.
+  // Keep listening during shutdown. A signal often arrives twice, from the terminal and from npm,
+  // and the second one mustn't interrupt the upload.
   updateListeners();
   stopNodes();
   stopWorkerHost();
-  // Node restores the terminal only if the signal has never had a listener.
+  // Leave raw mode ourselves, because Node.js only resets the terminal if the signal has never had
+  // a listener.
   if (isatty(0) && process.stdin.isRaw) process.stdin.setRawMode(false);
   state = "disabled";
   process.removeAllListeners(signal);
   process.kill(process.pid, signal);
-  // PID 1 of a container survives that signal, and would continue without its database.
+  // In a container, PID 1 survives the signal, so exit explicitly rather than keep running without
+  // a database.
   process.removeAllListeners("exit");
   process.exit(128 + constants.signals[signal]);
 }
 
 function onListenersChanged(event: string | symbol): void {
-  // Not at once: a new listener is added after this event, and a caller that has removed its
-  // listener may count the others, or may need the default action while it blocks.
+  // Defer the update, because `newListener` fires before the listener is added. Also, code that has
+  // just removed its listener may go on to count the remaining ones, or rely on the default action
+  // while it blocks.
   if (SIGNALS.some((signal) => signal === event)) queueMicrotask(updateListeners);
 }
 
@@ -73,15 +87,19 @@ function hasOtherListener(signal: NodeJS.Signals): boolean {
   return process.listeners(signal).some((listener) => listener !== onSignal);
 }
 
-/** Without another turn of the event loop, a script would miss a late signal, and exit with 0. */
+/**
+ * Runs the event loop once more before exiting. Otherwise a script would miss a late signal and
+ * exit with code 0.
+ */
 function receivePendingSignal(): void {
-  // That turn would call the program's own listeners twice.
+  // Skip this if the application has `beforeExit` listeners, since they'd be called twice.
   if (process.listenerCount("beforeExit") === 0) setImmediate(() => {});
 }
 
 /**
- * Many handlers remove themselves and raise their signal again, which ends the process within that
- * call. `process.kill` calls `_kill`, so this also covers an earlier `import { kill }`.
+ * Stops the node when the process signals itself. Many handlers remove themselves and re-raise the
+ * signal, which terminates the process before the call returns. We patch `_kill` rather than
+ * `process.kill` so that this also works for code that has already run `import { kill }`.
  */
 function interceptKill(): void {
   const kill = Reflect.get(process, "_kill");
@@ -89,7 +107,8 @@ function interceptKill(): void {
     const signal = SIGNALS.find((name) => constants.signals[name] === signalNumber);
     if (state === "listening" && signal !== undefined && !hasOtherListener(signal)) {
       if (Number(pid) === process.pid) stopAndRaise(signal);
-      // The target may be a process group that includes this process.
+      // Make sure we're listening, since the target may be a process group that includes this
+      // process.
       updateListeners();
     }
     return Reflect.apply(kill, process, [pid, signalNumber]);

@@ -1,4 +1,4 @@
-// What a statement does, as far as its text tells, and how its values reach its parameters.
+// Classifies statements based on their SQL text, and maps values to their parameters.
 
 import {
   asksForPreviousWrite,
@@ -22,7 +22,7 @@ type Traits = Omit<Prepared, "parameters">;
 export type Analysis = {
   readonly parameters: Prepared["parameters"];
   readonly isReadonly: boolean;
-  /** Present for a statement that `prepare` does not compile. */
+  /** Set for pragmas and transaction control statements, which `prepare` doesn't compile. */
   readonly control: Traits | undefined;
   readonly bind: Binder;
   readonly isSingle: boolean;
@@ -47,8 +47,8 @@ export function analyse(sql: string): Analysis {
 }
 
 /**
- * Returns the traits of a pragma, or of a statement that controls a transaction. These are not
- * compiled by `prepare`, because SQLite runs a pragma while it compiles it.
+ * Returns the traits of a pragma or transaction control statement. `prepare` doesn't compile these,
+ * because SQLite executes pragmas at compile time.
  */
 export function traitsOfControl(sql: string): Traits | undefined {
   const category = categoryOf(sql);
@@ -61,14 +61,14 @@ export function isReadonly(sql: string): boolean {
   return traitsOfControl(sql)?.isReadonly ?? (isQuery(sql) || categoryOf(sql) === "explain");
 }
 
-/** Makes a plain `BEGIN` immediate. A program that says `DEFERRED` has made its choice. */
+/** Rewrites a plain `BEGIN` as `BEGIN IMMEDIATE`. An explicit `BEGIN DEFERRED` is left alone. */
 export function withImmediateBegin(sql: string): string {
   if (controlOf(sql) !== "begin") return sql;
   const isPlain = Array.from(tokensOf(sql)).every(({ text }) => text !== "deferred");
   return isPlain ? "begin immediate;" : sql;
 }
 
-/** True if these statements can make a write durable. In doubt, the result is true. */
+/** Returns true if these statements could commit a write, erring on the side of true. */
 export function mayCommit(statements: readonly string[], wasInTransaction: boolean): boolean {
   let isInTransaction = wasInTransaction;
   for (const sql of statements) {
@@ -85,18 +85,22 @@ export function changesSchema(sql: string): boolean {
   return categoryOf(sql) === "schema";
 }
 
-/** True for a statement with which a migrator may begin. */
+/**
+ * Returns true if the statement changes or inspects the schema, and so could be the start of a
+ * migration.
+ */
 export function concernsSchema(sql: string): boolean {
   return changesSchema(sql) || SCHEMA_WORDS.test(sql);
 }
 
-/** Returns a statement that `node:sqlite` accepts: with a list of values, or with only names. */
+/** Binds values in a form that `node:sqlite` accepts, either all positional or all named. */
 type Binder = (values: readonly Value[]) => Required<Pick<Statement, "sql" | "args">>;
 
 export function binderOf(sql: string): Binder {
   const { names, all } = parametersOf(sql);
   if (names.length === 0) return (values) => ({ sql, args: values });
-  // `node:sqlite` rejects `:a` beside `@a`. Other names stay, because they may name a column.
+  // `node:sqlite` rejects statements that use both `:a` and `@a`, so we number the parameters in
+  // that case. Otherwise we keep their names, which may be used as column names.
   const areDistinct = new Set(names.map((name) => name.slice(1))).size === names.length;
   const positions = new Map<string, number>();
   const named = replaceParameters(sql, (position) => {
@@ -111,7 +115,7 @@ export function binderOf(sql: string): Binder {
   };
 }
 
-/** `result` is that of a statement that was only compiled. */
+/** Extracts the column metadata from a statement that was compiled but not run. */
 export function columnsOf({ columns, types, origins }: Result): Column[] {
   return columns.map((name, at) => {
     const { column = null, table = null, database = null } = origins?.[at] ?? {};
@@ -119,7 +123,7 @@ export function columnsOf({ columns, types, origins }: Result): Column[] {
   });
 }
 
-/** Returns the statement with its values as literals, for a log. */
+/** Returns the statement with its values inlined as literals, for logging. */
 export function withLiterals(sql: string, values: readonly Value[]): string {
   return replaceParameters(sql, (position) => literalOf(values[position] ?? null));
 }
@@ -128,7 +132,7 @@ function replaceParameters(sql: string, replace: (position: number) => string): 
   const { all } = parametersOf(sql);
   let replaced = "";
   let copied = 0;
-  /** SQLite gives a plain `?` the position after the highest one so far. */
+  /** SQLite numbers a plain `?` one higher than the highest parameter so far. */
   let highest = -1;
   for (const { text, index } of tokensOf(sql)) {
     if (!/^(?:\?|[:@$].)/.test(text)) continue;

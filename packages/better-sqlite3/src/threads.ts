@@ -1,4 +1,4 @@
-// Starts the driver's threads, loads local-reads.ts on demand, and checks the version of Node.
+// Starts the driver's threads, loads local-reads.ts on demand, and checks the Node.js version.
 
 import { existsSync } from "node:fs";
 import { getEnvironmentData, SHARE_ENV, setEnvironmentData, Worker } from "node:worker_threads";
@@ -6,20 +6,22 @@ import { errorOf, notStarted } from "./errors.ts";
 import type { DatabasePaths } from "./file/paths.ts";
 import type * as localReads from "./local-reads.ts";
 
-/** The data from which the node's thread starts. */
+/** The `workerData` for the node thread. */
 export type NodeData = DatabasePaths & {
-  /** The option `timeout` of the connection for which the node starts, or 0. */
+  /** The `timeout` option of the connection that started the node, or 0 if there isn't one. */
   readonly timeoutMs: number;
-  /** Incremented to end a loan: the program's thread must then stop reading that version. */
+  /**
+   * Incremented to revoke a loan, which tells the application thread to stop reading that version.
+   */
   readonly revocations: Int32Array;
 };
 
 export type SupervisorData = {
   readonly node: NodeData;
-  /** If true, the node starts at once. Otherwise it starts with the first link. */
+  /** If true, the node starts immediately rather than when the first link is opened. */
   readonly isEager: boolean;
   readonly isOfWorker: boolean;
-  /** Counters on which the program's thread waits for the supervisor's start and exit. */
+  /** Counters that the application thread waits on until the supervisor has started or stopped. */
   readonly started: Int32Array;
   readonly stopped: Int32Array;
 };
@@ -27,12 +29,13 @@ export type SupervisorData = {
 const BACKGROUND_THREAD = "quorate.driverThread";
 
 /**
- * True in the supervisor's and the node's threads, and in any thread that they start. All run the
- * modules of `--require`. If such a module loads the driver, threads would start without end.
+ * True in the supervisor and node threads, and in any thread that they start. These threads also
+ * run `--require` modules, so without this flag a module that loads the driver would spawn threads
+ * endlessly.
  */
 export const isBackgroundThread: boolean = getEnvironmentData(BACKGROUND_THREAD) === true;
 
-/** Runs main.ts of a folder. */
+/** Starts a worker thread that runs the main.ts in `folder`. */
 export function startThread(folder: "supervisor" | "node-thread", workerData: unknown): Worker {
   checkRuntime();
   const options = { eval: true, name: `quorate ${folder}`, env: SHARE_ENV, workerData } as const;
@@ -45,14 +48,16 @@ export function startThread(folder: "supervisor" | "node-thread", workerData: un
 }
 
 /**
- * local-reads.ts needs much of @quorate/sqlite. With a static import, every process that inherits
- * the preload would load that package, and an old Node would fail before `checkRuntime`.
+ * Loads local-reads.ts lazily, because it pulls in much of @quorate/sqlite. With a static import,
+ * every process that inherits the preload script would load that package, and older versions of
+ * Node.js would crash before reaching `checkRuntime`.
  *
- * Returns undefined if `require` fails, as while an `import()` is loading the same modules.
+ * Returns undefined if `require` fails, as it does while an `import()` is loading the same modules.
  */
 export function loadLocalReads(): typeof localReads | undefined {
   const { url } = import.meta;
-  // Test runners replace the imported `createRequire` by one that cannot load an ES module.
+  // Use the built-in `createRequire`, because test runners replace the imported one with a version
+  // that can't load ES modules.
   const require = process.getBuiltinModule("node:module").createRequire(url);
   try {
     return require(/\.ts(\?.*)?$/.test(url) ? "./local-reads.ts" : "./local-reads.js");
@@ -61,7 +66,10 @@ export function loadLocalReads(): typeof localReads | undefined {
   }
 }
 
-/** On an unsupported runtime, the node's thread would fail to load, with an obscure error. */
+/**
+ * Throws a clear error on an unsupported runtime, where the node thread would otherwise fail to
+ * load with an obscure one.
+ */
 export function checkRuntime(): void {
   const { versions } = process;
   const other = ["Bun", "Deno"].find((name) => name.toLowerCase() in versions);
@@ -77,9 +85,12 @@ export function checkRuntime(): void {
   });
 }
 
-/** With the flag `--input-type`, Node rejects a file as the entry point of a thread. */
+/**
+ * Returns a script that imports the thread's entry point. We can't pass the file directly, because
+ * Node.js rejects that when `--input-type` is set.
+ */
 function scriptFor(folder: string): string {
-  // The URL of this file is missing in a CommonJS bundle.
+  // `import.meta.url` is undefined in a CommonJS bundle.
   const meta: { readonly url?: string } = import.meta;
   const url = meta.url ?? "";
   const file = url.replace(/\/threads\.([jt]s)(\?.*)?$/, `/${folder}/main.$1`);

@@ -1,17 +1,22 @@
-// Warns if a program seems to run without the replication that its owner has asked for.
+// Warns when replication is configured but the application doesn't appear to be using it.
 
 import { statSync } from "node:fs";
 import { print } from "./print.ts";
 
-/** The smallest page of SQLite. The marker is shorter. */
+/** SQLite's minimum page size. The marker is smaller than this, so size alone tells them apart. */
 const MIN_DATABASE_BYTES = 512;
 const CHECK_EVERY_MS = 10_000;
-/** A program with a file for each customer must not fill its log. */
+/**
+ * Caps the warnings so that an application with one database per customer doesn't flood its log.
+ */
 const MAX_REPORTED = 10;
 
 const reported = new Set<string>();
 
-/** Warns that the program opens another file first: `QUORATE_DATABASE` may be misspelt. */
+/**
+ * Warns that the application opened a different file before the configured one, which may mean that
+ * `QUORATE_DATABASE` has a typo.
+ */
 export function reportLocalFile(file: string, configured: string): void {
   if (reported.has(file) || reported.size >= MAX_REPORTED) return;
   reported.add(file);
@@ -21,13 +26,17 @@ export function reportLocalFile(file: string, configured: string): void {
   );
 }
 
-/** Notices a program that writes its file without the driver, which the preload cannot see. */
+/**
+ * Polls the file to detect writes that bypass the driver, since the preload script can't intercept
+ * them.
+ */
 export function watchForBypass(file: string): void {
   const lastWrite = () =>
     [file, `${file}-wal`].map((path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs).join();
   const atStart = lastWrite();
   const check = (): void => {
-    // Reading the file would release the locks that SQLite has on it in this process.
+    // Only stat the file. Opening and closing it would release any locks that SQLite holds on it in
+    // this process.
     const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
     if (reported.has(file) || size < MIN_DATABASE_BYTES || lastWrite() === atStart) return;
     reported.add(file);

@@ -1,11 +1,15 @@
-// The variables that the driver reads itself. The node reads the other `QUORATE_*`.
+// Reads the environment variables that the driver itself needs. The node reads the other
+// `QUORATE_*` variables.
 
 import { resolve } from "node:path";
 import { invalidSetting } from "./errors.ts";
 import { type DatabasePaths, defaultDirectoryOf, realPathOf } from "./file/paths.ts";
 import { type ProcessSettings, PROTOCOL_VERSION, type ReplicationVariables } from "./protocol.ts";
 
-/** A relative path in a variable keeps its meaning if the program calls `chdir`. */
+/**
+ * Captured at startup so that relative paths still resolve correctly if the application calls
+ * `chdir`.
+ */
 const startDirectory = process.cwd();
 
 const NODE_VARIABLES = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_PEERS", "QUORATE_ARCHIVE"];
@@ -30,7 +34,7 @@ export function pathsOf(file: string): DatabasePaths {
   return { file, directory: configuredDirectory() ?? defaultDirectoryOf(file) };
 }
 
-/** True if this process has a configured node: see rule 1 of index.ts. */
+/** Returns true if environment variables configure a node for this process (rule 1 in index.ts). */
 export function isConfigured(): boolean {
   return NODE_VARIABLES.some((name) => process.env[name] !== undefined);
 }
@@ -48,13 +52,13 @@ export function replicationVariables(): ReplicationVariables {
   return Object.fromEntries(names.map((name) => [name, normalizedValueOf(name)]));
 }
 
-/** A flag that is `false` means the same as a missing flag. */
+/** Returns true if the variable is set, treating an empty value or `false` as unset. */
 export function isSet(name: string): boolean {
   const text = process.env[name] ?? "";
   return text !== "" && text !== "false";
 }
 
-/** Two spellings of one directory, or of one list of addresses, get the same text. */
+/** Normalizes a variable so that equivalent paths and address lists compare equal. */
 function normalizedValueOf(name: string): string {
   const text = process.env[name]?.trim() ?? "";
   if (text.includes("://")) return text;
@@ -63,7 +67,7 @@ function normalizedValueOf(name: string): string {
   return addresses.toSorted().join();
 }
 
-/** Returns the name of a variable of `others` that has another value here, or none. */
+/** Returns the first variable in `others` that's unset or has a different value in this process. */
 export function findDifferingVariable(others: ReplicationVariables): string | undefined {
   const own = replicationVariables();
   return Object.keys(others).find((name) => own[name] !== others[name]);
@@ -77,7 +81,10 @@ export function beginsImmediate(): boolean {
   return flagIn("QUORATE_BEGIN_IMMEDIATE") ?? false;
 }
 
-/** A child process in another folder would otherwise begin a second database. */
+/**
+ * Makes the path variables absolute. Otherwise a child process with a different working directory
+ * would create a second database.
+ */
 export function makePathsAbsolute(): void {
   for (const name of PATHS) {
     const text = process.env[name];
@@ -86,8 +93,9 @@ export function makePathsAbsolute(): void {
 }
 
 /**
- * Returns a function that throws if a variable has changed since now. With a late `dotenv`, the
- * node would have started without its peers, and each machine would keep a database of its own.
+ * Returns a function that throws if any `QUORATE_*` variable has changed since this call. If
+ * `dotenv` runs too late, the node will already have started without its peers, and each server
+ * would end up with its own separate database.
  */
 export function rememberVariables(): () => void {
   const before = { ...process.env };

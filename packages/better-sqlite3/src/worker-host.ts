@@ -1,21 +1,31 @@
-// Lets the main thread stop a node whose host belongs to a worker thread of the program. A worker
-// receives neither signals nor the exit of its process, so the last writes would not be uploaded.
+// Lets the main thread stop a node that's hosted by one of the application's worker threads.
+// Workers aren't notified of signals or process exit, so without this the latest writes wouldn't be
+// uploaded.
 
 import { BroadcastChannel } from "node:worker_threads";
 import { incrementAndWake, newCounter } from "./link/channel.ts";
 
-/** Counters that the host increments, and on which the main thread waits. */
+/** Counters that the host increments as it shuts down, and that the main thread waits on. */
 type Host = { readonly stopping: Int32Array; readonly stopped: Int32Array };
 
 const CHANNEL = "quorate.workerHost";
-/** The host of a terminated worker has vanished without a message. */
+/**
+ * If the worker was terminated, its host disappears without telling us, so don't wait long for a
+ * reply.
+ */
 const RESPONSE_LIMIT_MS = 2000;
-/** The node has a shorter deadline of its own. This one is for a statement that never ends. */
+/**
+ * The node has its own, shorter shutdown deadline. This is a backstop for a statement that never
+ * finishes.
+ */
 export const STOP_LIMIT_MS = 60_000;
 
 let host: Host | undefined;
 
-/** Call it in the supervisor of a worker, when it has become the host. */
+/**
+ * Tells the main thread how to stop this host. A worker's supervisor calls this when it becomes the
+ * host.
+ */
 export function announceWorkerHost(stopped: Int32Array, stop: () => void): void {
   const stopping = newCounter();
   onBroadcast((message) => {
@@ -26,7 +36,7 @@ export function announceWorkerHost(stopped: Int32Array, stop: () => void): void 
   broadcast({ stopping, stopped });
 }
 
-/** Call it in the main thread. */
+/** Listens for workers to announce a host. Must be called on the main thread. */
 export function watchForWorkerHost(onFound: () => void): void {
   onBroadcast((message) => {
     if (message === "stop") return;
@@ -36,7 +46,7 @@ export function watchForWorkerHost(onFound: () => void): void {
   });
 }
 
-/** Blocks until that host has stopped, if there is one. */
+/** Stops the worker's host, if there is one, and blocks until it has shut down. */
 export function stopWorkerHost(): void {
   if (host === undefined || Atomics.load(host.stopped, 0) > 0) return;
   broadcast("stop");

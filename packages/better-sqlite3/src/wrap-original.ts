@@ -1,11 +1,13 @@
-// Replaces the export of the original better-sqlite3, by a line at the end of its source. Unlike a
-// hook for `resolve`, that keeps `require.resolve`, and works for each installed copy.
+// Replaces the original better-sqlite3's export by appending a line to its source. Unlike a
+// `resolve` hook, this leaves `require.resolve` intact and works for every installed copy.
 
 import { readFileSync } from "node:fs";
 import Module from "node:module";
 import type { DatabaseConstructor } from "./api/constructor.ts";
 
-/** The main module, and those for one platform, such as `better-sqlite3/linux-x64`. */
+/**
+ * Matches the main module and platform-specific entry points such as `better-sqlite3/linux-x64`.
+ */
 const ENTRY_POINT = /[\\/]better-sqlite3[\\/]lib[\\/](?:index|\w+-x64|\w+-arm64)\.js$/;
 const WRAP = "quorate.wrapBetterSqlite3";
 const LAST_LINE = `\n;module.exports = process[Symbol.for("${WRAP}")](module.exports);`;
@@ -24,7 +26,10 @@ export function wrapOriginalOnLoad(
   patchCompile();
 }
 
-/** Loaders such as tsx read CommonJS files themselves, so that no hook for `load` sees them. */
+/**
+ * Patches `_compile` as well, because loaders such as tsx read CommonJS files themselves and bypass
+ * `load` hooks.
+ */
 function patchCompile(): void {
   const compile = Reflect.get(Module.prototype, "_compile");
   function compileWrapped(this: Module, source: string, path: string, ...rest: unknown[]): unknown {

@@ -1,4 +1,4 @@
-// Writes the pages of the latest snapshot to an ordinary SQLite file.
+// Creates a backup file by copying the pages of the latest snapshot into a regular SQLite database.
 
 import { randomUUID } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
@@ -20,7 +20,10 @@ import { checkFits, spaceIn } from "./space/disk.ts";
 import type { DatabaseEngine } from "./start/database-engine.ts";
 
 const PAGES_PER_READ = 256;
-/** One large sync would stall the writes of the log, if both are on the same disk. */
+/**
+ * Fsync periodically, because one large fsync at the end would stall Raft log writes on the same
+ * disk.
+ */
 const PAGES_PER_SYNC = 16 * PAGES_PER_READ;
 
 export async function writeBackup(
@@ -46,7 +49,11 @@ export async function writeBackup(
   }
 }
 
-/** Such a node has every acknowledged write. It may never lead again, so it cannot catch up. */
+/**
+ * Returns true if this node is the only voter and has lost its files. The node still has every
+ * acknowledged write, but it may never become leader again, so a backup can't wait for it to catch
+ * up.
+ */
 export function isAloneWithLostFiles({ id, configuration, conditions }: NodeStatus): boolean {
   const { voters, outgoing = [] } = configuration;
   const isAlone = voters.includes(id) && new Set([...voters, ...outgoing]).size === 1;
@@ -58,12 +65,15 @@ async function checkTarget(path: string, ownDirectory: string): Promise<void> {
   if (existsSync(ownDirectory) && directory === (await realpath(ownDirectory))) {
     throw invalidPath(`${path} is among the files of the running database`);
   }
-  // SQLite would apply the old journal to the new file, and corrupt it.
+  // SQLite would replay a leftover journal into the new file and corrupt it.
   const journal = [`${path}-wal`, `${path}-journal`].find((each) => existsSync(each));
   if (journal !== undefined) throw invalidPath(`${journal} exists, so ${path} may be in use`);
 }
 
-/** A backup that filled the node's own disk would stop its writes. */
+/**
+ * Throws if the backup won't fit. On the node's own disk, this also leaves room for the node's
+ * writes, which would stop if the backup filled the disk.
+ */
 function checkSpace(directory: string, engine: DatabaseEngine): void {
   const own = engine.directory;
   const isOwnDisk = existsSync(own) && statSync(directory).dev === statSync(own).dev;
@@ -79,7 +89,8 @@ async function copyPages(engine: DatabaseEngine, file: OpenFile, signal?: AbortS
     const count = records.length / RECORD_BYTES;
     const pageAt = (at: number) => decodeRecord(records.subarray(at * RECORD_BYTES)).page;
     const pages = Buffer.concat(Array.from({ length: count }, (_, at) => pageAt(at)));
-    // A database in WAL mode cannot be opened in a read-only directory.
+    // Switch the copy to rollback journal mode, because SQLite can't open a WAL-mode database in a
+    // read-only directory.
     if (done === 0) setJournalMode(pages, "rollback");
     await file.write(pages, done * PAGE_BYTES);
     if (done > 0 && done % PAGES_PER_SYNC === 0) await file.datasync();
@@ -88,7 +99,7 @@ async function copyPages(engine: DatabaseEngine, file: OpenFile, signal?: AbortS
   await file.sync();
 }
 
-/** Yields the records of all pages, in batches. */
+/** Yields a record for every page in the database, in batches. */
 async function* recordsOf(engine: DatabaseEngine): AsyncGenerator<Uint8Array> {
   let reader: SnapshotReader;
   try {

@@ -1,4 +1,4 @@
-// The object that `openDatabase` returns. It checks the arguments, and passes the work to the
+// The object returned by `openDatabase`. It validates arguments and delegates to the
 // `StatementRouter` in calls/.
 
 import { isPromise } from "node:util/types";
@@ -31,22 +31,27 @@ import type { Statement } from "./sql/statement.ts";
 import type { DatabaseEngine } from "./start/database-engine.ts";
 import type { SqlArguments, SqlRow } from "./values.ts";
 
-/** A statement of a batch: a fragment of the tag `sql`, or a string with values. */
+/**
+ * A statement in a batch: either a fragment built with the `sql` tag, or a SQL string with its
+ * values.
+ */
 export type BatchStatement = { readonly sql: string; readonly values?: SqlArguments };
 
-/** The statements of one transaction. They see its earlier writes. */
+/** Runs statements inside a transaction. Each statement sees the transaction's earlier writes. */
 export type Transaction = Queries;
 
-/** The options of `transaction`. `timeoutMs` applies to each statement, and to the commit. */
+/**
+ * Options for `transaction`. `timeoutMs` applies separately to each statement and to the commit.
+ */
 export type TransactionOptions = CallOptions & {
   /**
-   * How often the callback may run again after the cluster has rolled the transaction back. Set it
-   * only if the callback does nothing but SQL and computation. Default: 0.
+   * How many times to rerun the callback if the cluster rolls the transaction back. Only set this
+   * if the callback has no side effects other than its SQL. Default: 0.
    */
   readonly retries?: number | undefined;
 };
 
-/** Checks the argument of the other entry points. */
+/** Validates the database argument that the package's other entry points accept. */
 export const databaseSchema: schema.Schema = schema.port("a database", "migrate", "backup");
 
 const BATCH_HINT =
@@ -88,33 +93,40 @@ const batchStatements = schema.listOf(
 );
 
 /**
- * A SQLite database that every node of a cluster holds. All methods work on every node.
+ * A SQLite database that's replicated to every node in a cluster. You can call any method on any
+ * node.
  *
- * A call rejects with a `QuorateError`. An error of SQLite keeps its name as the code, such as
- * `SQLITE_CONSTRAINT_UNIQUE`. The `outcome` of an error says whether a write may have taken effect.
+ * Failed calls reject with a `QuorateError`, whose `outcome` tells you whether a write may have
+ * taken effect. SQLite errors keep their usual name as the code, such as
+ * `SQLITE_CONSTRAINT_UNIQUE`.
  */
 export class Database<S extends State = State>
   implements Queries<StateCallOptions>, AsyncDisposable
 {
   /**
-   * Runs a statement, and resolves with its rows. Each `${value}` is a parameter, and each
-   * `${fragment}` of the imported tag `sql` becomes a part of the statement.
+   * Runs a statement and resolves with its rows. Each `${value}` is bound as a parameter, and each
+   * `${fragment}` built with the imported `sql` tag is spliced into the statement.
    *
-   * A write resolves when a majority has it on disk. It takes effect once, even if the leader fails
-   * meanwhile. A read runs on this node's file, and sees every write that ended before it began.
+   * A write resolves once a majority of the nodes have it on disk. It's applied exactly once, even
+   * if the leader fails in the meantime. A read runs against the local database file and sees every
+   * write that completed before it started.
    */
   readonly sql: Queries["sql"];
   /**
-   * Like `sql`, for a fragment or a string. It also resolves with the number of changes.
+   * Like `sql`, but takes a fragment or a string, and also returns the number of changed rows.
    *
-   * With a finite `timeoutMs` or a `signal`, a read runs in another process, and is ended there. It
-   * then rejects with `QUORATE_READ_TIMEOUT` or `QUORATE_ABORTED`, or with `QUORATE_BUSY` if other
-   * reads occupy all processes. The same holds for `stale.execute` and `batch`.
+   * If you pass a finite `timeoutMs` or a `signal`, reads run in a child process so that they can
+   * be interrupted. An interrupted read rejects with `QUORATE_READ_TIMEOUT` or `QUORATE_ABORTED`,
+   * or with `QUORATE_BUSY` if all the child processes were busy with other reads. This also applies
+   * to `stale.execute` and `batch`.
    */
   readonly execute: Queries<StateCallOptions>["execute"];
-  /** Reads without the network. It may miss recent writes, but not those of this node. */
+  /**
+   * Reads locally, without a network round trip. Stale reads may miss recent writes, but always see
+   * those made through this node.
+   */
   readonly stale: Queries<CallOptions>;
-  /** The node underneath, for its tables and its status. */
+  /** The underlying node, which gives you access to its tables and status. */
   readonly node: StateNode<S>;
   /** @internal */
   readonly router: StatementRouter;
@@ -140,26 +152,25 @@ export class Database<S extends State = State>
     this.engine = engine;
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "Database";
   }
 
-  /**
-   * Aborted when the database is closed or has failed. After a failure, the reason is the error.
-   */
+  /** Aborted when the database closes or fails. If it failed, the abort reason is the error. */
   get signal(): AbortSignal {
     return this.node.signal;
   }
 
-  /** The address of the port that the option `admin` has opened. */
+  /** The URL of the server started by the `admin` option. */
   get adminUrl(): string | undefined {
     return this.node.adminUrl;
   }
 
   /**
-   * Like `ready` of its node, and also waits until the database exists here. Earlier statements
-   * wait for that too, within their timeouts. Rejects with the error that has ended the start.
+   * Like `node.ready`, but also waits until the database exists on this node. Statements issued
+   * before then also wait, up to their timeouts. If startup fails, this rejects with the startup
+   * error.
    */
   async ready(options?: CallOptions): Promise<void> {
     checkArgument(bounds, "options", options);
@@ -169,8 +180,9 @@ export class Database<S extends State = State>
   }
 
   /**
-   * Runs statements as one transaction, in one round trip. Resolves with a result for each. If one
-   * fails, none takes effect, and `details.statementIndex` of the error names it.
+   * Runs statements as a single transaction in one round trip, and resolves with a result for each.
+   * If any statement fails, none of them take effect, and the error's `details.statementIndex`
+   * identifies the one that failed.
    *
    * @example
    * await db.batch((sql) => [sql`delete from cart where id = ${id}`, sql`insert into …`]);
@@ -191,13 +203,15 @@ export class Database<S extends State = State>
   }
 
   /**
-   * Runs `callback` in a transaction. Commits when it resolves, and rolls back when it rejects. All
-   * other writes of the cluster wait meanwhile. The options apply to each statement. A
-   * statement that the callback has not awaited is awaited at its end, and its error rolls back.
+   * Runs `callback` in a transaction, committing if it resolves and rolling back if it rejects. All
+   * other writes in the cluster are blocked until the transaction ends. The options apply to each
+   * statement. Any statements that the callback didn't await are awaited when it returns, and the
+   * transaction rolls back if one of them fails.
    *
-   * Rejects with `QUORATE_TRANSACTION_LOST` if the leader changes, or if the callback runs no
-   * statement for 5 s. The transaction then has no effect. With `retries`, the callback runs again
-   * after such a loss, unless the callback has caused it. No other error is retried.
+   * Rejects with `QUORATE_TRANSACTION_LOST` if the leader changes or the callback goes 5 s without
+   * running a statement. In that case the transaction has no effect. If you set `retries`, the
+   * callback is rerun after a lost transaction, unless the callback itself was at fault. Other
+   * errors are never retried.
    */
   async transaction<Value>(
     callback: (tx: Transaction) => Value | Promise<Value>,
@@ -208,7 +222,7 @@ export class Database<S extends State = State>
     const { retries = 0, ...limits } = options ?? {};
     let isRetry = false;
     const attempt = () => {
-      // The node may have stopped since the previous run was lost.
+      // The node may have stopped since the previous attempt failed.
       if (isRetry && this.signal.aborted) throw stopped(this.node.id, "none", this.signal.reason);
       isRetry = true;
       return this.#transaction(callback, limits);
@@ -217,12 +231,14 @@ export class Database<S extends State = State>
   }
 
   /**
-   * Yields the rows of a query, and then its rows whenever a commit on any node has changed them.
-   * The first result includes every acknowledged write. A slow reader skips results, but never the
-   * latest one. The watch begins at its first `next()`, and ends when the database is closed.
+   * Yields a query's rows, and yields them again whenever a commit on any node changes them. The
+   * first result reflects every acknowledged write. A slow consumer may skip intermediate results,
+   * but always receives the latest one. The watch starts on the first call to `next()` and ends
+   * when the database is closed.
    *
-   * The watch throws the error of its query, or `QUORATE_TOO_LARGE` for rows of more than 16 MiB.
-   * It throws `QUORATE_STALE_TOO_OLD` if this node may have missed writes, as when it is cut off.
+   * The iterator throws if the query fails, or with `QUORATE_TOO_LARGE` if the result exceeds 16
+   * MiB. It throws `QUORATE_STALE_TOO_OLD` if this node may have missed writes, for example during
+   * a network partition.
    *
    * @example
    * for await (const rows of db.watch`select * from orders where item = ${item}`) show(rows);
@@ -231,16 +247,16 @@ export class Database<S extends State = State>
     strings: TemplateStringsArray,
     ...parts: readonly SqlPart[]
   ): AsyncIterableIterator<Row[]>;
-  /** Watches a query that is a fragment. The option `signal` ends the watch. */
+  /** Watches a query given as a fragment. Use the `signal` option to stop watching. */
   watch<Row = SqlRow>(fragment: SqlFragment, options?: WatchOptions): AsyncIterableIterator<Row[]>;
-  /** Watches a query that is a string. The option `signal` ends the watch. */
+  /** Watches a query given as a string. Use the `signal` option to stop watching. */
   watch<Row = SqlRow>(
     sql: string,
     values?: SqlArguments,
     options?: WatchOptions,
   ): AsyncIterableIterator<Row[]>;
   watch(query: TemplateStringsArray | SqlFragment | string, ...rest: readonly unknown[]): unknown {
-    // The tag checks its parts.
+    // The cast is safe because the tag validates its arguments.
     if (isTemplate(query)) return this.watch(sqlTag(query, ...(rest as SqlPart[])));
     const { statement, options = {} } = fromArguments(query, rest);
     checkArgument(bounds, "options", options);
@@ -248,16 +264,19 @@ export class Database<S extends State = State>
   }
 
   /**
-   * Runs the steps that this database has not run yet, each as one transaction. A step is a script
-   * of one or more statements. Every node may call this at every start: each step runs once.
+   * Runs any migration steps that haven't been applied to this database yet. Each step is a script
+   * of one or more statements, and runs in its own transaction. It's safe to call this on every
+   * node at every startup, because each step only runs once.
    *
-   * Foreign keys are checked at the end of each step. `PRAGMA user_version` counts the steps. Waits
-   * without limit, unless `timeoutMs` is given. Rejects with `QUORATE_SQL_REJECTED` if a step that
-   * has run was changed, or if the `user_version` of an imported file may mean something else.
-   * `details.step` of an error is the number of its step, from 1.
+   * Foreign keys are checked at the end of each step, and `PRAGMA user_version` holds the number of
+   * completed steps. The call waits indefinitely unless you set `timeoutMs`. It rejects with
+   * `QUORATE_SQL_REJECTED` if a completed step has been edited, or if an imported file's
+   * `user_version` might mean something else. An error's `details.step` is the 1-based number of
+   * the step that failed.
    *
-   * A step may run for `timeoutMs`, or else for the option `statementHangMs`. A longer step is
-   * discarded. If the call still waits then, it rejects with `QUORATE_POISON_COMMAND`.
+   * Each step can run for up to `timeoutMs`, or for the `statementHangMs` option if there's no
+   * timeout. A step that takes longer is discarded, and if the call is still waiting, it rejects
+   * with `QUORATE_POISON_COMMAND`.
    */
   async migrate(steps: readonly string[], options?: MigrateOptions): Promise<void> {
     checkArgument(schema.listOf(schema.string), "steps", steps);
@@ -267,8 +286,9 @@ export class Database<S extends State = State>
   }
 
   /**
-   * Writes the database to an ordinary SQLite file, which replaces any file at `path` in one step.
-   * It contains every write that ended before the call. Writes continue meanwhile.
+   * Backs up the database to a regular SQLite file, atomically replacing any existing file at
+   * `path`. The backup includes every write that completed before the call, and doesn't block new
+   * writes.
    */
   async backup(path: string, options?: CallOptions): Promise<void> {
     checkArgument(schema.text, "path", path);
@@ -281,7 +301,10 @@ export class Database<S extends State = State>
     await this.engine.repair.whenIntact(write, limits).catch(rethrowAtCaller);
   }
 
-  /** Like `close` of its node. Also completes the database file, within that time. Idempotent. */
+  /**
+   * Like `node.close`, but also brings the database file up to date within the same timeout.
+   * Idempotent.
+   */
   close(options?: { readonly timeoutMs?: number }): Promise<void> {
     return this.node.close(options);
   }
@@ -309,7 +332,10 @@ export class Database<S extends State = State>
     return value;
   }
 
-  /** `db.sql` in the place of the batch's own tag would commit its statement alone. */
+  /**
+   * Calls `build` with `db.sql` disabled. If the callback used `db.sql` instead of the tag it was
+   * given, that statement would commit outside the batch.
+   */
   #build(build: (sql: SqlTag) => readonly BatchStatement[]): readonly BatchStatement[] {
     this.#isBuildingBatch = true;
     try {
@@ -325,18 +351,22 @@ function isTemplate(query: unknown): query is TemplateStringsArray {
 }
 
 function queriesIn(open: OpenTransaction, pending: PendingStatements): Transaction {
-  // After the end, only an unhandled rejection can report a statement without `await`.
+  // Once the transaction has ended, stop tracking statements, because an unhandled rejection is
+  // then the only way to report a missing `await`.
   const track = <Result>(sent: Promise<Result>) => (open.isOpen ? pending.track(sent) : sent);
   return queriesOf(async (statement, options) => {
     checkArgument(noOptions, "options", options);
-    // An outer tag may still withdraw this statement.
+    // Give an outer tag the chance to cancel this statement.
     await Promise.resolve();
     checkNotWithdrawn([statement]);
     return open.execute([statement]);
   }, track);
 }
 
-/** Only the caller's own limit counts. The default timeout would make every read pay a process. */
+/**
+ * Makes a read killable only if the caller passed a timeout or signal. If the default timeout
+ * counted too, every read would pay the cost of running in a child process.
+ */
 function killableIfBounded(options: StateCallOptions = {}): StateCallOptions & ReadOptions {
   const { timeoutMs = Infinity, signal } = options;
   return timeoutMs < Infinity || signal !== undefined ? { ...options, isKillable: true } : options;
@@ -347,11 +377,15 @@ function outsideOfBatch(): QuorateError {
   return new QuorateError({ code: "QUORATE_ARGUMENT_INVALID", message, hint: BATCH_HINT });
 }
 
-/** The outcome is unknown, because a promise may stand for a statement that has already begun. */
+/**
+ * Throws if a batch callback returned promises instead of statements. The outcome is unknown,
+ * because their statements may already have started.
+ */
 function rejectPromises(built: unknown): void {
   const promises = [built].flat().filter((each) => isPromise(each));
   if (promises.length === 0) return;
-  // The caller has no reference to them, so a rejection would end the process.
+  // The caller has no reference to these promises, so a rejection would go unhandled and crash the
+  // process.
   for (const promise of promises) promise.catch(() => {});
   throw new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
@@ -372,8 +406,9 @@ function fromBatch({ sql, values }: BatchStatement, index: number): Statement {
 }
 
 /**
- * Returns the error for the caller. The callback may have thrown because of rows that it has read,
- * such as an empty stock. Its error is true only if those rows are committed.
+ * Rolls back and returns the error to report to the caller. The callback may have thrown because of
+ * data it read, such as an item being out of stock, so its error is only valid if that data has
+ * committed.
  */
 async function rollBack(open: OpenTransaction, thrown: unknown): Promise<unknown> {
   try {
@@ -388,8 +423,9 @@ async function rollBack(open: OpenTransaction, thrown: unknown): Promise<unknown
 }
 
 /**
- * Keeps the code of `failure`, and whether it is retryable. Otherwise a callback that wraps errors
- * would be retried after a close, a poison statement or a timeout.
+ * Builds the error for a rollback whose reads couldn't be confirmed. It keeps the code and
+ * retryability of `failure`, because otherwise a callback that wraps errors would be retried after
+ * a close, a poison statement or a timeout.
  */
 function unconfirmed(failure: unknown, thrown: unknown): QuorateError {
   const lost = transactionLost(`its reads were not confirmed: ${messageOf(failure)}`, thrown);

@@ -1,6 +1,7 @@
-// The tag `sql`, which describes a piece of a statement without running it.
+// The `sql` tag, which builds a statement fragment without running it.
 //
-// `db.sql` cannot do that, as it does in postgres.js: it runs its statement even without `await`.
+// Unlike in postgres.js, `db.sql` can't be used for this, because it runs its statement even if
+// it's never awaited.
 
 import { isPromise } from "node:util/types";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -8,22 +9,31 @@ import { rejectNested } from "./calls/nested-calls.ts";
 import { checkValueCount } from "./parameter-check.ts";
 import type { SqlInput } from "./values.ts";
 
-/** The content of `${…}`: the value of a parameter, or a fragment. */
+/** Anything that can be interpolated with `${…}`: a parameter value or a fragment. */
 export type SqlPart = SqlInput | SqlFragment;
 
-/** Creates fragments. Its functions throw `QUORATE_ARGUMENT_INVALID` for a wrong argument. */
+/** Creates SQL fragments. Invalid arguments throw `QUORATE_ARGUMENT_INVALID`. */
 export type SqlTag = {
-  /** Returns a fragment. Each `${value}` is a parameter, and each `${fragment}` becomes SQL. */
+  /**
+   * Returns a fragment. Each `${value}` is bound as a parameter, and each `${fragment}` is spliced
+   * in as SQL.
+   */
   (strings: TemplateStringsArray, ...parts: readonly SqlPart[]): SqlFragment;
-  /** Returns the parts with a separator between them. Default: a comma. The list may be empty. */
+  /** Joins parts with a separator, which defaults to a comma. The list can be empty. */
   readonly join: (parts: readonly SqlPart[], separator?: SqlFragment) => SqlFragment;
-  /** Returns one quoted name, such as that of a table or a column. A dot is a part of the name. */
+  /**
+   * Quotes a single identifier, such as a table or column name. Dots are treated as part of the
+   * name.
+   */
   readonly identifier: (name: string) => SqlFragment;
 };
 
-/** A piece of SQL with its values. It can be used any number of times, with any database. */
+/**
+ * A piece of SQL and its parameter values. A fragment can be reused any number of times, with any
+ * database.
+ */
 export class SqlFragment {
-  /** The text, with a `?` for each value. */
+  /** The SQL text, with a `?` placeholder for each value. */
   readonly sql: string;
   readonly values: readonly SqlInput[];
 
@@ -40,17 +50,21 @@ const template = schema.is(
 );
 const list = schema.is("an array", Array.isArray);
 const fragment = schema.is("a fragment, such as sql` and `", isFragment);
-/** SQLite would take a NUL for the end of the statement. */
+/** NUL characters aren't allowed, because SQLite would treat one as the end of the statement. */
 const identifierName = schema.is(
   "a string that is not empty, and has no NUL",
   (value) => typeof value === "string" && value !== "" && !value.includes("\0"),
 );
 const comma = new SqlFragment(",", []);
-/** The same place in a program always passes the same array. */
+/**
+ * Caches the text of each template. JavaScript passes the same array every time a given call site
+ * runs.
+ */
 const textOfTemplates = new WeakMap<TemplateStringsArray, string>();
 
 /**
- * Creates fragments for `db.sql`, `execute`, `watch` and `batch`. A fragment never runs by itself.
+ * Creates fragments for use with `db.sql`, `execute`, `watch` and `batch`. Creating a fragment
+ * doesn't run it.
  *
  * @example
  * const filter = item === undefined ? sql`` : sql`where item = ${item}`;
@@ -68,7 +82,8 @@ export function fromTemplate(
   checkNoPromises(parts);
   const text = textOf(strings);
   if (areValues(parts)) return new SqlFragment(text, parts);
-  // Inside quotes or a comment, the name of an identifier could end them, and continue as SQL.
+  // Reject interpolation inside quotes or comments. An identifier could otherwise close the quote
+  // or comment and inject SQL.
   checkValueCount(text, parts.length);
   const pieces = parts.map((part, at) => `${strings[at]}${textOfPart(part)}`);
   return new SqlFragment(`${pieces.join("")}${strings.at(-1)}`, parts.flatMap(valuesOfPart));
@@ -87,7 +102,10 @@ function identifier(name: string): SqlFragment {
   return new SqlFragment(`"${name.replaceAll('"', '""')}"`, []);
 }
 
-/** Data cannot be an instance of a class, so the body of a request never becomes SQL. */
+/**
+ * Uses `instanceof` to prevent SQL injection. Plain data, such as a request body, can never be an
+ * instance of this class.
+ */
 export function isFragment(value: unknown): value is SqlFragment {
   return value instanceof SqlFragment;
 }
@@ -103,8 +121,9 @@ function textOf(strings: TemplateStringsArray): string {
 }
 
 /**
- * The spaces keep two tokens from becoming one, as in `-` and `-1`. The line break keeps a comment
- * at the end of a fragment from hiding what follows, such as a `where`.
+ * Pads fragments with spaces so that adjacent tokens such as `-` and `-1` don't merge. If the
+ * fragment might end in a comment, adds a newline so that whatever follows, such as a `where`
+ * clause, isn't commented out.
  */
 function textOfPart(part: SqlPart): string {
   if (!isFragment(part)) return "?";

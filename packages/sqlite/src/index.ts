@@ -1,25 +1,25 @@
-// Your SQLite, in your process, on three machines. Begin with `openDatabase`.
+// SQLite embedded in your process and replicated across three servers. Start with `openDatabase`.
 //
-//   open-database.ts, database.ts   the interface for applications
-//   queries.ts, fragments.ts        the tags that run and compose statements
-//   retry-if-lost.ts                decides whether a transaction runs again
+//   open-database.ts, database.ts   the public API
+//   queries.ts, fragments.ts        tagged templates that run and compose statements
+//   retry-if-lost.ts                decides whether to retry a transaction
 //   start/         starts a node, and creates or imports the database
-//   calls/         the caller's side: where a statement runs, and open transactions
-//   libsql/, hrana/   the entry points for existing tools: in this process, and over HTTP
-//   sessions/      the connection that those tools expect: order, pragmas, BEGIN and COMMIT
-//   engine/        the leader's write lock, the writer and the reader. See sql-engine.ts first.
-//   sql/           one connection of SQLite, and the statements that it rejects
-//   replication/   from changed pages to the log, and back
-//   watches/       runs a query again when a commit changes the pages that it reads
-//   repair/        finds corrupted pages, and fetches them from other nodes
-//   space/         rejects work that does not fit the disks, and reports a full disk
-//   killable/      runs a read in another process, so that it can be ended
-//   inspection/    the SQL of the cluster page, which runs in such a process
-//   lending/       lets a program for better-sqlite3 read the committed version itself
+//   calls/         the client side: statement routing and open transactions
+//   libsql/, hrana/   entry points for existing tools, in-process and over HTTP
+//   sessions/      emulates the connection those tools expect: ordering, pragmas, transactions
+//   engine/        the leader's write lock, the writer and the reader (start with sql-engine.ts)
+//   sql/           a single SQLite connection, and the rules for rejecting statements
+//   replication/   converts changed pages to log entries and back
+//   watches/       reruns a query when a commit changes the pages it reads
+//   repair/        detects corrupted pages and fetches them from other nodes
+//   space/         rejects work that won't fit on disk, and reports full disks
+//   killable/      runs reads in a child process so that they can be interrupted
+//   inspection/    runs SQL from the dashboard in one of those child processes
+//   lending/       lets a better-sqlite3 application read the committed version directly
 //   wal/           the files that the engine shares with SQLite
-//   store/         checkpoints and transfers of the database file, in the worker thread
-//   offline/       verifies and exports a database without a node, for the command line
-//   pages/         the formats that the engine and the store share
+//   store/         checkpoints and transfers the database file on the worker thread
+//   offline/       verifies and exports a database without a running node, for the CLI
+//   pages/         formats shared by the engine and the store
 
 export type { MigrateOptions } from "./calls/steps.ts";
 export { QuorateError } from "@quorate/contracts";

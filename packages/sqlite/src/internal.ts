@@ -1,4 +1,5 @@
-// Sessions and the parts of statements, for @quorate/better-sqlite3. They trust their arguments.
+// Exposes sessions and statement helpers to @quorate/better-sqlite3. These APIs don't validate
+// their arguments.
 
 export type { SqlConsistency } from "./calls/statement-router.ts";
 export type { SetupStep } from "./killable/protocol.ts";

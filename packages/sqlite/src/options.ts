@@ -1,4 +1,4 @@
-// The options of `openDatabase`, and the check of those that `start` does not have.
+// Defines the options for `openDatabase`, and validates the ones that aren't shared with `start`.
 
 import type { DatabaseSync } from "node:sqlite";
 import { check, schema } from "@quorate/contracts/adapter-kit";
@@ -13,42 +13,46 @@ import type { CreationRules } from "./start/origin.ts";
 
 type OwnOptions<S extends State> = {
   /**
-   * A SQLite file with which a new cluster begins. One node needs the file, which is only read.
-   * Once the cluster has a database, a file that is not the imported one fails the start.
+   * The path of a SQLite file to import when the cluster is first created. Only one node needs the
+   * file, and it's never modified. Once the cluster has a database, startup fails if this isn't the
+   * file that was imported.
    */
   readonly from?: string | undefined;
   /**
-   * Registers functions and extensions, and sets pragmas such as `cache_size`. It is called for
-   * every new connection of every node. It must be synchronous, must not write, and must not
-   * keep the connection.
+   * A callback for registering functions, loading extensions and setting pragmas such as
+   * `cache_size`. It's called for every new connection on every node. It must be synchronous, and
+   * must not write to the database or keep a reference to the connection.
    */
   readonly setup?: ((connection: DatabaseSync) => void) | undefined;
   /**
-   * The level of SQL reads. With `"lease"`, most reads need no message, and are linearizable while
-   * the clocks of the nodes run at nearly the same speed. With `"linearizable"`, reads ask the
-   * leader, and depend on no clock. Nodes may differ. Default: `QUORATE_CONSISTENCY`, or `"lease"`.
+   * The consistency level for SQL reads. With `"lease"`, most reads are served locally, and are
+   * linearizable as long as the nodes' clocks run at nearly the same rate. With `"linearizable"`,
+   * reads check with the leader and don't depend on clocks. Each node can use a different level.
+   * Defaults to `QUORATE_CONSISTENCY` if set, or `"lease"` otherwise.
    */
   readonly consistency?: SqlConsistency | undefined;
   /**
-   * The most milliseconds for which a SQL call waits for the cluster. A slow read is ended only if
-   * its call has a `timeoutMs` or a `signal` of its own. Default 30 000.
+   * How long a SQL call waits for the cluster, in milliseconds. This doesn't interrupt a slow read;
+   * for that, pass `timeoutMs` or `signal` to the call itself. Defaults to 30,000.
    */
   readonly timeoutMs?: number | undefined;
   /**
-   * The most milliseconds for which a write of this node may block the leader, unless its call
-   * has a finite `timeoutMs` of its own. The write is then discarded. Default 300 000.
+   * How long a write from this node may block the leader before it's discarded, in milliseconds.
+   * This doesn't apply to calls that have their own finite `timeoutMs`. Defaults to 300,000.
    */
   readonly statementHangMs?: number | undefined;
-  /** Ends the start and closes the node, unless the database has become ready. */
+  /** Cancels startup and closes the node. Has no effect once the database is ready. */
   readonly signal?: AbortSignal | undefined;
-  /** Tables, locks and jobs in the same cluster, as for `start`. Default: none. */
+  /**
+   * Tables, locks and jobs to run in the same cluster, as in `start`. There are none by default.
+   */
   readonly state?: S | undefined;
-  /** The settings of the worker thread. With a database, Raft always runs in a worker. */
+  /** Worker thread options. Raft always runs in a worker thread when there's a database. */
   readonly worker?: true | WorkerOptions | undefined;
-  /** Replaces the files of the log and of the snapshots, but not those of the database. */
+  /** Custom storage for the log and snapshots. The database files stay in the data directory. */
   readonly storage?: StartOptions<S>["storage"];
   /**
-   * Tests use small limits.
+   * Lets tests use smaller limits.
    *
    * @internal
    */
@@ -59,7 +63,7 @@ type OwnOptions<S extends State> = {
   readonly keepsContext?: boolean;
 };
 
-/** The options of `openDatabase`: its own, and those of `start`. */
+/** Options for `openDatabase`, including those inherited from `start`. */
 export type DatabaseOptions<S extends State = State> = OwnOptions<S> &
   Omit<StartOptions<S>, keyof OwnOptions<S> | "clock" | "random" | "host">;
 
@@ -87,10 +91,13 @@ const ownSchemas = {
 
 const internal = { check: () => undefined, isInternal: true };
 const internalRows = { pageLimits: internal, creation: internal, keepsContext: internal };
-/** The options of `start` that a database does not offer. */
+/** Options that `start` accepts but `openDatabase` doesn't. */
 const reserved = new Set(["clock", "random", "host"]);
 
-/** Throws `QUORATE_OPTIONS_INVALID` for an unknown option, or a wrong option of the database. */
+/**
+ * Validates and copies the options. Throws `QUORATE_OPTIONS_INVALID` if an option is unknown or a
+ * database option has an invalid value.
+ */
 export function checkedOptions<S extends State>(options: DatabaseOptions<S>): DatabaseOptions<S> {
   const hint =
     typeof options === "string"
@@ -102,11 +109,14 @@ export function checkedOptions<S extends State>(options: DatabaseOptions<S>): Da
   return copyOptions("openDatabase", options, { ...Object.fromEntries(offered), ...internalRows });
 }
 
-/** Throws `QUORATE_OPTIONS_INVALID` if the variable is set to something other than a level. */
+/**
+ * Reads `QUORATE_CONSISTENCY`. Throws `QUORATE_OPTIONS_INVALID` if it isn't a valid consistency
+ * level.
+ */
 export function consistencyOfEnvironment(): SqlConsistency | undefined {
   const value = process.env["QUORATE_CONSISTENCY"] || undefined;
   const hint = "correct or unset that variable";
   check(optional(consistencySchema), { name: "the variable QUORATE_CONSISTENCY", value, hint });
-  // The check has confirmed the type.
+  // The cast is safe because the value was validated above.
   return value as SqlConsistency | undefined;
 }

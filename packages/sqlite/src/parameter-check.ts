@@ -1,17 +1,23 @@
-// Rejects a statement whose values do not match its parameters. SQLite would bind NULL to a
-// parameter without a value, so a typing mistake could erase a column.
+// Rejects statements whose values don't match their parameters. SQLite silently binds NULL to any
+// parameter that has no value, so without this check a typo could erase a column.
 
 import { QuorateError } from "@quorate/contracts";
 import { tokensOf } from "./sql/tokens.ts";
 
 type Parameters = {
-  /** The result of `parameterNamesOf`. As SQLite counts, `?3` alone has three parameters. */
+  /**
+   * Every parameter, as returned by `parameterNamesOf`. Following SQLite's numbering, a statement
+   * that only uses `?3` has three parameters.
+   */
   readonly all: readonly (string | null)[];
-  /** With their prefixes. They include `?3`, but not a plain `?`. */
+  /**
+   * The parameter names, with their prefixes. Numbered parameters like `?3` are included, but a
+   * plain `?` isn't.
+   */
   readonly names: readonly string[];
 };
 
-/** SQLite rejects a statement with a higher number, such as `?40000`. */
+/** SQLite's own limit. It rejects statements with a higher parameter number, such as `?40000`. */
 const MAX_PARAMETERS = 32_766;
 const MAX_CACHED_STATEMENTS = 500;
 const MAX_CACHED_SQL_LENGTH = 20_000;
@@ -22,7 +28,10 @@ const SURPLUS_HINT =
   "a value inside quotes or a comment is not a parameter: pass the whole string as one value, " +
   "or join it in SQL, as in like '%' || ? || '%'";
 
-/** Throws `QUORATE_ARGUMENT_INVALID` unless a list of this length fills the parameters exactly. */
+/**
+ * Throws `QUORATE_ARGUMENT_INVALID` unless the statement takes exactly `valueCount` positional
+ * values.
+ */
 export function checkValueCount(sql: string, valueCount: number): void {
   const { all, names } = parametersOf(sql);
   const name = names.find((each) => !each.startsWith("?"));
@@ -36,7 +45,10 @@ export function checkValueCount(sql: string, valueCount: number): void {
   throw invalid(`${message}, but ${counted(valueCount, "value")}`, hint);
 }
 
-/** Throws `QUORATE_ARGUMENT_INVALID` unless the object fills the parameters exactly. */
+/**
+ * Throws `QUORATE_ARGUMENT_INVALID` unless the keys of `values` exactly match the statement's
+ * parameters.
+ */
 export function checkValueNames(sql: string, values: object): void {
   const { all, names } = parametersOf(sql);
   if (names.length < all.length) {
@@ -51,7 +63,7 @@ export function checkValueNames(sql: string, values: object): void {
   if (surplus !== undefined) throw invalid(`the value ${surplus} has no parameter`, SURPLUS_HINT);
 }
 
-/** A plain `?` has no name. */
+/** Returns the error for an unbound parameter. `name` is null or undefined for a plain `?`. */
 export function noValue(name: string | null | undefined): QuorateError {
   return invalid(`the parameter ${name ?? "?"} has no value`, MISSING_HINT);
 }
@@ -73,7 +85,7 @@ export function parameterNamesOf(sql: string): (string | null)[] {
   for (const { text, index } of tokensOf(sql)) {
     if (text === "?") names.push(null);
     if (!/^[?:@$]./.test(text)) continue;
-    // Names are case-sensitive.
+    // Take the name from the original SQL, because parameter names are case-sensitive.
     const name = sql.slice(index, index + text.length);
     if (known.has(name)) continue;
     known.add(name);

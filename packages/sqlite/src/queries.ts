@@ -1,5 +1,5 @@
-// The two ways to write a statement: the tag `sql`, and `execute` for a string or a fragment. The
-// database, its stale reads and its transactions offer both.
+// The two ways to run a statement: the `sql` template tag, and `execute`, which takes a string or a
+// fragment. Both are available on the database, on `db.stale` and in transactions.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -13,28 +13,33 @@ import { fromValue, rowsOf, type SqlArguments, type SqlRow, statementOf } from "
 /** The result of one statement. */
 export type Executed<Row = SqlRow> = {
   readonly rows: Row[];
-  /** The number of rows that the statement has inserted, updated or deleted. */
+  /** The number of rows that the statement inserted, updated or deleted. */
   readonly changes: number;
   /**
-   * The rowid of the last inserted row; undefined if the statement has inserted none. As in SQLite,
-   * it is meaningless after an upsert that has updated, and for a table `WITHOUT ROWID`.
+   * The rowid of the last inserted row, or undefined if the statement didn't insert any. As in
+   * SQLite, the value is meaningless for `WITHOUT ROWID` tables and for upserts that updated an
+   * existing row.
    */
   readonly lastInsertRowid: number | bigint | undefined;
 };
 
-/** Runs single statements. */
+/** Methods for running individual statements. */
 export type Queries<Options = never> = {
   /**
-   * Runs a statement, and resolves with its rows. Each `${value}` is a parameter, and never becomes
-   * a part of the SQL. Each `${fragment}` of the imported tag `sql` does.
+   * Runs a statement and resolves with its rows. Each `${value}` is bound as a parameter and is
+   * never spliced into the SQL text. Only a `${fragment}` built with the imported `sql` tag is
+   * inserted as SQL.
    */
   readonly sql: <Row = SqlRow>(
     strings: TemplateStringsArray,
     ...parts: readonly SqlPart[]
   ) => Promise<Row[]>;
-  /** Runs a fragment or a string, and also resolves with the number of its changes. */
+  /**
+   * Runs a fragment or a SQL string, and resolves with its rows and the number of rows it changed.
+   */
   readonly execute: <Row = SqlRow>(
-    // With overloads, `(isStale ? db.stale : db).execute(…)` would not compile.
+    // This is a union of tuples because `(isStale ? db.stale : db).execute(…)` wouldn't compile
+    // with overloads.
     ...args:
       | [sql: string, values?: SqlArguments | undefined, options?: Options | undefined]
       | [fragment: SqlFragment, options?: Options | undefined]
@@ -47,10 +52,13 @@ const afterFragment = schema.is(
   (value) => value === undefined,
 );
 
-/** Receives the promise of each call, and returns the promise for its caller. */
+/** A hook that receives each call's promise and returns the promise to hand to the caller. */
 type Track = <Value>(call: Promise<Value>) => Promise<Value>;
 
-/** `run` must keep the rule of `withdrawable`. */
+/**
+ * Builds the query methods on top of `run`. As `withdrawable` requires, `run` must await a promise
+ * and then call `checkNotWithdrawn` before executing any SQL.
+ */
 export function queriesOf<Options>(
   run: (statement: Statement, options: Options | undefined) => Promise<readonly Result[]>,
   track: Track = (call) => call,
@@ -62,7 +70,7 @@ export function queriesOf<Options>(
 
   async function execute<Row>(query: SqlFragment | string, rest: readonly unknown[]) {
     const { statement, options } = fromArguments(query, rest);
-    // `run` checks the options.
+    // The cast is safe because `run` validates the options.
     const running = run(statement, options as Options | undefined);
     const [result = noResult] = await running.catch(rethrowAtCaller);
     return executedOf<Row>(result);
@@ -83,7 +91,10 @@ export function queriesOf<Options>(
   };
 }
 
-/** Reads `(fragment, options)` or `(sql, values, options)`. The caller checks the options. */
+/**
+ * Parses arguments of the form `(fragment, options)` or `(sql, values, options)`. The caller is
+ * responsible for validating the options.
+ */
 export function fromArguments(
   query: SqlFragment | string,
   [second, third]: readonly unknown[],
@@ -94,7 +105,7 @@ export function fromArguments(
   }
   checkArgument(schema.string, "sql", query);
   checkNoOptions(query, second);
-  // `statementOf` checks the values.
+  // The cast is safe because `statementOf` validates the values.
   return { statement: fromString(query, second as SqlArguments), options: third };
 }
 

@@ -1,13 +1,16 @@
-// Runs a transaction again after the cluster has rolled it back.
+// Retries transactions that the cluster has rolled back.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { aborted } from "@quorate/contracts/internal";
 
-/** The options of `retryIfLost`. */
+/** Options for `retryIfLost`. */
 export type RetryOptions = {
-  /** The most runs after the first one. A whole number from 0. */
+  /** The maximum number of retries after the first attempt. Must be a non-negative integer. */
   readonly retries: number;
-  /** After its abort, a loss rejects with `QUORATE_ABORTED`, and is not retried. */
+  /**
+   * Stops further retries. Once it's aborted, a lost transaction rejects with `QUORATE_ABORTED`
+   * instead of being retried.
+   */
   readonly signal?: AbortSignal | undefined;
 };
 
@@ -16,15 +19,15 @@ const optionsSchema = schema.exactObject<RetryOptions>({
   retries: retriesSchema,
   signal: schema.optional(schema.signal),
 });
-/** A chain of causes can be a cycle. */
+/** Limits how far we follow an error's `cause` chain, since the chain could contain a cycle. */
 const MAX_CAUSES = 20;
 
 /**
- * Calls `run` again if it rejects with a retryable `QUORATE_TRANSACTION_LOST`, or with an error
- * that has such a `cause`. It is the option `retries` of `db.transaction`, for the transaction of
- * an ORM. Settles like the last run.
+ * Calls `run`, and retries if it rejects with a retryable `QUORATE_TRANSACTION_LOST` error or an
+ * error whose `cause` is one. This does for ORM transactions what the `retries` option does for
+ * `db.transaction`. Resolves or rejects with the result of the last attempt.
  *
- * `run` must contain one transaction and no other write, because all of it runs again.
+ * Because the whole of `run` is repeated, it must contain a single transaction and no other writes.
  *
  * @example
  * await retryIfLost(() => orm.transaction(placeOrder), { retries: 3 });
@@ -46,7 +49,10 @@ export async function retryIfLost<Value>(
   }
 }
 
-/** The outermost error with an outcome decides: its causes describe only a part of the work. */
+/**
+ * Only the outermost error that has an `outcome` is considered, because its causes describe just
+ * part of the work.
+ */
 function isRetryableLoss(error: unknown): boolean {
   let current = error;
   for (let depth = 0; depth < MAX_CAUSES; depth += 1) {

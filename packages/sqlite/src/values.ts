@@ -1,4 +1,4 @@
-// Converts between the values of JavaScript programs and the exact values of SQLite.
+// Converts between the JavaScript values that applications use and SQLite's exact value types.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -7,15 +7,21 @@ import type { Result, Statement, Value } from "./sql/statement.ts";
 import { toValue } from "./sql/to-value.ts";
 
 /**
- * The value of a parameter. A whole number is bound as an INTEGER, and a boolean as 1 or 0. A
- * `bigint` must fit 64 bits.
+ * A value that can be bound to a parameter. Whole numbers are bound as INTEGER, and booleans as 1
+ * or 0. A `bigint` must fit in 64 bits.
  */
 export type SqlInput = null | boolean | number | bigint | string | ArrayBufferView | ArrayBuffer;
 
-/** The value of a column. An INTEGER is a `number`, unless it is too large for one. */
+/**
+ * A column value. An INTEGER is returned as a `number`, or as a `bigint` if it's too large to
+ * represent exactly.
+ */
 export type SqlValue = null | number | bigint | string | Uint8Array;
 
-/** The values of `?` in their order, or those of `:name`, `@name` and `$name` by name. */
+/**
+ * Parameter values, given as an array for `?` placeholders or as an object for `:name`, `@name` and
+ * `$name`.
+ */
 export type SqlArguments = readonly SqlInput[] | Readonly<Record<string, SqlInput>>;
 
 export type SqlRow = Record<string, SqlValue>;
@@ -32,7 +38,10 @@ const plainObject = schema.is(
   (value) => Object.prototype.toString.call(value) === "[object Object]",
 );
 
-/** Returns a statement with copies of its values. Throws `QUORATE_ARGUMENT_INVALID`. */
+/**
+ * Builds a statement from SQL and a copy of its arguments. Throws `QUORATE_ARGUMENT_INVALID` if the
+ * arguments are invalid.
+ */
 export function statementOf(sql: string, args: SqlArguments): Statement {
   if (isList(args)) {
     checkValueCount(sql, args.length);
@@ -45,14 +54,14 @@ export function statementOf(sql: string, args: SqlArguments): Statement {
   return { sql, args: values };
 }
 
-/** Returns the rows as objects. If two columns have the same name, the last one counts. */
+/** Converts a result's rows to objects. If two columns have the same name, the last one wins. */
 export function rowsOf<Row>({ columns, rows }: Result): Row[] {
   const objects = rows.map((values) => {
     const row: SqlRow = {};
     for (const [at, name] of columns.entries()) setColumn(row, name, fromValue(values[at] ?? null));
     return row;
   });
-  // The caller states the type of its rows. Nothing checks it.
+  // The row type is supplied by the caller and isn't checked at run time.
   return objects as Row[];
 }
 
@@ -62,7 +71,8 @@ export function fromValue<Exact extends Value>(value: Exact): Exact | number {
 }
 
 function checked(arg: unknown, key: number | string): Value {
-  // `node:sqlite` would bind 1 as 1.0, which a TEXT column stores as "1.0".
+  // Bind whole numbers as `bigint`. Otherwise `node:sqlite` would bind 1 as a REAL, and a TEXT
+  // column would store it as "1.0".
   if (Number.isSafeInteger(arg)) return BigInt(Number(arg));
   const value = toValue(arg);
   if (value !== undefined) return value;
@@ -80,7 +90,10 @@ function listAsValue(name: string): QuorateError {
   });
 }
 
-/** An assignment to `__proto__` would not create a property. */
+/**
+ * A column named `__proto__` needs `defineProperty`, because a plain assignment wouldn't create the
+ * property.
+ */
 function setColumn(row: SqlRow, name: string, value: SqlValue): void {
   const property = { value, enumerable: true, writable: true, configurable: true };
   if (name === "__proto__") Object.defineProperty(row, name, property);

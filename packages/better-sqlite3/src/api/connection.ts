@@ -1,4 +1,5 @@
-// The state that a database and its statements share, and their calls to the node's thread.
+// Holds the state that a database shares with its statements, and sends their calls to the node
+// thread.
 
 import type { Value } from "@quorate/sqlite/internal";
 import { busy, errorOf } from "../errors.ts";
@@ -68,7 +69,7 @@ export class Connection {
     this.call("executeScript", script);
   }
 
-  /** Blocks until the method has ended in the node's thread. */
+  /** Calls a method on the node thread and blocks until it finishes. */
   call<Method extends keyof Methods>(
     method: Method,
     ...args: Parameters<Methods[Method]>
@@ -80,7 +81,7 @@ export class Connection {
     if (method === "execute" || method === "executeScript") this.#node.onRemoteStatement();
     this.#functions.endStatement();
     if (failure !== undefined) throw errorOf(failure);
-    // The thread has called the same method.
+    // The cast is safe because the node thread ran the method that we asked for.
     return value as Awaited<ReturnType<Methods[Method]>>;
   }
 
@@ -91,13 +92,13 @@ export class Connection {
     this.#functions.add(name, definition);
   }
 
-  /** Uses a link of its own, so that statements can run meanwhile. */
+  /** Runs the backup over a separate link so that it doesn't block statements. */
   async backup(path: string): Promise<void> {
     const { failure } = await this.#node.newLink().callOnce({ type: "backup", path });
     if (failure !== undefined) throw errorOf(failure);
   }
 
-  /** Passes each statement to the option `verbose`. */
+  /** Passes each statement to the `verbose` callback, if there is one. */
   log(sql: string, values: readonly Value[]): void {
     if (this.#logger === undefined) return;
     for (const statement of this.call("expand", sql, values)) this.#logger(statement);

@@ -1,8 +1,8 @@
-// The constructor that a program gets. It opens the replicated file with database.ts, and every
-// other database with the original better-sqlite3.
+// Builds the `Database` constructor that applications see. It opens the replicated file with
+// database.ts and hands every other database to the original better-sqlite3.
 //
-// Both kinds of connections have one prototype, which passes each call to the right class. So
-// `instanceof`, a subclass and a patch of that prototype work for both.
+// Both kinds of connection share one prototype, which forwards each call to the right class. This
+// way `instanceof`, subclassing and monkey-patching work for both.
 
 import { SqliteError } from "../errors.ts";
 import { isReplicated } from "../nodes.ts";
@@ -19,7 +19,10 @@ export type DatabaseConstructor = {
   readonly SqliteError: typeof SqliteError;
 };
 
-/** `loadOriginal` is called only if a database needs the original. */
+/**
+ * Creates the `Database` constructor. `loadOriginal` isn't called until the application opens a
+ * database that isn't replicated.
+ */
 export function createConstructor(loadOriginal: () => DatabaseConstructor): DatabaseConstructor {
   let original: DatabaseConstructor | undefined;
 
@@ -31,7 +34,7 @@ export function createConstructor(loadOriginal: () => DatabaseConstructor): Data
       return connection;
     }
     original ??= loadOriginal();
-    // The original may have methods that the driver lacks.
+    // Inherit from the original, since it may have methods that this driver doesn't implement.
     Object.setPrototypeOf(Database.prototype, original.prototype);
     return Reflect.construct(original, opening, subclass);
   }
@@ -43,10 +46,10 @@ export function createConstructor(loadOriginal: () => DatabaseConstructor): Data
       const { prototype } = Replicated.hasCreated(this) ? Replicated : (original ?? Replicated);
       return Reflect.apply(Reflect.get(prototype, name), this, args);
     };
-    // The original defines its getters on each instance, so they need no forwarding.
+    // Getters don't need forwarding, because the original defines them on each instance.
     const isGetter = "get" in member;
     Object.defineProperty(Database.prototype, name, isGetter ? member : { ...member, value });
   }
-  // The compiler does not know that a function can be called with `new`.
+  // The cast is needed because TypeScript doesn't treat a plain function as a constructor.
   return Object.assign(Database, { SqliteError }) as unknown as DatabaseConstructor;
 }

@@ -1,5 +1,5 @@
-// The class `Database` of better-sqlite3. It checks the arguments, and passes the work to the
-// node's thread.
+// Implements better-sqlite3's `Database` class. It validates arguments and delegates the work to
+// the node thread.
 
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
@@ -23,7 +23,7 @@ import { type Body, type Transaction, transactionOf } from "./transaction.ts";
 
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
-/** A connection. Its methods are those of better-sqlite3. */
+/** A connection to a replicated database, with the same methods as better-sqlite3's `Database`. */
 export class Database {
   readonly name: string;
   readonly memory: boolean = false;
@@ -62,13 +62,13 @@ export class Database {
     return this.#connection.isInTransaction;
   }
 
-  /** Compiles one statement. That needs the network only after a change of the schema. */
+  /** Compiles a single statement. This only uses the network after a schema change. */
   prepare<Values = unknown[], Row = unknown>(sql: string): Statement<Values, Row, this> {
     checkType(sql, "string", "first");
     return new Statement(this, this.#connection, sql);
   }
 
-  /** Runs the statements of a script until one fails. */
+  /** Runs the statements in a script, stopping at the first one that fails. */
   exec(script: string): this {
     checkType(script, "string", "first");
     this.#connection.executeScript(script);
@@ -82,7 +82,7 @@ export class Database {
     return transactionOf(this, this.#connection, body);
   }
 
-  /** Returns the rows of a pragma, or with `simple` its first value. */
+  /** Runs a pragma and returns its rows, or just the first value if `simple` is set. */
   pragma(source: string, options?: PragmaOptions): unknown {
     checkType(source, "string", "first");
     checkType(options ?? {}, "object", "second");
@@ -94,13 +94,16 @@ export class Database {
     return isSimple ? undefined : [];
   }
 
-  /** Returns the rows of `EXPLAIN source`. Its parameters need no values. */
+  /** Returns the rows from `EXPLAIN source`. You don't need to supply values for its parameters. */
   explain(source: string): unknown[] {
     checkType(source, "string", "first");
     return this.prepare(`EXPLAIN ${source}`).bindNulls().all();
   }
 
-  /** Adds a function for reads. A write runs on the leader, so it needs the option `setup`. */
+  /**
+   * Registers a user-defined function for use in reads. Writes run on the leader, so a function
+   * that they call must be registered in the `setup` option instead.
+   */
   function(name: string, call: Callable): this;
   function(name: string, options: RegistrationOptions, call: Callable): this;
   function(name: string, second: RegistrationOptions | Callable, third?: Callable): this {
@@ -110,7 +113,7 @@ export class Database {
     return this.#define(name, "scalar", options, { arity: call.length, steps: { call } });
   }
 
-  /** Adds an aggregate for reads, like `function`. */
+  /** Registers a user-defined aggregate. As with `function`, it's only available in reads. */
   aggregate<Total>(name: string, options: AggregateOptions<Total>): this {
     const { start = null, step, inverse, result } = Object(options);
     if (step === undefined) throw new TypeError('Missing required option "step"');
@@ -131,7 +134,9 @@ export class Database {
     );
   }
 
-  /** Throws `QUORATE_SQL_REJECTED`, unless the option `setup` has loaded the same file. */
+  /**
+   * Throws `QUORATE_SQL_REJECTED` unless the `setup` option has already loaded the same extension.
+   */
   loadExtension(path: string, _entryPoint?: string): this {
     checkType(path, "string", "first");
     if (this.#connection.call("hasExtension", path)) return this;
@@ -141,7 +146,7 @@ export class Database {
     );
   }
 
-  /** Writes all committed data to an ordinary SQLite file. It does not block. */
+  /** Writes all committed data to an ordinary SQLite file, without blocking the calling thread. */
   async backup(destination: string, options?: BackupOptions): Promise<BackupMetadata> {
     checkType(destination, "string", "first");
     const path = destination.trim();
@@ -155,28 +160,33 @@ export class Database {
     return { totalPages, remainingPages: 0 };
   }
 
-  /** Returns all committed data as the bytes of an ordinary SQLite file. */
+  /** Returns all committed data as a buffer in the standard SQLite file format. */
   serialize(options?: SerializeOptions): Buffer {
     checkIsMain(options);
     const bytes = this.#connection.call("serialize");
     return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   }
 
-  /** Sets `safeIntegers` for the statements and functions that are created later. */
+  /**
+   * Sets the `safeIntegers` default for statements and functions that are created after this call.
+   */
   defaultSafeIntegers(isOn = true): this {
     checkType(isOn, "boolean", "first");
     this.#connection.hasSafeIntegers = isOn;
     return this;
   }
 
-  /** Allows writes while an iterator is open. SQLite's defensive mode stays on. */
+  /** Allows writes while an iterator is open. This doesn't turn off SQLite's defensive mode. */
   unsafeMode(isOn = true): this {
     checkType(isOn, "boolean", "first");
     this.#connection.isUnsafe = isOn;
     return this;
   }
 
-  /** Rolls an open transaction back. A configured node runs on until the process exits. */
+  /**
+   * Closes the connection and rolls back any open transaction. If the node was configured through
+   * environment variables, it keeps running until the process exits.
+   */
   close(): this {
     this.#connection.close();
     return this;
@@ -221,7 +231,8 @@ function checkOptions(options: Options): void {
   if (consistency !== "lease" && consistency !== "linearizable") {
     throw new TypeError('Expected the "consistency" option to be "lease" or "linearizable"');
   }
-  // The addon may be a build that encrypts, and the data would silently be stored in plain text.
+  // Reject a custom addon rather than ignoring it. It might be a build with encryption, in which
+  // case we'd silently store the data in plain text.
   if (nativeBinding) {
     throw unsupported(
       "nativeBinding is not supported: SQL runs in node:sqlite",

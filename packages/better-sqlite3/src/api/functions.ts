@@ -1,19 +1,25 @@
-// The user-defined functions of a connection. They stay in the program's thread, with their
-// closures. A read calls them while that thread waits: see node-thread/function-proxies.ts.
+// Runs a connection's user-defined functions. They're closures, so they have to stay on the
+// application thread. A query calls back into that thread while it's waiting for the result (see
+// node-thread/function-proxies.ts).
 
 import type { Callback, Returned } from "../protocol.ts";
 import { toDriverValue } from "./parameters.ts";
 import { fromValue } from "./rows.ts";
 
-/** An argument from SQL. Programs use it without a check, as `@types/better-sqlite3` allows. */
+/**
+ * An argument passed from SQL. It's `any` because `@types/better-sqlite3` lets applications use
+ * these arguments without checking their type.
+ */
 // oxlint-disable-next-line typescript/no-explicit-any
 export type Untyped = any;
 
 export type Callable = (...args: Untyped[]) => unknown;
 
-/** The arguments of `function` or `aggregate`. A scalar function has only `call`. */
+/**
+ * A function registered with `function` or `aggregate`. Scalar functions only have a `call` step.
+ */
 export type Definition = {
-  /** Undefined if any number of arguments is accepted. */
+  /** The number of arguments, or undefined if the function is variadic. */
   readonly arity: number | undefined;
   readonly hasSafeIntegers: boolean;
   readonly start?: unknown;
@@ -23,9 +29,9 @@ export type Definition = {
 type Group = { readonly definition: Definition; total: unknown };
 
 export class Functions {
-  /** By name in lower case. The latest definition comes first. */
+  /** The overloads of each function, newest first, keyed by lowercase name. */
   readonly #definitions = new Map<string, Definition[]>();
-  /** The accumulators of the running statement. */
+  /** The aggregate accumulators for the statement that's currently running. */
   readonly #groups = new Map<number, Group>();
   #thrown: { readonly error: unknown } | undefined;
 
@@ -39,7 +45,8 @@ export class Functions {
     const { name, step, group, args } = callback;
     const all = this.#definitions.get(name);
     if (all === undefined) return { error: `no such function: ${name}` };
-    // The result of an aggregate over no rows has no arguments that could select a definition.
+    // When an aggregate runs over zero rows, `result` is the only call, so there's no argument
+    // count to choose an overload by.
     const definition =
       this.#groups.get(group)?.definition ??
       all.find(({ arity }) => step === "result" || arity === args.length) ??
@@ -57,7 +64,9 @@ export class Functions {
     }
   }
 
-  /** Throws what a function of the statement has thrown. */
+  /**
+   * Cleans up after a statement, and rethrows the first error that a user-defined function threw.
+   */
   endStatement(): void {
     const thrown = this.#thrown;
     this.#thrown = undefined;

@@ -1,22 +1,28 @@
-// The options of the methods, with the names of `@types/better-sqlite3`. As there, they are not
-// `readonly`, because programs assign to them.
+// Option types, named to match `@types/better-sqlite3`. As in that package, the fields aren't
+// `readonly` because applications assign to them.
 
 import type { Untyped } from "./functions.ts";
 
 export type Options = {
   readonly?: boolean | undefined;
-  /** Throws `SQLITE_CANTOPEN` for a missing database. */
+  /** If true, throws `SQLITE_CANTOPEN` when the database doesn't exist. */
   fileMustExist?: boolean | undefined;
-  /** The least milliseconds for which opening waits for other nodes. The minimum is 30 000. */
+  /**
+   * How long to wait for other nodes when opening the database, in milliseconds. Values below
+   * 30,000 are raised to 30,000.
+   */
   timeout?: number | undefined;
   /** Called with each statement before it runs. */
   verbose?: ((sql: string) => void) | undefined;
   /**
-   * The level of this connection's reads. With `"linearizable"`, each read of a cluster asks the
-   * leader, and depends on no clock. Default: that of the node, usually `"lease"`.
+   * The consistency level for this connection's reads. With `"linearizable"`, every read in a
+   * cluster checks with the leader, so it doesn't rely on clocks. Defaults to the node's level,
+   * which is usually `"lease"`.
    */
   consistency?: "lease" | "linearizable" | undefined;
-  /** Rejected, because the node uses the SQLite of Node. */
+  /**
+   * Not supported, because the node uses the SQLite that's built into Node.js. Setting it throws.
+   */
   nativeBinding?: string | undefined;
 };
 

@@ -1,11 +1,14 @@
-// Turns the arguments of a statement into one value for each parameter. The rules and the errors
-// are those of better-sqlite3, because programs depend on both.
+// Binds a statement's arguments to its parameters. The rules and error messages match
+// better-sqlite3 exactly, because applications depend on both.
 
 import { isAnyArrayBuffer } from "node:util/types";
 import type { Value } from "@quorate/sqlite/internal";
 import { toValue } from "@quorate/sqlite/values/internal";
 
-/** `names` has the name of each parameter with its prefix, or null for a plain `?`. */
+/**
+ * Returns one value per parameter. `names` holds each parameter's name, including its prefix, or
+ * null for a plain `?`.
+ */
 export function bindValues(names: readonly (string | null)[], args: readonly unknown[]): Value[] {
   const values: Value[] = names.map(() => null);
   const hasNames = names.some((name) => name !== null);
@@ -45,7 +48,10 @@ export function bindValues(names: readonly (string | null)[], args: readonly unk
   return values;
 }
 
-/** Returns undefined for a value of a type that better-sqlite3 rejects. */
+/**
+ * Converts an argument to a SQLite value. Returns undefined if better-sqlite3 would reject its
+ * type.
+ */
 export function toDriverValue(arg: unknown): Value | undefined {
   if (arg === undefined || Number.isNaN(arg)) return null;
   if (typeof arg === "boolean" || isAnyArrayBuffer(arg)) return undefined;
@@ -65,7 +71,7 @@ function lookUp(object: object, key: string): unknown {
   return Reflect.get(object, key);
 }
 
-/** Also true for an object of another realm, as in Jest. */
+/** Returns true for a plain object, even one from another realm such as a Jest sandbox. */
 function isPlain(object: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(object);
   return prototype === null || Object.getPrototypeOf(prototype) === null;

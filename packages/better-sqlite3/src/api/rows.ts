@@ -1,4 +1,4 @@
-// Turns the exact values of SQLite into the values and rows of better-sqlite3.
+// Converts lossless SQLite values into the values and rows that better-sqlite3 would return.
 
 import type { Value } from "@quorate/sqlite/internal";
 
@@ -8,7 +8,9 @@ type Format = {
   readonly mode: RowMode;
   readonly hasSafeIntegers: boolean;
   readonly columns: readonly string[];
-  /** The table of each column, or null for an expression. Only for the mode `expand`. */
+  /**
+   * The table that each column comes from, or null for an expression. Only used in `expand` mode.
+   */
   readonly tables: readonly (string | null)[];
 };
 
@@ -25,7 +27,10 @@ export function rowOf(exact: readonly Value[], format: Format): unknown {
   return row;
 }
 
-/** Without safe integers, an INTEGER beyond 2^53 is rounded. */
+/**
+ * Converts a SQLite value for the application. Integers beyond 2^53 lose precision unless safe
+ * integers are enabled.
+ */
 export function fromValue(value: Value, hasSafeIntegers: boolean): Value {
   if (typeof value === "bigint") return hasSafeIntegers ? value : Number(value);
   if (typeof value !== "object" || value === null) return value;
@@ -37,7 +42,7 @@ function nestedIn(row: object, table: string): object {
   return Reflect.get(row, table);
 }
 
-/** An assignment to `__proto__` would not create a property. */
+/** Sets a property even if it's named `__proto__`, which ordinary assignment wouldn't create. */
 function setProperty(object: object, name: string, value: unknown): void {
   if (name !== "__proto__") {
     Reflect.set(object, name, value);

@@ -1,5 +1,5 @@
-// A prepared statement. It holds only its SQL and its settings, because statements are compiled
-// and cached wherever they run.
+// Implements prepared statements. A `Statement` only holds its SQL and settings, because statements
+// are compiled and cached wherever they end up running.
 
 import type { Value } from "@quorate/sqlite/internal";
 import { checkType } from "../errors.ts";
@@ -20,7 +20,10 @@ export type ColumnDefinition = {
 
 type ListOf<Values> = Values extends unknown[] ? Values : [Values];
 
-/** The result of `prepare`. A method that runs it blocks until it has committed or failed. */
+/**
+ * A prepared statement, as returned by `prepare`. The methods that run it block until it commits or
+ * fails.
+ */
 export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
   readonly database: Owner;
   readonly source: string;
@@ -46,7 +49,7 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
     this.#hasSafeIntegers = connection.hasSafeIntegers;
   }
 
-  /** True while an iterator of this statement is open. */
+  /** True while an iterator over this statement is open. */
   get busy(): boolean {
     return this.#isBusy;
   }
@@ -67,7 +70,10 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
     return this.#read(this.#valuesOf(args), Infinity);
   }
 
-  /** The first step reads all rows into memory. */
+  /**
+   * Iterates over the result rows. They aren't streamed: the first call to `next` loads them all
+   * into memory.
+   */
   iterate(...args: ListOf<Values>): IterableIterator<Row> {
     this.#checkReturnsRows();
     const values = this.#valuesOf(args);
@@ -94,7 +100,7 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
     return iterator;
   }
 
-  /** Binds values for all later runs. */
+  /** Permanently binds values to the statement's parameters. */
   bind(...args: ListOf<Values>): this {
     if (this.#bound !== undefined) {
       throw new TypeError("The bind() method can only be invoked once per statement object");
@@ -109,22 +115,22 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
     return this;
   }
 
-  /** Makes each row the value of its first column. */
+  /** Makes queries return only the value of the first column of each row. */
   pluck(isOn = true): this {
     return this.#setMode("pluck", isOn);
   }
 
-  /** Makes each row an object of tables, with expressions under `$`. */
+  /** Makes queries group each row's columns by table name, with expressions under `$`. */
   expand(isOn = true): this {
     return this.#setMode("expand", isOn);
   }
 
-  /** Makes each row an array. */
+  /** Makes queries return each row as an array. */
   raw(isOn = true): this {
     return this.#setMode("raw", isOn);
   }
 
-  /** Makes each INTEGER a `bigint`. */
+  /** Makes the statement return INTEGER values as `bigint`. */
   safeIntegers(isOn = true): this {
     this.#checkNotBusy();
     checkType(isOn, "boolean", "first");
@@ -137,7 +143,7 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
     return this.#connection.columns(this.source);
   }
 
-  /** Returns the SQL, with the values of `bind` in place of its parameters. */
+  /** Returns the SQL, with any values from `bind` substituted for its parameters. */
   toString(): string {
     if (this.#bound === undefined || !this.#connection.isOpen) return this.source;
     return this.#connection.call("expand", this.source, this.#bound).join("");
@@ -148,7 +154,7 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
     const tables = mode === "expand" ? this.columns().map(({ table }) => table) : [];
     const { columns, rows } = this.#execute(values, maxRows);
     const format = { mode, columns, tables, hasSafeIntegers: this.#hasSafeIntegers };
-    // The caller states the type of its rows. Nothing checks it.
+    // The row type is whatever the caller declared, and isn't checked at run time.
     return rows.map((row) => rowOf(row, format) as Row);
   }
 

@@ -1,4 +1,4 @@
-// Wraps a function in a transaction, or in a savepoint if a transaction is open.
+// Wraps a function in a transaction, or in a savepoint if a transaction is already open.
 
 import type { Connection } from "./connection.ts";
 
@@ -7,7 +7,10 @@ export type Body = (...args: never[]) => unknown;
 type Mode = "default" | "deferred" | "immediate" | "exclusive";
 type Wrapped<Run extends Body> = (...args: Parameters<Run>) => ReturnType<Run>;
 
-/** Runs its function with `BEGIN`. Each property runs it with another kind of `BEGIN`. */
+/**
+ * A function that runs inside a plain `BEGIN`. Its properties are variants that use the other
+ * forms, such as `BEGIN IMMEDIATE`.
+ */
 export type Transaction<Run extends Body = Body> = Wrapped<Run> &
   Readonly<Record<Mode, Wrapped<Run>>>;
 
@@ -38,7 +41,7 @@ export function transactionOf<Run extends Body>(
     exclusive: beginningWith("BEGIN EXCLUSIVE"),
   };
   for (const wrapped of Object.values(modes)) Object.assign(wrapped, modes, { database });
-  // The loop has added the modes.
+  // The cast is safe because the loop above attached every mode to the function.
   return modes.default as unknown as Transaction<Run>;
 }
 
@@ -47,7 +50,8 @@ function runBetween(connection: Connection, statements: Statements, body: () => 
   run(statements.begin);
   try {
     const result = body();
-    // The statements after its first `await` would run outside of the transaction.
+    // Reject async functions, since anything after the first `await` would run outside the
+    // transaction.
     if (typeof Object(result).then === "function") {
       throw new TypeError("Transaction function cannot return a promise");
     }

@@ -1,5 +1,6 @@
-// The manifest: a file in the data directory that names the program's file. It is written once the
-// database exists, so a failed import leaves none.
+// Reads and writes the manifest, a file in the data directory that records the path of the
+// application's database file. It's only written once the database exists, so a failed import
+// doesn't leave one behind.
 
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -8,9 +9,11 @@ import { type DatabasePaths, defaultDirectoryOf } from "./paths.ts";
 import { replaceFile } from "./replace.ts";
 
 export type Manifest = {
-  /** Relative to the working directory, which may differ between releases. */
+  /**
+   * Stored relative to the working directory, since that may change from one release to the next.
+   */
   readonly path: string;
-  /** The hash of the file that the cluster has imported, if it began with one. */
+  /** The hash of the file that the cluster was imported from, if any. */
   readonly hash?: string | undefined;
 };
 
@@ -39,7 +42,10 @@ export function writeManifest(directory: string, manifest: Manifest): void {
   replaceFile(manifestPathIn(directory), JSON.stringify(manifest));
 }
 
-/** The default directory has the name of its file, so it can be renamed with that file. */
+/**
+ * Returns true if the manifest belongs to this database file. A default data directory always
+ * matches, because it's named after its file and the two can be renamed together.
+ */
 export function isManifestOf({ file, directory }: DatabasePaths, manifest: Manifest): boolean {
   return basename(manifest.path) === basename(file) || directory === defaultDirectoryOf(file);
 }

@@ -1,5 +1,6 @@
-// The marker: a short text that replaces the program's file while the cluster has the database. The
-// program finds that its file exists, and any other SQLite fails with "file is not a database".
+// Manages the marker, a short text file that replaces the application's database file once the
+// cluster holds the data. The application still sees that its file exists, but any other SQLite
+// client fails with "file is not a database".
 
 import { closeSync, existsSync, mkdirSync, openSync, readSync } from "node:fs";
 import { dirname } from "node:path";
@@ -18,7 +19,10 @@ The data is in QUORATE_DATA, or else in the folder of this name with the ending 
 Deleting this file does not delete the database.
 `;
 
-/** `plain` is an ordinary SQLite file. An empty file is `none`: tools create one before opening. */
+/**
+ * Classifies a file, where `plain` means an ordinary SQLite database. An empty file counts as
+ * `none`, because some tools create one before opening the database.
+ */
 export function contentOf(file: string): "none" | "marker" | "plain" {
   const head = Buffer.alloc(FIRST_LINE.length);
   let descriptor: number | undefined;
@@ -27,7 +31,7 @@ export function contentOf(file: string): "none" | "marker" | "plain" {
     if (readSync(descriptor, head) === 0) return "none";
     return head.toString() === FIRST_LINE ? "marker" : "plain";
   } catch (error) {
-    // A file that cannot be read may have data. Its import reports the cause.
+    // Assume that an unreadable file contains data. The import will fail and report the cause.
     return Object(error).code === "ENOENT" ? "none" : "plain";
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
@@ -39,14 +43,17 @@ export function writeMarker(file: string): void {
   replaceFile(file, TEXT);
 }
 
-/** A new container or release keeps the data directory, but may have lost the marker. */
+/**
+ * Recreates a missing marker. A new container or release may keep the data directory but lose the
+ * marker.
+ */
 export function restoreMarker(paths: DatabasePaths): void {
   if (existsSync(paths.file) || existsSync(`${paths.file}-wal`)) return;
   try {
     const manifest = readManifest(paths.directory);
     if (manifest !== undefined && isManifestOf(paths, manifest)) writeMarker(paths.file);
   } catch {
-    // The node tries again, and reports the cause.
+    // Safe to ignore, because the node will try again and report the error.
   }
 }
 
@@ -57,8 +64,8 @@ export function rememberIfExists(file: string): void {
 }
 
 /**
- * Throws if the program has deleted its file to begin afresh. It has deleted only the marker, and
- * would add its first rows to the old ones.
+ * Throws if the application deleted its database file in order to start from scratch. That only
+ * deletes the marker, so the application would end up adding its initial rows to the old data.
  */
 export function checkNotDeleted({ file, directory }: DatabasePaths): void {
   rememberIfExists(file);

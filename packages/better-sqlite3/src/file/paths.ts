@@ -1,16 +1,17 @@
-// Gives each file one path, however a program or a variable spells it.
+// Canonicalizes paths, so that a file is recognized no matter how the application or an environment
+// variable refers to it.
 
 import { lstatSync, readlinkSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 
-/** The absolute paths of a program's file, and of the directory that holds its database. */
+/** The absolute paths of the application's database file and its data directory. */
 export type DatabasePaths = { readonly file: string; readonly directory: string };
 
 export function defaultDirectoryOf(file: string): string {
   return `${file}.quorate`;
 }
 
-/** Like `realpath`, but neither the file nor its folder need exist. */
+/** Like `realpath`, but also works if the file or its directory doesn't exist yet. */
 export function realPathOf(path: string): string {
   const absolute = resolve(path);
   try {

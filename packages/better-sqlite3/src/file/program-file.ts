@@ -1,10 +1,10 @@
-// Decides what happens to the file that the program opens (rule 6 of index.ts).
+// Decides what to do with the database file that the application opens (rule 6 in index.ts).
 //
-// | At its path    | The cluster has no database     | The cluster has one                   |
-// | -------------- | ------------------------------- | ------------------------------------- |
-// | nothing        | the first connection creates it | the marker is written                 |
-// | a plain file   | it is imported                  | rejected, unless it was imported      |
-// | the marker     | data was lost: none is created  | nothing to do                         |
+// | At the path  | Cluster has no database         | Cluster has a database             |
+// | ------------ | ------------------------------- | ---------------------------------- |
+// | nothing      | create one on first connection  | write the marker                   |
+// | a plain file | import the file                 | fail, unless the file was imported |
+// | the marker   | data was lost; don't create one | do nothing                         |
 
 import { basename, relative } from "node:path";
 import { messageOf, type QuorateError } from "@quorate/contracts";
@@ -22,7 +22,10 @@ import { type DatabasePaths, defaultDirectoryOf } from "./paths.ts";
 export class ProgramFile {
   readonly #paths: DatabasePaths;
   readonly #signal: AbortSignal;
-  /** A file in a read-only folder stays, and must not be hashed again for every connection. */
+  /**
+   * A file in a read-only directory can't be replaced, so remember the last attempt to avoid
+   * hashing the file again for every connection.
+   */
   #lastAttempt: { readonly version: string; readonly done: Promise<void> } | undefined;
 
   constructor(paths: DatabasePaths, signal: AbortSignal) {
@@ -30,11 +33,14 @@ export class ProgramFile {
     this.#signal = signal;
   }
 
-  /** Rejects if the file is in use, cannot become the marker, or is not that of the manifest. */
+  /**
+   * Rejects if the file is in use, can't be replaced by the marker, or doesn't match the manifest.
+   */
   async check(): Promise<void> {
     const { file, directory } = this.#paths;
     if (isInUse(file)) throw inUse(file);
-    // A rejection after the import would leave a cluster in the archive, or a member at the peers.
+    // Check this before importing. Failing afterwards would leave behind a cluster in the archive
+    // or a member in the peers' configuration.
     if (this.#needsMarker() && isImmovable(file)) {
       throw notReplaceable(this.#paths, "it is mounted, or its folder is read-only");
     }
@@ -47,7 +53,9 @@ export class ProgramFile {
     if (hash !== undefined && hash !== manifest.hash) throw notImported(this.#paths);
   }
 
-  /** Writes the manifest and the marker, if they are missing. Call it when the database exists. */
+  /**
+   * Writes the manifest and the marker if they're missing. Only call this once the database exists.
+   */
   ensureMarker(database: Database): Promise<void> {
     const version = versionOfFile(this.#paths.file);
     if (this.#lastAttempt?.version === version) return this.#lastAttempt.done;
@@ -82,8 +90,10 @@ export class ProgramFile {
   }
 
   /**
-   * The default directory beside a mounted file is lost with its container. Without the marker, the
-   * next container would import the old file again. With `QUORATE_DATA`, the user chose the place.
+   * Returns true if it's unsafe to run without writing the marker. When a single file is mounted
+   * into a container, the default data directory next to it is lost with the container, and the
+   * next container would import the stale file again. If `QUORATE_DATA` is set, we trust the user's
+   * choice of location.
    */
   #needsMarker(): boolean {
     const { file, directory } = this.#paths;
@@ -91,7 +101,10 @@ export class ProgramFile {
     return isDefault && contentOf(file) !== "marker";
   }
 
-  /** Returns undefined unless the file is plain. Another node may replace it during the reading. */
+  /**
+   * Hashes the file, or returns undefined if it isn't an ordinary SQLite file. We check again after
+   * hashing because another node may replace the file while we're reading it.
+   */
   async #hash(): Promise<string | undefined> {
     const { file } = this.#paths;
     if (contentOf(file) !== "plain") return undefined;
@@ -101,7 +114,7 @@ export class ProgramFile {
   }
 }
 
-/** Returns the error for a marker whose database is nowhere. */
+/** Creates the error for a marker whose database can't be found anywhere. */
 export function databaseLost({ file, directory }: DatabasePaths): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",

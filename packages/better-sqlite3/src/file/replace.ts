@@ -1,5 +1,5 @@
-// Replaces a small file in one step, so that a crash leaves the old content or the new one.
-// A loss of power can undo the rename, until the caller has synced the folder.
+// Replaces a small file atomically, so that a crash leaves either the old contents or the new. The
+// rename can still be undone by a power failure until the caller fsyncs the directory.
 
 import { randomUUID } from "node:crypto";
 import { renameSync, rmSync, writeFileSync } from "node:fs";

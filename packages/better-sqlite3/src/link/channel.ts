@@ -1,18 +1,27 @@
-// A `MessageChannel` on which a thread can block until a message arrives.
+// Wraps a `MessageChannel` so that a thread can block until a message arrives.
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 
-/** One end of a link. The counters count messages in shared memory, for `Atomics.wait`. */
+/**
+ * One end of a link. The message counters live in shared memory so that `Atomics.wait` can use
+ * them.
+ */
 export type LinkEnd = {
   readonly port: MessagePort;
   readonly sent: Int32Array;
   readonly received: Int32Array;
 };
 
-/** From the program to its supervisor: the node's end of a link, and a port for `Disconnect`. */
+/**
+ * Sent by the application to its supervisor to open a link. It carries the node's end of the link
+ * and a port for `Disconnect` messages.
+ */
 export type NewLink = { readonly end: LinkEnd; readonly disconnects: MessagePort };
 
-/** From the host to the node's thread. A guest shares no memory with it, and so gets no loans. */
+/**
+ * Sent by the host to the node thread to attach a link. Guests don't share memory with that thread,
+ * so they can't be granted read loans.
+ */
 export type AttachedLink = { readonly end: LinkEnd; readonly isGuest: boolean };
 
 export function newChannel(): [LinkEnd, LinkEnd] {
@@ -39,10 +48,11 @@ export function incrementAndWake(counter: Int32Array): void {
   Atomics.notify(counter, 0);
 }
 
-/** Blocks until a message arrives, or until `otherwise` returns a substitute for it. */
+/** Blocks until a message arrives or `otherwise` returns a value to use instead. */
 export function receive({ port, received }: LinkEnd, otherwise?: () => unknown): unknown {
   for (;;) {
-    // If a message arrives after this line, the wait below returns at once.
+    // Read the counter before polling the port to avoid a lost wakeup. If a message arrives in
+    // between, the wait below returns immediately.
     const count = Atomics.load(received, 0);
     const message: unknown = receiveMessageOnPort(port)?.message ?? otherwise?.();
     if (message !== undefined) return message;

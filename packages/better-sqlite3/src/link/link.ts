@@ -1,4 +1,5 @@
-// The program's end of a link. It is usable until the node ends; a restart needs a new link.
+// The application's end of a link. A link only works until the node stops, so a new one is needed
+// after a restart.
 
 import { once } from "node:events";
 import {
@@ -22,11 +23,14 @@ import { type LinkEnd, newChannel, type NewLink, receive, send } from "./channel
 export type OnCallback = (callback: Callback) => Returned;
 
 export class Link {
-  /** True during `call`. Only a user-defined function of the running statement can observe that. */
+  /**
+   * True while `call` is running. Since `call` blocks, only a user-defined function invoked by the
+   * current statement can see this set.
+   */
   isInCall = false;
-  /** If true, a request that has ended without a response has not run. */
+  /** True if the node shut down cleanly, which guarantees that unanswered requests never ran. */
   hasStoppedCleanly = false;
-  /** If it is set, no other link replaces this one after its end, and calls get that failure. */
+  /** If set, the link isn't replaced once it disconnects, and later calls fail with `failure`. */
   final: { readonly failure: Failure; readonly onLateCall: () => void } | undefined;
   readonly #end: LinkEnd;
   readonly #disconnects: MessagePort;
@@ -40,21 +44,24 @@ export class Link {
     supervisor.postMessage({ end, disconnects } satisfies NewLink, [end.port, disconnects]);
   }
 
-  /** Undefined while the link is usable. */
+  /** The reason the link was disconnected, or undefined if it's still usable. */
   get disconnect(): Disconnect | undefined {
     this.#disconnect ??= receiveMessageOnPort(this.#disconnects)?.message;
     if (this.#disconnect === undefined || this.final === undefined) return this.#disconnect;
     return { type: "disconnect", failure: this.final.failure, isTakeover: false };
   }
 
-  /** True as soon as the node begins to stop, which may be seconds before the `disconnect`. */
+  /**
+   * Returns true as soon as the node starts shutting down, which can be several seconds before
+   * `disconnect` is set.
+   */
   hasEnded(): boolean {
-    // Between two calls, only a `Goodbye` can arrive.
+    // The only message that can arrive between calls is a `Goodbye`.
     if (!this.isInCall && receiveMessageOnPort(this.#end.port)) this.hasStoppedCleanly = true;
     return this.hasStoppedCleanly || this.disconnect !== undefined;
   }
 
-  /** Blocks until the node has responded or ended. */
+  /** Sends a request and blocks until the node responds or stops. */
   call(request: Request, onCallback?: OnCallback): Response | Disconnect {
     if (this.isInCall) throw busy();
     if (this.#disconnect !== undefined) this.final?.onLateCall();
@@ -72,7 +79,7 @@ export class Link {
     }
   }
 
-  /** Sends the only request of this link, and does not block. */
+  /** Sends a single request without blocking, and closes the link when it completes. */
   async callOnce(request: Request): Promise<Response | Disconnect> {
     const response = new Promise<Response>((resolve) => {
       this.#end.port.on("message", (message: Response | Goodbye) => {
@@ -90,7 +97,7 @@ export class Link {
   }
 
   #receive() {
-    // The other end is node-thread/link-server.ts.
+    // These are the message types that node-thread/link-server.ts and the supervisor send.
     return receive(this.#end, () => this.disconnect) as Response | Callback | Goodbye | Disconnect;
   }
 }

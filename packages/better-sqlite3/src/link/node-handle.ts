@@ -1,5 +1,5 @@
-// Represents a node in the program's thread. It starts the supervisor, creates links through it,
-// and stops it at the exit of the process.
+// Represents a node on the application thread. The handle starts the supervisor, opens links
+// through it, and stops it when the process exits.
 
 import { isMainThread, type Worker } from "node:worker_threads";
 import { notStarted } from "../errors.ts";
@@ -9,7 +9,10 @@ import { STOP_LIMIT_MS } from "../worker-host.ts";
 import { newCounter } from "./channel.ts";
 import { Link } from "./link.ts";
 
-/** A thread starts within seconds, unless a preloaded module fails in it. */
+/**
+ * Threads start within seconds, so this timeout only fires if a preloaded module fails in the new
+ * thread.
+ */
 const START_LIMIT_MS = 60_000;
 const RUNS_LAST = Symbol.for("quorate.movesToEnd");
 
@@ -27,7 +30,8 @@ export class NodeHandle {
     this.directory = node.directory;
     const counters = { started: newCounter(), stopped: this.#stopped };
     this.#supervisor = startSupervisor({ node, isEager, isOfWorker: !isMainThread, ...counters });
-    // Without this tag, two handles would move their exit listeners behind each other for ever.
+    // Tag the exit listener so that other handles ignore it. Otherwise two handles would keep
+    // moving their listeners behind each other forever.
     Object.assign(this.stop, { [RUNS_LAST]: true });
     this.#listenLastForExit();
     process.on("newListener", this.#onNewListener);
@@ -37,7 +41,10 @@ export class NodeHandle {
     return this.#link?.isInCall === true;
   }
 
-  /** Shared by all connections. Undefined if local-reads.ts cannot be loaded at this moment. */
+  /**
+   * The local reader that all connections share, or undefined if local-reads.ts can't be loaded
+   * yet.
+   */
   get localReads(): LocalReads | undefined {
     if (this.#localReads !== undefined) return this.#localReads;
     const loaded = loadLocalReads();
@@ -45,16 +52,17 @@ export class NodeHandle {
     return this.#localReads;
   }
 
-  /** Call it after each statement that the node has run. */
+  /** Must be called after every statement that runs on the node thread. */
   onRemoteStatement(): void {
     this.#localReads?.onRemoteStatement();
   }
 
-  /** The link that all connections share. After the end of a node, this is a new one. */
+  /** The link that all connections share. If the node has stopped, a new link is opened. */
   get link(): Link {
     this.#listenLastForExit();
     if (this.#link === undefined || this.#link.disconnect !== undefined) {
-      // The next node cannot start while this thread has the database's files open.
+      // Close the database files, because the next node can't start while this thread has them
+      // open.
       this.#localReads?.close();
       if (this.#link?.final !== undefined) return this.#link;
       this.#link?.close();
@@ -68,9 +76,13 @@ export class NodeHandle {
     throw notStarted("the threads of the database have ended", "restart the process");
   }
 
-  /** Stops the supervisor. A host's node first hands its leadership over, and closes its files. */
+  /**
+   * Stops the supervisor. If it's the host, its node first transfers leadership and closes its
+   * files.
+   */
   readonly stop = (): void => {
-    // The node would wait for the result of the function that has called `process.exit`.
+    // If a user-defined function called `process.exit`, the node is still waiting for that function
+    // to return, so waiting for it to stop would deadlock.
     if (this.isInCall) return;
     process.off("exit", this.stop);
     process.off("newListener", this.#onNewListener);
@@ -85,11 +97,14 @@ export class NodeHandle {
 
   readonly #onNewListener = (event: string | symbol, listener: object): void => {
     if (event !== "exit" || RUNS_LAST in listener) return;
-    // The other listener is added after this event.
+    // Defer this, because `newListener` fires before the listener is actually added.
     queueMicrotask(() => this.#listenLastForExit());
   };
 
-  /** Makes `stop` the last listener for `exit`, because the program's listeners may still write. */
+  /**
+   * Makes `stop` the last `exit` listener, so that the application's own listeners can still write
+   * to the database.
+   */
   #listenLastForExit(): void {
     if (this.#hasStopped || process.listeners("exit").at(-1) === this.stop) return;
     process.off("exit", this.stop);
@@ -99,7 +114,7 @@ export class NodeHandle {
 
 function startSupervisor(data: SupervisorData): Worker {
   const supervisor = startThread("supervisor", data);
-  // An open database does not keep a script alive.
+  // An open database shouldn't keep the process alive.
   supervisor.unref();
   if (Atomics.wait(data.started, 0, 0, START_LIMIT_MS) !== "timed-out") return supervisor;
   throw notStarted(

@@ -1,8 +1,8 @@
-// Keeps a connection open while its node ends and starts again, perhaps in another process.
+// Keeps a connection open across node restarts, even if the node moves to another process.
 //
-// Every response has the state of the session, from which the next node continues. A call without a
-// response is sent again. Only a node can tell from the SQL whether that is safe, so the call says
-// that it may have run.
+// Every response includes the session state, so the next node can resume from it. A call that
+// didn't get a response is retried with `mayHaveRun` set, and the node then decides from the SQL
+// whether it's safe to run again.
 
 import type { SavedSession } from "@quorate/sqlite/internal";
 import { waitUntilActive } from "../activation.ts";
@@ -17,7 +17,10 @@ import type {
 import type { Link, OnCallback } from "./link.ts";
 import type { NodeHandle } from "./node-handle.ts";
 
-/** Short-lived processes become the host one after another, so a call may see many takeovers. */
+/**
+ * The limit is high because short-lived processes can become the host in quick succession, so a
+ * single call may see many takeovers.
+ */
 const MAX_TAKEOVERS = 50;
 
 type Result = Pick<Response, "value" | "failure">;
@@ -25,15 +28,15 @@ type Result = Pick<Response, "value" | "failure">;
 let lastId = 0;
 
 export class RemoteSession {
-  /** The user-defined functions, which the next node must register again. */
+  /** The user-defined functions, kept so that they can be registered again after a node restart. */
   readonly functions: Map<string, FunctionTraits> = new Map();
-  /** This and `readPolicy` are those of the last response. */
+  /** The session state from the latest response. `readPolicy` is updated at the same time. */
   saved: SavedSession | undefined;
   readPolicy: ReadPolicy | undefined;
   readonly #node: NodeHandle;
   readonly #settings: ConnectionSettings;
   readonly #id: number;
-  /** The link on which the session is open. */
+  /** The link that the session was last opened on. */
   #link: Link | undefined;
 
   constructor(node: NodeHandle, settings: ConnectionSettings) {
@@ -47,7 +50,8 @@ export class RemoteSession {
     const open = () => acrossTakeovers(() => this.#openOn(this.#node.link));
     const result = open();
     if (result.failure?.code !== "QUORATE_LOCK_LOST") return result;
-    // This thread has not waited yet, as in a command that lacks its server's `QUORATE_STANDBY`.
+    // The node is in standby mode but this thread hasn't waited for it to become active. This
+    // happens when a one-off command is run without its server's `QUORATE_STANDBY` setting.
     waitUntilActive(() => this.#node.link);
     return open();
   }
@@ -69,7 +73,9 @@ export class RemoteSession {
     return { failure: { ...result.failure, outcome: "unknown" } };
   }
 
-  /** Uses the old link, so that no node restarts only to close a session. */
+  /**
+   * Closes the session over its existing link, so that we don't restart a node just to close it.
+   */
   close(): void {
     this.saved = undefined;
     this.#link?.call({ type: "call", id: this.#id, method: "close", args: [], mayHaveRun: false });

@@ -1,31 +1,37 @@
-// Calls a user-defined function in the program's thread whose statement is running.
+// Calls a user-defined function on the application thread that issued the current statement.
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Value } from "@quorate/sqlite/internal";
 import { type LinkEnd, receive, send } from "../link/channel.ts";
 import type { Callback, Returned } from "../protocol.ts";
 
-/** All links share SQLite's connections, so the async context identifies a statement's link. */
+/**
+ * SQLite connections are shared between links, so we use the async context to find out which link a
+ * statement came from.
+ */
 const running = new AsyncLocalStorage<Callbacks>();
 
 export class Callbacks {
   count = 0;
   readonly #end: LinkEnd;
-  /** Set unless the program's thread waits for a response. A callback would then block for ever. */
+  /**
+   * Set whenever the application thread isn't waiting for a response, because a callback would then
+   * block forever.
+   */
   #unavailableReason: string | undefined;
 
   constructor(end: LinkEnd) {
     this.#end = end;
   }
 
-  /** Blocks until the function has returned in the program's thread. */
+  /** Calls a function on the application thread and blocks until it returns. */
   static call(callback: Omit<Callback, "type">): Value {
     const callbacks = running.getStore();
     if (callbacks === undefined) throw new Error(`no such function: ${callback.name}`);
     return callbacks.#call(callback);
   }
 
-  /** Sends the callbacks of the statements in `run` over this link. */
+  /** Calls `run`, routing any callbacks from its statements over this link. */
   async during(run: () => unknown): Promise<unknown> {
     this.#unavailableReason = undefined;
     try {
@@ -43,7 +49,8 @@ export class Callbacks {
     if (this.#unavailableReason !== undefined) throw new Error(this.#unavailableReason);
     this.count += 1;
     send(this.#end, { type: "callback", ...callback });
-    // The program sends no request until its statement has ended.
+    // The next message must be the return value, because the application can't send another request
+    // until its statement finishes.
     const returned = receive(this.#end) as Returned;
     if ("value" in returned) return returned.value;
     this.#unavailableReason = returned.error;

@@ -1,8 +1,9 @@
-// Lets reads call the functions that the program has added with `function` or `aggregate`.
+// Lets reads call the functions that the application registered with `function` or `aggregate`.
 //
-// A read runs on this node while the program waits for it, so it can call a closure in that
-// thread. A write runs on the leader, which may be another process. So the writer gets no proxies,
-// even if this node leads: a program would otherwise work until the first failover.
+// A read runs on the local node while the application waits, so it can call back into the
+// application thread. A write runs on the leader, which may be another process. We never give the
+// writer these proxies, even when this node is the leader, because the application would then
+// appear to work until the first failover.
 
 import { randomInt } from "node:crypto";
 import type { DatabaseSync, SQLOutputValue } from "node:sqlite";
@@ -15,10 +16,12 @@ import { Callbacks } from "./callbacks.ts";
 import { functionsOfTrigger } from "./trigger-calls.ts";
 
 type Inventory = {
-  /** Every function that a write can call. */
+  /** The names of all the functions that writes can call. */
   readonly onLeader: ReadonlySet<string>;
   readonly builtIn: ReadonlySet<string>;
-  /** The functions and the extensions of the user's `setup`, which every node has. */
+  /**
+   * The functions and extensions added by the user's `setup`, which are available on every node.
+   */
   readonly functions: ReadonlySet<string>;
   readonly extensions: ReadonlySet<string>;
 };
@@ -31,14 +34,17 @@ export class FunctionProxies {
   readonly #readers = new Set<DatabaseSync>();
   #inventory: Inventory | undefined;
   #recorded: { readonly steps: readonly SetupStep[] | undefined } | undefined;
-  /** A read that is repeated after a takeover must not continue the totals of its first run. */
+  /**
+   * Start from a random accumulator ID, so that a read that's retried after a takeover doesn't add
+   * to the totals from its first attempt.
+   */
   #lastGroup = randomInt(2 ** 47);
 
   constructor(usersSetup: Setup | undefined) {
     this.#usersSetup = usersSetup;
   }
 
-  /** The option `setup` of the node. */
+  /** The `setup` option to pass to the node. It adds the proxies, then runs the user's `setup`. */
   readonly setup: Setup = (connection, role) => {
     if (role === "reader") {
       this.#forgetClosedReaders();
@@ -48,13 +54,16 @@ export class FunctionProxies {
     return this.#usersSetup?.(connection);
   };
 
-  /** The calls of `setup` as data, which local reads replay. Undefined if that is impossible. */
+  /**
+   * A recording of the calls that `setup` makes, for local reads to replay. Undefined if they can't
+   * be recorded.
+   */
   get steps(): readonly SetupStep[] | undefined {
     this.#recorded ??= { steps: this.#record() };
     return this.#recorded.steps;
   }
 
-  /** Returns true if `steps` has changed. */
+  /** Registers a proxy for an application function. Returns true if this changed `steps`. */
   add(name: string, traits: FunctionTraits): boolean {
     const { builtIn, functions } = this.#takeInventory();
     if (functions.has(name)) return false;
@@ -71,8 +80,9 @@ export class FunctionProxies {
   }
 
   /**
-   * Rejects a new trigger that would make every write to its table fail. Any unknown function
-   * counts, because a program may add its functions after its migrations.
+   * Rejects a new trigger that calls a function the leader doesn't have, since every write to its
+   * table would fail. We reject any unknown function, not just registered ones, because an
+   * application may register its functions after running its migrations.
    */
   checkTrigger(sql: string): void {
     for (const name of functionsOfTrigger(sql)) {
@@ -106,7 +116,7 @@ export class FunctionProxies {
       );
       return;
     }
-    // The accumulator stays in the program's thread. SQLite holds only its number.
+    // The accumulator stays on the application thread, and SQLite only holds its ID.
     const stepOf =
       (step: "step" | "inverse") =>
       (group: number, ...args: SQLOutputValue[]) => {
@@ -134,7 +144,10 @@ export class FunctionProxies {
   }
 }
 
-/** Adds the remedy if the leader lacks one of `names`. SQLite has no code for this error. */
+/**
+ * Replaces a "no such function" error with a more helpful one if the function is in `names`. We
+ * have to match on the message because SQLite has no specific code for this error.
+ */
 export function explainMissing(error: unknown, names: ReadonlySet<string>): unknown {
   const name = /(?:no such|unknown) function: (\w+)/.exec(messageOf(error))?.[1] ?? "";
   const isMissing = names.has(name.toLowerCase()) && Object(error).outcome === "none";
@@ -146,7 +159,7 @@ export function functionInTransaction(name = "a function of the application"): E
   return rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
 }
 
-/** Runs `setup` on an empty database, and notes what it adds. */
+/** Runs `setup` against an empty database to find out which functions and extensions it adds. */
 function inventoryOf(setup: Setup | undefined): Inventory {
   const sqlite = process.getBuiltinModule("node:sqlite");
   using scratch = new sqlite.DatabaseSync(":memory:", { allowExtension: true });

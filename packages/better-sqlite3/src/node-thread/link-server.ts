@@ -1,4 +1,5 @@
-// Serves the requests of one link. They come one at a time, because their thread waits for each.
+// Serves the requests from one link. They arrive one at a time, because the calling thread blocks
+// until each one is answered.
 
 import { failureOf, rejection } from "../failures.ts";
 import { type AttachedLink, type LinkEnd, send } from "../link/channel.ts";
@@ -22,7 +23,7 @@ import type { RunningNode, SharedNode } from "./shared-node.ts";
 import type { Standby } from "./standby.ts";
 
 export class LinkServer {
-  /** True if the program of this link is active, or waits to become so. */
+  /** True if the application on this link is active or is waiting to become active. */
   needsStandbyLock = false;
   readonly #end: LinkEnd;
   readonly #isGuest: boolean;
@@ -32,7 +33,7 @@ export class LinkServer {
   #migrationLock: MigrationLock | undefined;
   #lastCall: Promise<void> | undefined;
   #isClosed = false;
-  /** Defined once this link has waited until its node was active. */
+  /** Set once this link has finished waiting for the node to become active. */
   #standby: Standby | undefined;
 
   constructor({ end, isGuest }: AttachedLink, node: SharedNode) {
@@ -41,13 +42,16 @@ export class LinkServer {
     this.#node = node;
     this.#callbacks = new Callbacks(end);
     end.port.on("message", (message) => {
-      // Only a `Returned` has no type. It arrives here if a guest has died or has responded late.
+      // A message with no type is a `Returned`, which only ends up here if a guest died or
+      // responded too late.
       if (message?.type === undefined) this.#callbacks.end();
       else if (!this.#isClosed) this.#onRequest(message);
     });
   }
 
-  /** Lets the running call end, ignores later calls, and releases all locks of this link. */
+  /**
+   * Waits for the current call to finish, ignores any later ones, and releases this link's locks.
+   */
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -67,7 +71,7 @@ export class LinkServer {
       (value) => ({ value }),
       (error: unknown) => ({ failure: failureOf(error) }),
     );
-    // The next node can serve this request.
+    // If we're shutting down, leave the request unanswered so that it's retried on the next node.
     if (this.#isClosed && request.type !== "call") return;
     const connection = "id" in request ? this.#connections.get(request.id) : undefined;
     const state = { session: connection?.saved, readPolicy: connection?.readPolicy };
@@ -96,7 +100,7 @@ export class LinkServer {
     if (!canExit) throw onlyInWorker();
     const isFirstRequest = !this.needsStandbyLock;
     this.needsStandbyLock = true;
-    // A guest does not see the output of this thread, and so prints why it waits.
+    // A guest can't see this thread's output, so reply early to let it print why it's waiting.
     if (isFirstRequest && this.#isGuest && !this.#node.hasStandbyLock) return "standby";
     this.#standby = await this.#node.waitUntilActive();
     return "active";
@@ -110,7 +114,7 @@ export class LinkServer {
     checkIsIntendedNode(settings);
     const mustWait = (settings.usesStandby ?? usesStandby()) && this.#standby === undefined;
     if (mustWait && (await this.#node.hasPeers())) throw notActive();
-    // A resumed connection does not wait for a majority, because its ROLLBACK must not fail.
+    // Don't wait for a quorum when resuming a connection, because its ROLLBACK must not fail.
     const node = await (saved === undefined ? this.#node.open(settings) : this.#node.running);
     const hasPeers = await this.#node.hasPeers();
     if (this.#standby !== undefined) await this.#standby.fenced;
@@ -141,7 +145,7 @@ export class LinkServer {
       isInTransaction: () => [...this.#connections.values()].some((each) => each.isInTransaction),
       msSinceLocalRead: () => (this.#isGuest ? Infinity : lender.view.idleMs),
       async schemaVersion() {
-        // A failure here must not replace the result of the program's statement.
+        // Ignore errors here so that they don't mask the result of the application's statement.
         const results = await router.readStale([{ sql: "pragma schema_version" }]).catch(() => []);
         return results[0]?.rows[0]?.[0];
       },
@@ -169,10 +173,11 @@ function checkIsIntendedNode({ protocolVersion, replicationVariables }: ProcessS
     const message = `${host} with another release of @quorate/better-sqlite3`;
     throw rejection("QUORATE_DATA_LOCKED", message, "restart that process with this release");
   }
-  // Otherwise writes would go to an old bucket, or three nodes of one machine would be one.
+  // The guest's replication settings must match the host's. Otherwise writes could go to an old
+  // bucket, or three nodes on one server could silently collapse into one.
   const name = findDifferingVariable(replicationVariables);
   if (name === undefined) return;
-  // The value is not shown, because the URL of an archive may have a password.
+  // Leave the value out of the message, because an archive URL may contain a password.
   throw rejection(
     "QUORATE_DATA_LOCKED",
     `${host} ${process.env[name] ? "with another" : "without"} ${name}`,

@@ -1,5 +1,6 @@
-// The node's thread. It has one `SharedNode`, and a `LinkServer` for each link, which in turn has
-// an `OpenConnection` for each connection. It ends with its node; the supervisor reports the cause.
+// Entry point for the node thread. It has one `SharedNode` and a `LinkServer` per link, each of
+// which has an `OpenConnection` per connection. The thread exits when the node stops, and the
+// supervisor reports the cause.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
@@ -10,7 +11,9 @@ import type { Failure } from "../protocol.ts";
 import { LinkServer } from "./link-server.ts";
 import { SharedNode } from "./shared-node.ts";
 
-/** How long a stop waits for calls in flight. After that, their outcome is unknown. */
+/**
+ * How long shutdown waits for in-flight calls. Any that are still running have an unknown outcome.
+ */
 const LAST_CALLS_MS = 5000;
 
 console.warn = print;
@@ -37,7 +40,8 @@ function serve(link: AttachedLink): void {
 async function onLinkClosed(server: LinkServer): Promise<void> {
   await server.close();
   servers.delete(server);
-  // If the host is only a command, its node would stay active without a program.
+  // Restart to give up the standby lock. Otherwise, if the host is just a one-off command, its node
+  // would stay active with no application running.
   const isLockNeeded = [...servers].some((each) => each.needsStandbyLock);
   if (server.needsStandbyLock && !isLockNeeded) stopWith("restart");
 }
@@ -50,7 +54,8 @@ function stopWith(cause: Failure | "restart"): void {
 async function stop(): Promise<void> {
   if (isStopping) return;
   isStopping = true;
-  // Otherwise an open transaction would keep the write lock until the leader notices the exit.
+  // Close the connections first, or an open transaction would hold the write lock until the leader
+  // noticed that we'd exited.
   const closing = Promise.all(Array.from(servers, (server) => server.close()));
   await Promise.race([closing, delay(LAST_CALLS_MS)]);
   await node.close();

@@ -1,10 +1,10 @@
-// Lets the nodes of a cluster migrate one after the other.
+// Makes the nodes in a cluster run their schema migrations one at a time.
 //
-// A migrator first reads which migrations have run, and then runs the others. Nodes that start
-// together would all find the same ones. They would fail with "table already exists", or would
-// change the data twice. No statement announces a migration, but every migrator begins with a look
-// at the schema. So a process takes a lock before its first such statement, and keeps that lock
-// until it has evidently finished.
+// A migration tool checks which migrations have been applied and then runs the rest. Nodes that
+// start together would all find the same pending migrations, and would either fail with "table
+// already exists" or modify the data twice. We can't tell from the SQL that a migration is
+// starting, but every tool begins by inspecting the schema. So each process takes a lock before its
+// first schema-related statement, and holds it until it appears to have finished.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
@@ -13,25 +13,31 @@ import { rejection } from "../failures.ts";
 import { concernsSchema } from "../sql-text.ts";
 
 const LOCK_NAME = "better-sqlite3/migration";
-/** The lock is released after this time without a statement. */
+/** The lock is released once no statements have run for this long. */
 const QUIET_MS = 2000;
-/** A busy process is never quiet, so it releases after this time without a change of the schema. */
+/**
+ * A busy process never goes idle, so the lock is also released once the schema hasn't changed for
+ * this long.
+ */
 const WITHOUT_CHANGE_MS = 10_000;
 const POLL_MS = 100;
 
 type Parts = {
   readonly locks: Locks;
   readonly isInTransaction: () => boolean;
-  /** The node does not see the reads in the program's thread. 0 while one is running. */
+  /**
+   * The time since the last read on the application thread, or 0 if one is running. The node
+   * doesn't otherwise see those reads.
+   */
   readonly msSinceLocalRead: () => number;
-  /** Returns a value that changes with the committed schema. */
+  /** Returns a value that changes whenever a schema change commits. */
   readonly schemaVersion: () => Promise<unknown>;
-  /** The longest wait for the lock. */
+  /** How long to wait for the lock before giving up. */
   readonly timeoutMs: number;
 };
 
 export class MigrationLock {
-  /** Stays true after the release: each link takes the lock only once. */
+  /** Stays true after the lock is released, because each link only takes the lock once. */
   wasAcquired = false;
   readonly #parts: Parts;
   #schemaVersion: unknown;
@@ -44,7 +50,10 @@ export class MigrationLock {
     this.#parts = parts;
   }
 
-  /** Waits while another node migrates, if these are the first statements about the schema. */
+  /**
+   * Takes the lock if these are the link's first schema-related statements, waiting for any other
+   * node to finish migrating.
+   */
   async acquireFor(statements: readonly string[]): Promise<void> {
     if (this.wasAcquired || !statements.some(concernsSchema)) return;
     this.#lock = await this.#acquire();
@@ -55,14 +64,15 @@ export class MigrationLock {
     this.#releaseWhenQuiet();
   }
 
-  /** Calls `run`, which runs the statements. The lock is not released meanwhile. */
+  /** Calls `run` to execute statements, making sure that the lock isn't released while they run. */
   async during<Value>(run: () => Promise<Value>): Promise<Value> {
     if (this.#lock === undefined) return run();
     clearTimeout(this.#timer);
     try {
       return await run();
     } finally {
-      // The SQL does not show a change: CREATE TABLE IF NOT EXISTS may run for every request.
+      // Compare schema versions rather than looking at the SQL, because some applications run
+      // CREATE TABLE IF NOT EXISTS on every request.
       const schemaVersion = await this.#parts.schemaVersion();
       const nowMs = performance.now();
       this.#lastStatementAtMs = nowMs;
@@ -90,13 +100,15 @@ export class MigrationLock {
   }
 
   #releaseUnlessInTransaction(): void {
-    // The leader has rolled back a transaction that is still open at this time.
+    // If a transaction has been idle for this long, the leader has already rolled it back.
     const isAbandoned = performance.now() - this.#lastStatementAtMs > WITHOUT_CHANGE_MS;
     if (this.#parts.isInTransaction() && !isAbandoned) this.#releaseWhenQuiet();
     else void this.release();
   }
 
-  /** Polls, because `locks.acquire` would not fail if the cluster does not respond. */
+  /**
+   * Polls for the lock, because `locks.acquire` would keep waiting if the cluster were unavailable.
+   */
   async #acquire(): Promise<Lock | undefined> {
     const { locks, timeoutMs } = this.#parts;
     const deadlineMs = performance.now() + timeoutMs;
@@ -109,9 +121,9 @@ export class MigrationLock {
       const hint = `another node has been changing the schema for ${timeoutMs} ms: try again`;
       throw rejection("SQLITE_BUSY", "database is locked", hint);
     } catch (error) {
-      // The leader is a program that calls `openDatabase` itself, without locks.
+      // The leader calls `openDatabase` directly and hasn't enabled locks, so carry on without one.
       if (codeOf(error) === "QUORATE_NOT_DEFINED") return undefined;
-      // The statement has not begun.
+      // Whatever happened to the lock request, the application's statement hasn't run yet.
       throw error instanceof QuorateError ? copyError(error, { outcome: "none" }) : error;
     }
   }

@@ -1,4 +1,4 @@
-// One connection of the program, as a session of @quorate/sqlite.
+// Implements one application connection on top of an @quorate/sqlite session.
 
 import { mkdtempDisposable, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -46,29 +46,29 @@ import type { MigrationLock } from "./migration-lock.ts";
 import { explainLimit, interruptedWrite, lockedByOwnThread, outdatedRead } from "./remedies.ts";
 import type { RunningNode } from "./shared-node.ts";
 
-/** The node, and the state that the connections of one link share. */
+/** The running node, plus the state shared by all connections on a link. */
 type Parts = RunningNode & {
   readonly hasPeers: boolean;
   readonly connections: ReadonlyMap<number, OpenConnection>;
   readonly callbacks: Callbacks;
   readonly isGuest: boolean;
-  /** Undefined for a node without peers. */
+  /** Undefined if the node has no peers. */
   readonly migrationLock: MigrationLock | undefined;
 };
 
 export class OpenConnection implements Methods {
-  /** True if the running call may already have run on a node that has ended. */
+  /** True if the current call is a retry that may already have run on a previous node. */
   mayHaveRun = false;
   readonly #parts: Parts;
   readonly #session: Session;
   readonly #beginsImmediate: boolean;
   readonly #consistency: SqlConsistency;
   readonly #functionNames = new Set<string>();
-  /** True if the open transaction has written, or has begun with `BEGIN IMMEDIATE`. */
+  /** True if the open transaction has written anything or was started with `BEGIN IMMEDIATE`. */
   #holdsWriteLock = false;
   /** True if the open transaction may have changed the schema. */
   #hasOwnSchema = false;
-  /** True if a read of the open transaction has called a function of the program. */
+  /** True if a read in the open transaction has called a user-defined function. */
   #hasCalledFunction = false;
 
   constructor(parts: Parts, settings: ConnectionSettings, saved: SavedConnection | undefined) {
@@ -92,7 +92,10 @@ export class OpenConnection implements Methods {
     return this.#session.saved;
   }
 
-  /** Undefined if local reads are impossible. A loan lacks the tables of an open transaction. */
+  /**
+   * Undefined if this connection can't use local reads, for example because its open transaction
+   * has changed the schema and a loan wouldn't include the new tables.
+   */
   get readPolicy(): ReadPolicy | undefined {
     const { isGuest, functions, migrationLock } = this.#parts;
     if (isGuest || this.#hasOwnSchema || functions.steps === undefined) return undefined;
@@ -105,7 +108,8 @@ export class OpenConnection implements Methods {
       throw new RangeError("The supplied SQL string contains no statements");
     }
     const [first = sql, second] = sql.includes(";") ? splitScript(sql) : [];
-    // A migrator may learn from the error of `prepare` that its table is missing.
+    // Take the lock for `prepare` too, because a migration tool may use its error to detect that a
+    // table is missing.
     await this.#lockForMigration([first]);
     const traits = traitsOfControl(first) ?? {
       returnsRows: (await this.#compileLocally(first)).columns.length > 0,
@@ -156,7 +160,7 @@ export class OpenConnection implements Methods {
 
   addFunction(name: string, traits: FunctionTraits): void {
     const { functions, lender } = this.#parts;
-    // Local reads may still use an earlier function with this name.
+    // Revoke the loan, since local reads may still be using an older function with the same name.
     if (functions.add(name, traits)) lender.view.revoke();
     this.#functionNames.add(name);
   }
@@ -173,12 +177,16 @@ export class OpenConnection implements Methods {
   }
 
   async close(): Promise<void> {
-    // The caller needs no proof that the reads of an abandoned transaction were committed.
+    // Ignore rollback errors. The caller has abandoned the transaction, so it doesn't need
+    // confirmation that the data it read was committed.
     if (this.#session.isInTransaction) await this.#session.end("rollback").catch(() => {});
     this.#session.close();
   }
 
-  /** On a read-only connection, the session takes no lock even for `BEGIN IMMEDIATE`. */
+  /**
+   * Applies `QUORATE_BEGIN_IMMEDIATE`. This is harmless on read-only connections, where the session
+   * doesn't take a lock even for `BEGIN IMMEDIATE`.
+   */
   #rewrite(sql: string): string {
     return this.#beginsImmediate ? withImmediateBegin(sql) : sql;
   }
@@ -204,7 +212,8 @@ export class OpenConnection implements Methods {
         throw explainMissing(explainLimit(error, statements), this.#functionNames);
       }
       takesWriteLock = false;
-      // The leader cannot repeat a read that calls a closure, so a retry would fail for ever.
+      // The leader can't replay a read that called an application function, so don't suggest a
+      // retry that would always fail.
       throw this.#hasCalledFunction ? functionInTransaction() : outdatedRead(this.#parts.hasPeers);
     } finally {
       const isOpen = this.#session.isInTransaction;
@@ -217,17 +226,18 @@ export class OpenConnection implements Methods {
   async #checkMayRetry(statements: readonly string[]): Promise<void> {
     const session = this.#session;
     if (!session.mayWrite || !mayCommit(statements, session.isInTransaction)) return;
-    // The lost transaction ends as after any failed commit. A RELEASE may be that of an inner
-    // savepoint, and the later statements of its transaction must not commit alone.
+    // End the lost transaction the same way as any failed commit. Don't do this for RELEASE, which
+    // may only refer to an inner savepoint: the rest of the transaction must not commit on its own.
     const hasCommit = statements.some((sql) => controlOf(sql) === "commit");
     if (hasCommit) await session.execute({ sql: "commit" }).catch(() => {});
     throw interruptedWrite();
   }
 
   /**
-   * Tools such as TypeORM count their open transactions, and do not expect a rollback to fail.
-   * After such a failure they would never send `COMMIT` again. A lost transaction has no effect,
-   * and stays lost after a `ROLLBACK TO`.
+   * Returns true if a failed rollback can be reported as a success. Tools such as TypeORM count
+   * open transactions and don't expect a rollback to fail, so after an error they'd never send
+   * `COMMIT` again. Hiding the error is safe because a lost transaction has no effect, and it
+   * remains lost after a `ROLLBACK TO`.
    */
   #hasRolledBackAnyway([first = "", second]: readonly string[], error: unknown): boolean {
     if (second !== undefined || keywordOf(first) !== "rollback") return false;
@@ -237,23 +247,30 @@ export class OpenConnection implements Methods {
   async #lockForMigration(statements: readonly string[]): Promise<void> {
     const { migrationLock } = this.#parts;
     if (migrationLock === undefined || !this.#session.mayWrite) return;
-    // Avoid a deadlock: the holder of the migration lock would wait for this link's write lock.
+    // If this link holds the write lock, waiting could deadlock, because whoever holds the
+    // migration lock may be waiting for the write lock.
     if (this.#writeLockHolder() !== undefined) return;
     await migrationLock.acquireFor(statements);
   }
 
-  /** Waiting cannot help: the holder runs in the thread that this call blocks. */
+  /**
+   * Fails immediately if another connection on this link holds the write lock. Waiting would
+   * deadlock, because that connection belongs to the thread that this call is blocking.
+   */
   #checkWriteLockIsFree(): void {
     const holder = this.#writeLockHolder() ?? this;
     if (holder !== this) throw lockedByOwnThread(this.#beginsImmediate);
   }
 
-  /** Returns the connection of this link that has the write lock, if there is one. */
+  /** Returns the connection on this link that holds the write lock, if any. */
   #writeLockHolder(): OpenConnection | undefined {
     return [...this.#parts.connections.values()].find((each) => each.#holdsWriteLock);
   }
 
-  /** Needs no network if it succeeds. The file of this node may lack the latest tables. */
+  /**
+   * Tries to compile against the local replica to avoid a network round trip. If that fails, it
+   * falls back to the cluster, since the replica may not have the latest tables yet.
+   */
   async #compileLocally(sql: string): Promise<Result> {
     if (this.#hasOwnSchema) return this.#compile(sql);
     const { router } = this.#parts.database;
@@ -263,7 +280,8 @@ export class OpenConnection implements Methods {
 
   async #compile(sql: string): Promise<Result> {
     const statements = [{ sql, isOnlyCompiled: true }];
-    // Compiling in the session would fix a deferred transaction's snapshot before its first read.
+    // Compile reads outside the session, or a deferred transaction would pin its snapshot before
+    // its first real read.
     const isBeforeWrite = this.#session.isInTransaction && !this.#holdsWriteLock && isReadonly(sql);
     const compiling = isBeforeWrite
       ? this.#parts.database.router.read(statements, { consistency: this.#consistency })

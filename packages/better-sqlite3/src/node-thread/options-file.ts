@@ -1,4 +1,5 @@
-// Loads the options of `openDatabase` that no variable can express, such as `setup`.
+// Loads the `openDatabase` options that can't be set through environment variables, such as
+// `setup`.
 
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -20,7 +21,7 @@ export async function loadOptions(): Promise<DatabaseOptions> {
   if (typeof options !== "object" || options === null) {
     throw invalid("its default export is not an object", hint);
   }
-  // A guest must find the directory without running this module.
+  // Guests have to be able to find the data directory without running this module.
   if (options.data !== undefined) {
     throw invalid("it has the option data", "set QUORATE_DATA instead");
   }

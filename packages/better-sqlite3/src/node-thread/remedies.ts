@@ -1,10 +1,13 @@
-// The errors of SQL whose remedy is specific to this driver.
+// Creates the SQL errors whose hints are specific to this driver.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { categoryOf, tokensOf } from "@quorate/sqlite/internal";
 import { rejection } from "../failures.ts";
 
-/** better-sqlite3 is compiled with `LIMIT` for `UPDATE` and `DELETE`, and `node:sqlite` is not. */
+/**
+ * Explains the syntax error from `UPDATE` or `DELETE` with a `LIMIT`. better-sqlite3 is compiled
+ * with support for that syntax, but `node:sqlite` isn't.
+ */
 export function explainLimit(error: unknown, statements: readonly string[]): unknown {
   const isNearLimit = /near "(?:order|limit)": syntax error/i.test(messageOf(error));
   if (!isNearLimit || !statements.some(isLimitedChange)) return error;
@@ -14,12 +17,15 @@ export function explainLimit(error: unknown, statements: readonly string[]): unk
     hint:
       "choose the rows by their key in a subquery: " +
       "where rowid in (select rowid from … where … order by … limit …)",
-    // Earlier statements of a script may have committed.
+    // Keep the original outcome, because earlier statements in the script may have committed.
     outcome: Object(error).outcome,
   });
 }
 
-/** Tools print only the message, so it has the remedy. A single node fails exactly like SQLite. */
+/**
+ * Creates a `SQLITE_BUSY_SNAPSHOT` error. In a cluster the message includes the fix, because most
+ * tools don't print the hint. A single node uses SQLite's exact message.
+ */
 export function outdatedRead(hasPeers: boolean): QuorateError {
   const remedy = "set QUORATE_BEGIN_IMMEDIATE=true, so that a plain BEGIN waits for other writers";
   return rejection(

@@ -1,5 +1,6 @@
-// The node that all links share. It starts at once, but creates an empty database only for a
-// connection. Otherwise a new program would find the marker, and skip creating its tables.
+// The node that all links share. It starts immediately, but doesn't create an empty database until
+// a connection asks for one. Otherwise a new application would find the marker file, assume that
+// its database already exists, and skip creating its tables.
 
 import { existsSync, readdirSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
@@ -28,45 +29,61 @@ export type RunningNode = {
 
 type Events = {
   readonly onFailure: (error: unknown) => void;
-  /** The node must import a file that the program has put at its path, or is no longer active. */
+  /**
+   * Called when the node is no longer active, or needs to import a database file that the
+   * application has just created.
+   */
   readonly restart: () => void;
 };
 
-/** The default of `openDatabase`. An election must fit into it. */
+/** Matches the `openDatabase` default, and has to be long enough for an election. */
 const MIN_TIMEOUT_MS = 30_000;
-/** The first node of a cluster finds no leader, and must not keep its program from starting. */
+/**
+ * How long to wait for a leader. The first node in a cluster won't find one, and that mustn't stop
+ * its application from starting.
+ */
 const LEADER_WAIT_MS = 5000;
 
 export class SharedNode {
-  /** Without peers, this resolves only when the database exists. */
+  /**
+   * Resolves when the node has started. If it has no peers, that isn't until the database exists.
+   */
   readonly running: Promise<RunningNode>;
   readonly #data: NodeData;
   readonly #events: Events;
   readonly #closing = new AbortController();
-  /** By path. Guests may run in the folders of different releases, and each needs a marker. */
+  /**
+   * Keyed by path, because guests may run from different release directories that each need a
+   * marker.
+   */
   readonly #files = new Map<string, ProgramFile>();
-  /** Resolves when this node has caught up with the database, and has written the marker. */
+  /** Resolves once this node has caught up and written the marker file. */
   readonly #markerWritten: Promise<void>;
   readonly #userOptions = loadOptions();
   #standby: Standby | undefined;
   #isReady = false;
-  /** True once the program has opened a connection that may create the database. */
+  /** True once the application has opened a connection that's allowed to create the database. */
   #mayCreate = false;
-  /** Resolves when the node next finds that no database exists, and that none is coming. */
+  /**
+   * Resolves the next time the node finds that there's no database and none is about to be created.
+   */
   #noDatabase = Promise.withResolvers<"noDatabase">();
 
   constructor(data: NodeData, events: Events) {
     this.#events = events;
     this.#data = data;
     this.running = this.#start();
-    // This handler runs before those of the links, and closes them. So a guest never gets a failure
-    // that the host's variables have caused, but tries to become the host with its own variables.
+    // Register this handler first so that it closes the links before they see the error. That way a
+    // guest never receives a failure caused by the host's environment variables, and instead tries
+    // to take over with its own.
     this.running.catch(events.onFailure);
     this.#markerWritten = this.#writeMarkerWhenReady();
     this.#markerWritten.catch(events.onFailure);
   }
 
-  /** Resolves when the database exists, this node has caught up, and the marker is written. */
+  /**
+   * Resolves once the database exists, this node has caught up, and the marker has been written.
+   */
   async open(settings: ConnectionSettings): Promise<RunningNode> {
     this.#mayCreate ||= !settings.mustExist || existsSync(settings.file);
     if (!this.#isReady) {
@@ -78,7 +95,10 @@ export class SharedNode {
     return running;
   }
 
-  /** Resolves when the marker is written, when no database exists, or after a bounded wait. */
+  /**
+   * Waits until the marker is written or it's clear that there's no database, but gives up after a
+   * timeout.
+   */
   async waitForMarker(): Promise<void> {
     const giveUp = async () => {
       const { database, timeoutMs } = await this.running;
@@ -97,7 +117,10 @@ export class SharedNode {
     return hasPeers(await this.#userOptions);
   }
 
-  /** Resolves when the program may run. It then finds the marker, unless no database exists. */
+  /**
+   * Resolves when the application is allowed to run. By then the marker has been written, unless
+   * there's no database yet.
+   */
   async waitUntilActive(): Promise<Standby> {
     const running = await this.running;
     this.#standby ??= new Standby({ ...running, print, onLockEnded: this.#events.restart });
@@ -120,21 +143,23 @@ export class SharedNode {
     const userOptions = await this.#userOptions;
     await this.#fileAt(file).check();
     const content = contentOf(file);
-    // A marker proves that a database has existed. This is the error if no node has it any more.
+    // A marker proves that a database once existed, so it's an error if no node has it any more.
     const errorIfLost = content === "marker" ? databaseLost(this.#data) : undefined;
-    // A start would fill the directory with a new cluster, which could no longer join or restore.
+    // Fail before starting the node. Starting would bootstrap a new cluster in the directory, after
+    // which it couldn't be used to join or restore the old one.
     if (errorIfLost !== undefined && !mayFindData(directory, userOptions)) throw errorIfLost;
     const functions = new FunctionProxies(userOptions.setup);
     const timeoutMs = userOptions.timeoutMs ?? Math.max(MIN_TIMEOUT_MS, this.#data.timeoutMs);
     const database = await openDatabase({
       ...userOptions,
       data: directory,
-      // If data was lost, an import of the user's `from` would hide that loss.
+      // Ignore the user's `from` option if there's a marker, because importing would hide data
+      // loss.
       from: { plain: file, none: userOptions.from, marker: undefined }[content],
       creation: { loss: errorIfLost, mayBeginEmpty: () => this.#onNoDatabase() },
       state: { ...userOptions.state, locks: locks.state },
       setup: functions.setup,
-      // `Callbacks` finds the caller of a read in its context.
+      // `Callbacks` relies on the async context to find out which link issued a read.
       keepsContext: true,
       signal: this.#closing.signal,
       timeoutMs,
@@ -145,7 +170,10 @@ export class SharedNode {
     return { database, functions, lender, locks: locks(database), timeoutMs };
   }
 
-  /** Polled while no node has a database or a file. Returns true to create an empty database. */
+  /**
+   * Called repeatedly while no node has a database or a file to import. Returns true if an empty
+   * database should be created.
+   */
   #onNoDatabase(): boolean {
     if (contentOf(this.#data.file) === "plain") {
       if (this.#mayCreate) this.#events.restart();

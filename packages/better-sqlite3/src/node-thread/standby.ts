@@ -1,11 +1,15 @@
-// `QUORATE_STANDBY`: the program runs on one node, the *active* one. The others hold its data.
+// Implements `QUORATE_STANDBY`, where the application only runs on the *active* node and the other
+// nodes just replicate its data.
 //
-// 1. The node that holds a lock is active. Raft's leader requests a free lock first, because its
-//    writes are the fastest. The leadership alone would end the program at each election.
-// 2. Before the program reads, its node commits the lock's fencing token. The leader then rejects
-//    the writes of all earlier programs: engine/fence.ts of @quorate/sqlite.
-// 3. A node holds the lock only once, and restarts when that lock ends. Otherwise a waiting write
-//    of the old program could get the next token. The program then exits: ../activation.ts.
+// 1. The active node is whichever one holds the standby lock. The Raft leader gets the first chance
+//    to take it, because writes are fastest on the leader. We don't use leadership itself, since
+//    every election would then terminate the application.
+// 2. Before the application reads anything, its node commits the lock's fencing token. From then
+//    on, the leader rejects writes from all earlier instances (see engine/fence.ts in
+//    @quorate/sqlite).
+// 3. A node only holds the lock once, and restarts when it loses it. Otherwise a pending write from
+//    the old instance could pick up the next token. The application then exits (see
+//    ../activation.ts).
 
 import { type Clock, codeOf, isQuorateError, messageOf } from "@quorate/contracts";
 import type { Lock, Locks } from "@quorate/locks";
@@ -15,21 +19,30 @@ type Parts = {
   readonly database: Database;
   readonly locks: Locks;
   readonly print: (line: string) => void;
-  /** Rule 3. */
+  /** Called when the node no longer holds the lock and has to restart (rule 3). */
   readonly onLockEnded: () => void;
 };
 
 const LOCK_NAME = "better-sqlite3/active";
 const POLL_MS = 200;
-/** After this time, any voter requests a free lock. The leader may run no program. */
+/**
+ * Once the lock has been free for this long, any voter can take it, because the leader might not be
+ * running the application.
+ */
 const LEADER_FIRST_MS = 3000;
-/** A full or slow disk also moves the leadership, and would move it again at once. */
+/**
+ * Limits how often we take leadership back. A leader with a full or slow disk hands leadership
+ * away, so retrying immediately would make it flap.
+ */
 const TRANSFER_EVERY_MS = 60_000;
 
 export class Standby {
-  /** Rule 1. Resolves when this node holds the lock. */
+  /** Resolves when this node holds the lock (rule 1). */
   readonly locked: Promise<Lock>;
-  /** Rule 2. It waits for the database, which the first program of a cluster has yet to create. */
+  /**
+   * Resolves when the fencing token is committed (rule 2). This needs the database to exist, so in
+   * a new cluster it waits for the application to create it.
+   */
   readonly fenced: Promise<void>;
   lock: Lock | undefined;
   readonly #parts: Parts;
@@ -44,7 +57,10 @@ export class Standby {
     this.fenced = this.locked.then((lock) => this.#becomeActive(lock));
   }
 
-  /** Looks at the time, because after a pause a statement may run before the lock's timer. */
+  /**
+   * True if the lock has been lost. This checks the clock, because after a process pause a
+   * statement could run before the lock's expiry timer fires.
+   */
   get hasLockEnded(): boolean {
     return this.lock?.signal.aborted === true;
   }
@@ -55,7 +71,7 @@ export class Standby {
         this.lock = await this.#tryToLock();
         if (this.lock !== undefined) return this.lock;
       } catch (error) {
-        // The node reports a missing leader itself.
+        // Retry temporary errors silently, since the node already reports when there's no leader.
         if (!this.#isTemporary(error)) throw error;
         this.#showActive(undefined);
       }
@@ -65,10 +81,12 @@ export class Standby {
 
   async #tryToLock(): Promise<Lock | undefined> {
     const { database, locks } = this.#parts;
-    // A read comes first, because each `tryAcquire` would be a write, and an upload to the archive.
+    // Inspect the lock before trying to take it, because every `tryAcquire` is a write that would
+    // also be uploaded to the archive.
     const held = await locks.inspect(LOCK_NAME);
     const { id, role, configuration } = database.node.raft.currentStatus();
-    // The lock may still name this node after its crash, or a node from before a restore.
+    // Only report the owner if it's another current member. The lock may still name this node after
+    // a crash, or a node that existed before a restore.
     const members = [...configuration.voters, ...configuration.learners];
     this.#showActive(members.find((member) => member === held?.owner && member !== id));
     if (held !== undefined) {
@@ -96,7 +114,10 @@ export class Standby {
     void this.#keepLeadership();
   }
 
-  /** Each statement of a transaction at a follower would need a round trip. */
+  /**
+   * Keeps leadership on the active node. On a follower, every statement in a transaction would need
+   * a round trip to the leader.
+   */
   async #keepLeadership(): Promise<void> {
     const { raft } = this.#parts.database.node;
     let nextTransferMs = -Infinity;
@@ -104,7 +125,7 @@ export class Standby {
       const { id, leaderId = id } = raft.currentStatus();
       if (leaderId !== id && this.#clock.now() >= nextTransferMs) {
         nextTransferMs = this.#clock.now() + TRANSFER_EVERY_MS;
-        // The program also works at a follower.
+        // A failed transfer is harmless, because the application still works on a follower.
         await raft.transferLeadership(id).catch(() => {});
       }
       await this.#pause();

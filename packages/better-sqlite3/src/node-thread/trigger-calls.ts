@@ -1,12 +1,17 @@
-// Finds the functions that a trigger calls. SQLite looks them up only when the trigger fires.
+// Finds the functions that a trigger calls, since SQLite doesn't resolve them until the trigger
+// fires.
 //
-// A name before a parenthesis may also be a table, a type or a keyword. SQLite's parser decides:
-// the name is replaced with text that is valid only in the place of a call.
+// A name followed by a parenthesis could also be a table, a type or a keyword. To tell them apart,
+// we replace the name with text that's only valid in place of a function call, and see whether
+// SQLite can still parse the trigger.
 
 import type { DatabaseSync } from "node:sqlite";
 import { keywordOf, tokensOf } from "@quorate/sqlite/internal";
 
-/** Returns the names in lower case. The list is empty unless `sql` creates a trigger. */
+/**
+ * Returns the lowercase names of the functions that a trigger calls, or an empty list if `sql`
+ * doesn't create a trigger.
+ */
 export function functionsOfTrigger(sql: string): string[] {
   const body = bodyOf(sql);
   if (body === undefined) return [];
@@ -17,14 +22,14 @@ export function functionsOfTrigger(sql: string): string[] {
   const calls = tokens.filter(({ text, index }, at) => {
     const parsesAs = (replacement: string) =>
       parses(scratch, `${body.slice(0, index)} ${replacement} ${body.slice(index + text.length)}`);
-    // This operator calls a function that SQLite lacks.
+    // The REGEXP operator implicitly calls `regexp()`, which isn't built into SQLite.
     if (text === "regexp" && parsesAs("between 1 and")) return true;
     return tokens[at + 1]?.text === "(" && parsesAs(`${text}(distinct 1) + ${text}`);
   });
   return calls.map(({ text }) => (/^["`[]/.test(text) ? text.slice(1, -1) : text));
 }
 
-/** Returns the `WHEN` clause and the statements of a trigger. */
+/** Returns a trigger's `WHEN` clause and body, or undefined if `sql` doesn't create a trigger. */
 function bodyOf(sql: string): string | undefined {
   if (keywordOf(sql) !== "create") return undefined;
   const tokens = Array.from(tokensOf(sql));

@@ -1,4 +1,4 @@
-// Passes the links of this thread to the node of another thread or process, with a socket for each.
+// Relays this thread's links to a node in another thread or process, using one socket per link.
 
 import type { Socket } from "node:net";
 import { codeOf } from "@quorate/contracts";
@@ -9,12 +9,18 @@ import { isSet } from "../variables.ts";
 import { type NodeAccess, takeover, unreachable } from "./node-access.ts";
 import { connectTo, type Heartbeat, HEARTBEAT_MS, readMessages, writeMessage } from "./socket.ts";
 
-/** Counted and not timed, so that a guest that was suspended does not report its host as dead. */
+/**
+ * We count missed heartbeats rather than measuring elapsed time, so that a guest that was suspended
+ * doesn't conclude that its host is dead.
+ */
 const MAX_MISSED_HEARTBEATS = 30;
 
 let variablesOfHost: readonly string[] = [];
 
-/** Throws if this process lacks a variable with which the last host has voted or archived. */
+/**
+ * Throws if this process is missing an environment variable that the previous host used for voting
+ * or archiving.
+ */
 export function checkMayTakeOver(): void {
   const missing = variablesOfHost.find((name) => !isSet(name));
   if (missing === undefined) return;
@@ -22,7 +28,7 @@ export function checkMayTakeOver(): void {
   throw rejection("QUORATE_OPTIONS_INVALID", message, "give it the variables of the server");
 }
 
-/** Returns undefined if no host listens. */
+/** Connects to the directory's host, or returns undefined if no host is listening. */
 export async function becomeGuest(directory: string): Promise<NodeAccess | undefined> {
   try {
     return new Guest(directory, await connectTo(directory));
@@ -38,7 +44,10 @@ class Guest implements NodeAccess {
   readonly #directory: string;
   readonly #resolveEnded: (disconnect: Disconnect) => void;
 
-  /** The socket `heartbeats` lets even a guest without a link notice that its host has ended. */
+  /**
+   * The dedicated `heartbeats` socket lets a guest detect that its host has exited even when it has
+   * no links open.
+   */
   constructor(directory: string, heartbeats: Socket) {
     const { promise, resolve } = Promise.withResolvers<Disconnect>();
     let missed = 0;

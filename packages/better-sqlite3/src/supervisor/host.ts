@@ -1,5 +1,5 @@
-// Runs the node's thread, and passes the messages of guests to it. That thread cannot read a socket
-// itself, because it blocks while a statement calls a function of the guest.
+// Runs the node thread and relays messages between it and the guests. The node thread can't read
+// the sockets itself, because it blocks whenever a statement calls a guest's user-defined function.
 
 import { statSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
@@ -27,10 +27,16 @@ import {
   writeMessage,
 } from "./socket.ts";
 
-/** A guest that is suspended in a user-defined function would otherwise block the node for ever. */
+/**
+ * Without a timeout, a guest that's suspended inside a user-defined function would block the node
+ * forever.
+ */
 const CALLBACK_LIMIT_MS = 10_000;
 
-/** Returns undefined if another supervisor has the lock. */
+/**
+ * Locks the data directory and starts its node. Returns undefined if another supervisor holds the
+ * lock.
+ */
 export async function becomeHost(node: NodeData): Promise<NodeAccess | undefined> {
   const { directory } = node;
   checkIsOwner(directory);
@@ -50,7 +56,7 @@ export async function becomeHost(node: NodeData): Promise<NodeAccess | undefined
     const post = (link: AttachedLink) => thread.postMessage(link, [link.end.port]);
     const attach = (end: LinkEnd) => post({ end, isGuest: false });
     const attachGuest = (end: LinkEnd) => post({ end, isGuest: true });
-    // A guest that cannot be accepted, as without a free descriptor, tries again.
+    // Ignore accept errors, such as running out of file descriptors, because the guest will retry.
     server.on("error", () => {});
     server.on("connection", (socket) => {
       guests.add(socket);
@@ -58,7 +64,8 @@ export async function becomeHost(node: NodeData): Promise<NodeAccess | undefined
     });
     const stop = () => thread.postMessage("stop", []);
     const ended = untilEnded(thread).then(async (disconnect) => {
-      // A crashed node has not ended its loan, and local reads would miss the next node's writes.
+      // Revoke the loan in case the node crashed without doing so. Otherwise local reads would miss
+      // the next node's writes.
       incrementAndWake(node.revocations);
       await stopHosting();
       return disconnect;
@@ -70,7 +77,10 @@ export async function becomeHost(node: NodeData): Promise<NodeAccess | undefined
   }
 }
 
-/** A command under `sudo` would leave files that its server can no longer open. */
+/**
+ * Refuses to run another user's node as root. A command run with `sudo` would create files that the
+ * server could no longer open.
+ */
 function checkIsOwner(directory: string): void {
   if (process.geteuid?.() !== 0) return;
   const owner = statSync(new DatabaseFolder(directory).path, { throwIfNoEntry: false })?.uid ?? 0;
@@ -126,7 +136,8 @@ async function serveGuest(socket: Socket, attach: (end: LinkEnd) => void): Promi
     send(end, message);
   });
   clearInterval(timer);
-  // A statement may wait for the guest's function, or may be about to call it.
+  // The guest has gone, so unblock any statement that's waiting for one of its functions or is
+  // about to call one.
   failCallback();
   end.port.close();
 }

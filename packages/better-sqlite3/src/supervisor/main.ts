@@ -1,8 +1,8 @@
-// The supervisor's thread (rules 4 and 5 of index.ts). It connects the links of one thread of the
-// program to the node of a data directory, and disconnects them when that node ends.
+// Entry point for the supervisor thread (rules 4 and 5 in index.ts). It connects one application
+// thread's links to the node for a data directory, and disconnects them when that node stops.
 //
-//   host:    program ──────────────────────────────────▶ node's thread
-//   guest:   program ─▶ guest.ts ─▶ socket ─▶ host.ts ─▶ node's thread
+//   host:    application ──────────────────────────────────▶ node thread
+//   guest:   application ─▶ guest.ts ─▶ socket ─▶ host.ts ─▶ node thread
 
 import { setTimeout as delay } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
@@ -17,13 +17,16 @@ import { becomeGuest, checkMayTakeOver } from "./guest.ts";
 import { becomeHost } from "./host.ts";
 import { endedBy, failedWith, type NodeAccess, unreachable } from "./node-access.ts";
 
-/** A host that starts or stops holds the lock without listening, so both roles can fail briefly. */
+/**
+ * A host that's starting or stopping holds the lock but isn't listening. During that window we
+ * can't become either the host or a guest, so we have to retry.
+ */
 const RETRY_MS = 50;
 const MAX_ATTEMPTS = 600;
 
 const { node, isEager, isOfWorker, started, stopped }: SupervisorData = workerData;
 const links = new Set<NewLink>();
-/** Undefined after a failure, until the next link tries again. */
+/** Cleared after a failure, so that the next link triggers a new attempt. */
 let current: Promise<NodeAccess> | undefined;
 let isStopping = false;
 
@@ -64,10 +67,10 @@ async function connect(cause: "onRequest" | "eager"): Promise<NodeAccess> {
 
 function onEnded(disconnect: Disconnect, cause: "onRequest" | "eager"): void {
   if (isStopping) return;
-  // Without a waiting call that throws it, this failure would go unnoticed.
+  // Print the failure, because there may be no pending call to throw it from.
   if (cause === "eager" && !disconnect.isTakeover) print(errorOf(disconnect.failure).message);
   disconnectLinks(disconnect);
-  // An idle process must take over too, or the cluster would lose a voter.
+  // Take over even if this process is idle, or the cluster would lose a voter.
   current = disconnect.isTakeover ? connect("eager") : undefined;
 }
 

@@ -1,19 +1,23 @@
-// A supervisor's access to a node, as its host or as a guest, and the ways in which it ends.
+// Defines how a supervisor reaches a node, as either host or guest, and the ways it can be
+// disconnected.
 
 import type { LinkEnd } from "../link/channel.ts";
 import type { Disconnect, Failure } from "../protocol.ts";
 
 export type NodeAccess = {
-  /** Lets the node serve the requests that arrive at `end`. */
+  /** Has the node serve the requests that arrive on `end`. */
   attach(end: LinkEnd): void;
-  /** A host closes its node. A guest only leaves. */
+  /** Shuts down the node if this is the host. A guest just disconnects. */
   stop(): void;
   readonly ended: Promise<Disconnect>;
 };
 
 export const takeover: Disconnect = { ...endedBy("its process has ended"), isTakeover: true };
 
-/** The outcome is `none`. remote-session.ts makes it `unknown` if a call was in flight. */
+/**
+ * Creates a `Disconnect` with outcome `none`. remote-session.ts changes that to `unknown` if a call
+ * was in flight.
+ */
 export function failedWith(failure: Omit<Failure, "outcome">): Disconnect {
   return { type: "disconnect", failure: { ...failure, outcome: "none" }, isTakeover: false };
 }

@@ -1,5 +1,5 @@
-// The socket in the data directory. It carries the messages of protocol.ts, each as its length and
-// its structured clone.
+// Manages the socket in the data directory, which carries the messages in protocol.ts between
+// guests and the host. Each message is sent as a length-prefixed structured clone.
 
 import { hash, randomBytes } from "node:crypto";
 import { once } from "node:events";
@@ -10,7 +10,10 @@ import { deserialize, serialize } from "node:v8";
 import { withSocketPath } from "@quorate/storage-file/internal";
 import { realPathOf } from "../file/paths.ts";
 
-/** The host sends this on every socket. `variables` are the names of its `replicationVariables`. */
+/**
+ * Sent periodically by the host on every socket. `variables` lists the names of its
+ * `replicationVariables`.
+ */
 export type Heartbeat = { readonly type: "heartbeat"; readonly variables: readonly string[] };
 
 export const HEARTBEAT_MS = 1000;
@@ -19,15 +22,19 @@ const NAME = "driver.sock";
 const LENGTH_BYTES = 6;
 const isWindows = process.platform === "win32";
 
-/** Call it with the lock of the directory, because it replaces the socket of an earlier host. */
+/**
+ * Starts listening for guests. The caller must hold the directory lock, because this replaces any
+ * socket left by a previous host.
+ */
 export async function listenIn(directory: string, server: Server): Promise<void> {
-  // Without `exclusive`, the primary of node:cluster would listen in place of its worker.
+  // Without `exclusive`, a node:cluster worker would delegate listening to the primary process.
   const listen = (path: string) => once(server.listen({ path, exclusive: true }), "listening");
   if (isWindows) {
     await listen(pipeOf(directory));
     return;
   }
-  // The socket gives all rights to the database, so it gets its name only once it is private.
+  // The socket grants full access to the database, so create it under a temporary name and only
+  // rename it after restricting its permissions.
   const temporary = join(directory, `driver-${randomBytes(6).toString("hex")}.tmp`);
   await withSocketPath(temporary, listen);
   chmodSync(temporary, 0o600);
@@ -49,7 +56,10 @@ export function writeMessage(socket: Socket, message: unknown): void {
   if (socket.writable) socket.write(Buffer.concat([length, bytes]));
 }
 
-/** Resolves when the socket has ended, has failed, or has carried other bytes than messages. */
+/**
+ * Passes each message to `onMessage`. Resolves when the socket closes, fails or receives malformed
+ * data.
+ */
 export async function readMessages(
   socket: Socket,
   onMessage: (message: unknown) => void,
@@ -85,7 +95,10 @@ async function dial(path: string): Promise<Socket> {
   return socket;
 }
 
-/** By default, only its owner and the administrators may write to a named pipe. */
+/**
+ * Named pipes don't need a `chmod`, since by default only their owner and administrators can write
+ * to them.
+ */
 function pipeOf(directory: string): string {
   return `\\\\.\\pipe\\quorate-${hash("sha256", realPathOf(directory))}`;
 }

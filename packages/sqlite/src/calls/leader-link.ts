@@ -1,5 +1,5 @@
-// Sends requests to the engine on the leader. The node forwards and retries them, so that each
-// takes effect once.
+// Sends requests to the SQL engine on the leader. The local node handles forwarding and retries,
+// and ensures that each request is applied exactly once.
 
 import type { StateCallOptions } from "@quorate/node";
 import type { DatabaseNode } from "@quorate/node/internal";
@@ -12,25 +12,28 @@ import type { SequenceMark, SqlRequest } from "../engine/requests.ts";
 
 export type { DatabaseNode };
 
-/** The options of a request, with the caller's span and its place among a session's writes. */
+/**
+ * Request options, including the caller's trace context and the write's position within its
+ * session.
+ */
 export type SendOptions = StateCallOptions & {
   readonly traceparent?: string | undefined;
   readonly mark?: SequenceMark | undefined;
 };
 
-/** The options of `openDatabase` with these names. */
+/** The `openDatabase` options of the same name. */
 type Defaults = { readonly timeoutMs: number; readonly statementHangMs: number };
 
-/** A larger message would delay the messages of Raft behind it. */
+/** Larger messages would delay the Raft messages queued behind them. */
 const MAX_CHUNK_BYTES = 512 * 1024;
 
 export class LeaderLink {
   readonly node: DatabaseNode;
-  /** The most bytes of a payload or of a result in one message. */
+  /** The maximum number of payload or result bytes in a single message. */
   readonly chunkBytes: number;
-  /** Defined if the transport and its codec have lowered `chunkBytes`. */
+  /** Explains why `chunkBytes` is lower than usual, if the transport and codec have limited it. */
   readonly chunkLimitCause: string | undefined;
-  /** The index of this node's latest write, while this node has not applied it. */
+  /** The log index of this node's latest write, if the node hasn't applied that write yet. */
   unappliedIndex: number | undefined;
   readonly #timeoutMs: number;
   readonly #statementHangMs: number;
@@ -45,24 +48,28 @@ export class LeaderLink {
     this.#statementHangMs = statementHangMs;
   }
 
-  /** The timeout of a tool's migration, which can pass no options. */
+  /** The timeout for migrations run by third-party tools, which have no way to pass options. */
   get migrationTimeoutMs(): number {
     return Math.max(this.#timeoutMs, this.#statementHangMs);
   }
 
-  /** Returns the options of a call with the default timeout. */
+  /** Returns a call's timeout and signal, filling in the default timeout if none was given. */
   boundsOf({ timeoutMs = this.#timeoutMs, signal }: CallOptions): CallOptions {
     return signal === undefined ? { timeoutMs } : { timeoutMs, signal };
   }
 
-  /** Resolves with the result, or rejects with the error of the request. */
+  /** Sends a request to the leader and resolves with its result, or rejects with its error. */
   send(request: SqlRequest, options: SendOptions): Promise<unknown> {
     const sending = this.#send(request, options);
-    // The router reports the other writes, which may wait before they are sent.
+    // Only report commits here. The router reports other writes itself, because they may have to
+    // wait before they're sent.
     return request.type === "commit" ? this.node.observeWrite(sending) : sending;
   }
 
-  /** Adds `token` to all later requests. Resolves when no request with a lower one can write. */
+  /**
+   * Attaches a fencing token to all future requests. Resolves once requests with a lower token can
+   * no longer write.
+   */
   async fence(token: number, options: CallOptions): Promise<void> {
     this.#fencingToken = token;
     await this.send({ type: "fence", ticket: undefined, payload: new Uint8Array(0) }, options);
@@ -71,9 +78,10 @@ export class LeaderLink {
   async #send(request: SqlRequest, options: SendOptions): Promise<unknown> {
     const bounds = this.boundsOf(options);
     const { ticket } = request;
-    // Other requests may wait for the write lock, so they must not share a message with its holder.
+    // Don't batch the lock holder's requests with others, which may be blocked waiting for the
+    // write lock.
     const travelsAlone = ticket !== undefined;
-    // A ticket gets its token together with the lock.
+    // The leader only assigns a token to a ticket when it grants the lock.
     const holdsLock = ticket !== undefined && ticket.token !== 0;
     const limitMs = this.#limitMsOf(options);
     const traceparents = traceparentsOf(options.traceparent);
@@ -90,31 +98,33 @@ export class LeaderLink {
     return unwrap(result);
   }
 
-  /** Resolves when this node has applied the log up to `minIndex`. */
+  /** Resolves once this node has applied the log up to `minIndex`. */
   untilApplied(minIndex: number, options: CallOptions): Promise<void> {
     return this.node.catchUp({ consistency: "stale", minIndex, ...this.boundsOf(options) });
   }
 
-  /** Returns for how long a write may block the leader. The result is finite. */
+  /** Returns how long a write is allowed to block the leader. The limit is always finite. */
   #limitMsOf({ timeoutMs }: CallOptions): number {
     if (timeoutMs === undefined) return Math.min(this.#timeoutMs, this.#statementHangMs);
     return timeoutMs === Infinity ? this.#statementHangMs : timeoutMs;
   }
 
   /**
-   * True if this node has run the request as its leader, and so has applied it. Leading is not
-   * enough: the result of the previous leader can arrive after this node's election.
+   * Returns true if this node executed the request as leader, and has therefore already applied it.
+   * Being leader now isn't enough, because a result from the previous leader can arrive after this
+   * node is elected.
    */
   #hasConfirmed({ term, replayed }: CallResult): boolean {
     return term === this.node.machine.layer.leadingTerm && !replayed;
   }
 
-  /** Waits until stale reads of this node include the write. */
+  /** Waits until the write is visible to stale reads on this node. */
   async #awaitOwnWrite(minIndex: number, bounds: CallOptions): Promise<void> {
     try {
       await this.untilApplied(minIndex, bounds);
     } catch {
-      // The write is committed, so its call must not fail. The next stale read waits instead.
+      // The write has already committed, so don't fail the call. Make the next stale read wait for
+      // the write instead.
       this.unappliedIndex = Math.max(minIndex, this.unappliedIndex ?? 0);
     }
   }

@@ -1,5 +1,5 @@
-// The caller's side of one use of the write lock. Its first request takes the lock, and its last
-// request releases it. See engine/requests.ts.
+// The client side of a write lock session. The session's first request acquires the lock and its
+// last request releases it. See engine/requests.ts for the protocol.
 
 import { codeOf, isQuorateError, messageOf, type QuorateError } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/adapter-kit";
@@ -10,7 +10,7 @@ import type { LeaderLink, SendOptions } from "./leader-link.ts";
 
 const nothing = new Uint8Array(0);
 
-/** Await each call of a method before the next one. */
+/** Not safe for concurrent use: await each method call before making the next. */
 export class LockSession {
   /** See `Step.version`. */
   version: string | undefined;
@@ -25,17 +25,17 @@ export class LockSession {
     this.#id = id;
   }
 
-  /** True once a request was sent. */
+  /** True once the first request has been sent. */
   get hasBegun(): boolean {
     return this.#step > 0;
   }
 
-  /** Takes the lock. Other methods do that too. */
+  /** Acquires the lock explicitly. The other methods acquire it on demand. */
   async begin(options: SendOptions): Promise<void> {
     await this.#sendStep("upload", nothing, options);
   }
 
-  /** Runs statements in the open transaction. Resolves with the bytes of their completion. */
+  /** Runs statements in the open transaction and resolves with the encoded completion. */
   async execute(payload: Uint8Array, options: SendOptions): Promise<Uint8Array> {
     const lastChunk = await this.#upload(payload, options);
     let step = await this.#sendStep("execute", lastChunk, options);
@@ -48,7 +48,10 @@ export class LockSession {
     return concatBytes(chunks);
   }
 
-  /** Sends a request that is logged. Resolves with its result when it is committed. */
+  /**
+   * Sends a request that goes through the Raft log, and resolves with its result once it has
+   * committed.
+   */
   async send(type: RequestType, payload: Uint8Array, options: SendOptions): Promise<unknown> {
     const lastChunk = await this.#upload(payload, options);
     if (this.#failure !== undefined) throw this.#failure;
@@ -60,14 +63,16 @@ export class LockSession {
     }
   }
 
-  /** Releases the lock. Later requests reject with `QUORATE_ABORTED`. */
+  /** Releases the lock. Any further requests reject with `QUORATE_ABORTED`. */
   abort(reason: unknown): void {
     if (!this.hasBegun || this.#failure !== undefined) return;
     this.#failure = aborted(reason, "none");
     this.#releaseLock();
   }
 
-  /** Sends all chunks of a payload except the last, and resolves with that chunk. */
+  /**
+   * Uploads all but the last chunk of a payload, and returns the last chunk for the caller to send.
+   */
   async #upload(payload: Uint8Array, options: SendOptions): Promise<Uint8Array> {
     const { chunkBytes } = this.#link;
     let rest = payload;
@@ -78,13 +83,16 @@ export class LockSession {
     return rest;
   }
 
-  /** A failure ends the session, because the statement may or may not have run. */
+  /**
+   * Sends a provisional request. Any failure ends the session, because we can't tell whether the
+   * statement ran.
+   */
   async #sendStep(type: RequestType, payload: Uint8Array, options: SendOptions): Promise<Step> {
     if (this.#failure !== undefined) throw this.#failure;
     const request = { type, ticket: this.#ticket(), payload };
     this.#step += 1;
     try {
-      // The engine responds to every provisional request with a `Step`.
+      // The cast is safe because the engine answers every provisional request with a `Step`.
       const step = (await this.#link.send(request, options)) as Step;
       this.#token = step.token;
       this.version = step.version ?? undefined;
@@ -96,7 +104,10 @@ export class LockSession {
     }
   }
 
-  /** If this request fails too, the leader ends the idle transaction by itself. */
+  /**
+   * Releases the lock on a best-effort basis. If this request fails too, the leader will time out
+   * the idle transaction.
+   */
   #releaseLock(): void {
     const request = { type: "rollback", ticket: this.#ticket(), payload: nothing } as const;
     this.#link.send(request, {}).catch(() => {});
@@ -114,18 +125,22 @@ function withoutEffect(cause: QuorateError): QuorateError {
   return copyError(cause, { outcome: "none", hint, cause });
 }
 
-/** The transaction can no longer commit, so the outcome is `none` whatever the cause says. */
+/**
+ * Builds the error for a failed statement. The transaction can no longer commit, so the outcome is
+ * `none` regardless of the cause's outcome.
+ */
 function failedStatement(cause: unknown, { step }: Ticket, ending: AbortSignal): QuorateError {
   if (isQuorateError(cause) && cause.code === "QUORATE_TRANSACTION_LOST") return cause;
-  // Callers retry a lost transaction. That is useless after their abort, or on a stopped node.
-  // It is harmful if a statement has cost a leader.
+  // Don't report these errors as a lost transaction, which callers would retry. Retrying is
+  // pointless if the caller aborted or the node has stopped, and harmful if the statement has
+  // already brought down a leader.
   const isPoison = codeOf(cause) === "QUORATE_POISON_COMMAND";
   const isFinal = ending.aborted || isPoison || codeOf(cause) === "QUORATE_ABORTED";
   if (isFinal && isQuorateError(cause)) {
     return copyError(cause, { outcome: "none", retryable: false, cause });
   }
-  // The node has retried the first request for its whole timeout, whether it has waited for a
-  // leader, for a majority or for the lock. Each retry of the caller would wait that long again.
+  // The node has already retried the first request for the full timeout while waiting for a leader,
+  // a quorum or the lock. If the caller retried too, every attempt would wait that long again.
   if (step === 0 && isQuorateError(cause)) return withoutEffect(cause);
   return transactionLost(`a request to the leader has failed: ${messageOf(cause)}`, cause);
 }

@@ -1,20 +1,28 @@
-// Withdraws a `db.sql` that is written inside another tag, as users of postgres.js do.
+// Cancels a `db.sql` call that's nested inside another tagged template, a pattern that postgres.js
+// users are used to.
 //
-// The inner call comes first, and starts its statement. In
+// JavaScript evaluates the inner call first, which starts its statement. This example would delete
+// every row:
 //
 //   db.sql`${db.sql`delete from notes`} where id = ${id}`
 //
-// it would delete every row. So each statement takes its place in the order at once, but waits for
-// a microtask before it runs. By then, the outer tag has received its promise, and withdrawn it.
+// To prevent that, each statement is queued immediately but waits for one microtask before running.
+// By then, the outer tag has received the inner call's promise and withdrawn the statement.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Statement } from "../sql/statement.ts";
 
-/** The calls of tags since the last microtask of `withdrawable`. None of them has run yet. */
+/**
+ * The tag calls made since `withdrawable` last cleared this map in a microtask. None of their
+ * statements have run yet.
+ */
 const waiting = new Map<Promise<unknown>, Statement>();
 const withdrawn = new WeakSet<Statement>();
 
-/** Calls `start`, which must await a promise and call `checkNotWithdrawn` before it runs SQL. */
+/**
+ * Starts a statement that an outer tag can still cancel. Before running any SQL, `start` must await
+ * a promise and then call `checkNotWithdrawn`.
+ */
 export function withdrawable<Value>(
   statement: Statement,
   start: () => Promise<Value>,
@@ -29,15 +37,19 @@ export function checkNotWithdrawn(statements: readonly Statement[]): void {
   if (statements.some((statement) => withdrawn.has(statement))) throw nested("none");
 }
 
-/** Withdraws the calls that a tag has received as values. Throws `QUORATE_ARGUMENT_INVALID`. */
+/**
+ * Cancels the calls whose promises were interpolated into a tagged template, then throws
+ * `QUORATE_ARGUMENT_INVALID`.
+ */
 export function rejectNested(calls: readonly Promise<unknown>[]): never {
   for (const call of calls) {
-    // The caller has no reference to it, so a rejection would end the process.
+    // The caller has no reference to this promise, so its rejection would go unhandled and crash
+    // the process.
     call.catch(() => {});
     const statement = waiting.get(call);
     if (statement !== undefined) withdrawn.add(statement);
   }
-  // An older promise may stand for a statement that has already run.
+  // If a promise was created earlier, its statement may already have run.
   throw nested(calls.every((call) => waiting.has(call)) ? "none" : "unknown");
 }
 

@@ -1,5 +1,6 @@
-// An interactive transaction. Its statements run on the leader, one after the other, under the
-// write lock. Their rows are provisional: they may rest on writes that are not committed yet.
+// An interactive transaction, whose statements run one at a time on the leader while holding the
+// write lock. The rows they return are provisional, because they may reflect writes that haven't
+// committed yet.
 
 import { QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
@@ -12,7 +13,10 @@ import type { LockSession } from "./lock-session.ts";
 import type { SqlSpans } from "./sql-spans.ts";
 
 type Send = (options: CallOptions) => Promise<Uint8Array>;
-/** Delays a statement while its transaction may be nested in another one. See stray-writes.ts. */
+/**
+ * Holds back a statement if its transaction might be nested inside another one. See
+ * stray-writes.ts.
+ */
 type Admit = (send: Send) => Promise<Uint8Array>;
 
 type Parts = {
@@ -29,12 +33,15 @@ export class OpenTransaction {
   readonly #admit: Admit;
   #previous: Promise<unknown> = Promise.resolve();
   #isOpen = true;
-  /** The callback may ignore the signal, and would keep the lock until its next statement. */
+  /**
+   * Releases the lock as soon as the signal fires. Otherwise a callback that ignores the signal
+   * would hold the lock until its next statement.
+   */
   readonly #onAbort = (): void => {
     this.#previous = this.#previous.then(() => this.#session.abort(this.#options.signal?.reason));
   };
 
-  /** The options apply to each statement, and to the commit. */
+  /** `options` applies separately to each statement and to the commit. */
   constructor({ session, spans, options, admit }: Parts) {
     this.#spans = spans;
     this.#admit = admit;
@@ -52,14 +59,15 @@ export class OpenTransaction {
     return this.#session.version;
   }
 
-  /** False from the call of `commit` or `rollback` on. */
+  /** True until `commit` or `rollback` is called. */
   get isOpen(): boolean {
     return this.#isOpen;
   }
 
   /**
-   * Runs statements until one fails. The transaction can continue after an error of SQLite, but not
-   * after `QUORATE_TRANSACTION_LOST`. The first call takes the write lock.
+   * Runs statements in order, stopping at the first failure. The first call acquires the write
+   * lock. The transaction can continue after a SQLite error, but not after
+   * `QUORATE_TRANSACTION_LOST`.
    */
   execute(statements: readonly Statement[]): Promise<readonly Result[]> {
     return this.#spans.around(statements, async (traceparent) => {
@@ -67,19 +75,22 @@ export class OpenTransaction {
       const payload = encodePayload(statements);
       const send: Send = (options) => this.#session.execute(payload, { ...options, traceparent });
       const completion = await this.#inOrder(() => this.#admit(send));
-      // The engine responds to these statements with their results.
+      // The cast is safe because the engine answers `execute` with the statements' results.
       return unwrap(decodeCompletion(completion)) as Result[];
     });
   }
 
-  /** Resolves when a majority has the writes. After an error, the transaction is over too. */
+  /**
+   * Resolves once the writes have been replicated to a majority. The transaction ends even if the
+   * commit fails.
+   */
   commit(): Promise<void> {
     return this.#end("commit", this.#options);
   }
 
   /**
-   * Resolves when everything that the transaction has read is committed. If it rejects, those rows
-   * may never have existed.
+   * Rolls back, and resolves once all the data that the transaction read has committed. If this
+   * rejects, the transaction may have seen rows that never commit.
    */
   rollback(): Promise<void> {
     const { signal: _signal, ...withoutSignal } = this.#options;

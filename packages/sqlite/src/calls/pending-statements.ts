@@ -1,6 +1,6 @@
-// The statements of a transaction whose results its callback has not received. A callback that
-// forgets an `await` never sees the error of that statement, and would commit the other statements
-// without it.
+// Tracks the statements in a transaction whose results the callback hasn't received yet. Without
+// this, a callback that forgot an `await` would miss that statement's error and commit the rest of
+// the transaction without it.
 
 import { rethrowAtCaller } from "@quorate/contracts/internal";
 
@@ -8,9 +8,13 @@ export class PendingStatements {
   readonly #pending = new Set<Promise<unknown>>();
   #previous: Promise<unknown> = Promise.resolve();
 
-  /** Returns the promise for the caller. Its rejection never counts as unhandled. */
+  /**
+   * Tracks a statement and returns the promise to give to the caller. That promise never triggers
+   * an unhandled rejection.
+   */
   track<Value>(statement: Promise<Value>): Promise<Value> {
-    // A wrong argument rejects at once, and would no longer be pending when the callback ends.
+    // Settle statements in order. Otherwise a statement with an invalid argument would reject
+    // immediately, and no longer be pending when the callback returns.
     const inOrder = this.#previous.then(() => statement);
     statement.catch(() => {});
     this.#previous = inOrder.catch(() => {});
@@ -20,13 +24,19 @@ export class PendingStatements {
     return ObservedPromise.of(inOrder, () => void inOrder.catch(forget));
   }
 
-  /** Resolves when no statement is pending. Rejects with the first error that was not received. */
+  /**
+   * Waits for all pending statements. Rejects with the first error that the callback didn't
+   * receive.
+   */
   async finish(): Promise<void> {
     while (this.#pending.size > 0) await Promise.all(this.#pending);
   }
 }
 
-/** Reports each use of its result. `await` calls `then` only for a subclass of `Promise`. */
+/**
+ * A promise that reports whenever its result is used. This has to be a subclass, because `await`
+ * doesn't call `then` on a native `Promise`.
+ */
 class ObservedPromise<Value> extends Promise<Value> {
   #use: (() => Promise<Value>) | undefined;
 

@@ -1,5 +1,6 @@
-// A read-only transaction. It runs on this node's file and takes no lock, so writes continue.
-// All its statements see one version, with every write that ended before its first statement.
+// A read-only transaction. It runs against the local database file without taking a lock, so it
+// doesn't block writes. All of its statements see the same version, which includes every write that
+// completed before the first statement.
 
 import type { ReadView } from "../engine/read-views.ts";
 import type { KillableView } from "../killable/killable-reads.ts";
@@ -8,9 +9,12 @@ import type { SqlSpans } from "./sql-spans.ts";
 
 type View = ReadView | KillableView;
 
-/** Has the methods of `OpenTransaction`. Do not call `execute` after the end. */
+/**
+ * Provides the same methods as `OpenTransaction`. Don't call `execute` after the transaction has
+ * ended.
+ */
 export class ReadTransaction {
-  /** The hash of the version that it reads, after its first statement. */
+  /** The hash of the database version being read. Set by the first statement. */
   version: string | undefined;
   readonly #spans: SqlSpans;
   readonly #openView: () => Promise<View>;
@@ -39,7 +43,7 @@ export class ReadTransaction {
   }
 
   async #close(): Promise<void> {
-    // The first statement has already reported why the view did not open.
+    // If the view failed to open, the first statement has already reported the error.
     const view = await this.#view?.catch(() => undefined);
     view?.close();
   }

@@ -1,4 +1,5 @@
-// The spans of statements and transactions, after OpenTelemetry's conventions for databases.
+// Creates tracing spans for statements and transactions, following OpenTelemetry's semantic
+// conventions for databases.
 
 import { codeOf } from "@quorate/contracts";
 import { batchName, isTracing, Span, type TracedNode } from "@quorate/state/internal";
@@ -6,14 +7,20 @@ import { categoryOf } from "../sql/categories.ts";
 import { keywordOf, type Statement } from "../sql/statement.ts";
 import { withoutValues } from "../sql/without-values.ts";
 
-/** Finds the table of a simple statement. It searches only before the first value. */
+/**
+ * Extracts the table name from a simple statement. Only the text before the first value is
+ * searched.
+ */
 const TABLE =
   /^(?:update(?: or \w+)?|[\w ]+? into|(?:select|delete)(?:[\w ,.*()]|"\w+")*? from) "?(\w+)/i;
 const MAX_TEXTS = 10;
 
-/** Starts the spans of one database, or of one of its transactions. */
+/** Creates spans for a database or for a single transaction. */
 export class SqlSpans {
-  /** The parent of the statements. Undefined outside of a transaction, and without an SDK. */
+  /**
+   * The parent span for statements. Undefined outside a transaction, or if there's no OpenTelemetry
+   * SDK.
+   */
   readonly transaction: Span | undefined;
   readonly #node: TracedNode;
 
@@ -22,7 +29,7 @@ export class SqlSpans {
     this.transaction = transaction;
   }
 
-  /** Starts the span of a transaction, which lasts until `end` of the result. */
+  /** Starts a transaction span, which stays open until `end` is called on the returned object. */
   begin(): SqlSpans {
     if (!isTracing()) return this;
     const attributes = attributesOf("TRANSACTION");
@@ -30,7 +37,10 @@ export class SqlSpans {
     return new SqlSpans(node, new Span("TRANSACTION", { kind: "client", attributes, node }));
   }
 
-  /** Calls `run` in the span of these statements. The leader continues `traceparent`. */
+  /**
+   * Calls `run` inside a span for the given statements. `run` receives a `traceparent` so that the
+   * leader can continue the trace.
+   */
   around<Value>(
     statements: readonly Statement[],
     run: (traceparent: string | undefined) => Promise<Value>,
@@ -66,7 +76,7 @@ export class SqlSpans {
     });
   }
 
-  /** Like `around`, for the last statement of the transaction. */
+  /** Like `around`, but for the final commit or rollback. Also ends the transaction span. */
   end(
     type: "commit" | "rollback",
     run: (traceparent: string | undefined) => Promise<void>,
@@ -81,7 +91,8 @@ function attributesOf(operation: string) {
 }
 
 function operationOf({ sql }: Statement): string {
-  // An unknown first word is a mistake, and may be a value.
+  // If the first word isn't a known keyword, the SQL is invalid and the word could be user data, so
+  // keep it out of the trace.
   return categoryOf(sql) === undefined ? "SQL" : keywordOf(sql).toUpperCase();
 }
 
@@ -90,7 +101,10 @@ function textOf(texts: readonly string[]): string {
   return texts.length > MAX_TEXTS ? `${shown}; …` : shown;
 }
 
-/** In invalid SQL, a value may look like a name: `"Smith"`, or the end of `'O'Brien'`. */
+/**
+ * Truncates SQL at the first quote. In invalid SQL, a value can be mistaken for an identifier and
+ * leak into the trace, as with `"Smith"` or the end of `'O'Brien'`.
+ */
 function beforeQuotes(sql: string): string {
   return sql.replace(/["'`][^]*/, "…");
 }

@@ -1,6 +1,6 @@
-// Holds statements back until this node has caught up after its start. Before that, its file is as
-// old as the last checkpoint, so a stale read could miss a whole table. A write could precede the
-// import of the option `from`.
+// Holds back statements until this node has caught up after startup. Until then, the database file
+// only reflects the last checkpoint, so a stale read could miss an entire table. A write could also
+// run before the file given in the `from` option has been imported.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
@@ -11,7 +11,7 @@ import type { LeaderLink } from "./leader-link.ts";
 export class StartGate {
   readonly #link: LeaderLink;
   readonly #clock: Clock;
-  /** In the order of the calls, which their writes keep. */
+  /** Kept in call order, so that writes run in the order they were issued. */
   readonly #waiting = new Set<PromiseWithResolvers<void>>();
   #isOpen = false;
   #failure: unknown;
@@ -26,13 +26,13 @@ export class StartGate {
     for (const { resolve } of this.#waiting) resolve();
   }
 
-  /** Rejects all waiting and later calls with the error that has ended the start. */
+  /** Rejects all waiting and future calls with the error that caused startup to fail. */
   fail(error: unknown): void {
     this.#failure = error;
     for (const { reject } of this.#waiting) reject(error);
   }
 
-  /** Calls `run` when the gate is open, with the time that remains of the call. */
+  /** Waits for the gate to open, then calls `run` with whatever is left of the timeout. */
   pass<Options extends CallOptions, Value>(
     options: Options,
     run: (remaining: Options) => Promise<Value>,
@@ -41,7 +41,7 @@ export class StartGate {
     return this.#wait(options).then((timeoutMs) => run({ ...options, timeoutMs }));
   }
 
-  /** Resolves with the remaining milliseconds. */
+  /** Waits for the gate to open and returns the remaining timeout in milliseconds. */
   async #wait(options: CallOptions): Promise<number> {
     const { timeoutMs = Infinity, signal } = this.#link.boundsOf(options);
     if (this.#failure !== undefined) throw this.#failure;

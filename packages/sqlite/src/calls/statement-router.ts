@@ -1,5 +1,5 @@
-// Decides where statements run: reads on this node's file, and writes on the leader. It works
-// with the exact values of SQLite. `Database` and the libsql client are thin layers on top of it.
+// Routes reads to the local database file and writes to the leader. The router works with raw
+// SQLite values; `Database` and the libsql client are thin layers on top of it.
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
@@ -25,20 +25,25 @@ import { LOCAL_CLIENT, type Position, StrayWrites } from "./stray-writes.ts";
 import { WriteSequence } from "./write-sequence.ts";
 
 export type ReadOptions = CallOptions & {
-  /** If true, a read runs in another process, which its timeout or its signal ends. */
+  /**
+   * If true, a read runs in a child process, which is killed if the read times out or is aborted.
+   */
   readonly isKillable?: boolean;
-  /** Default: the level of the database. */
+  /** Defaults to the database's consistency level. */
   readonly consistency?: SqlConsistency | undefined;
 };
 
-/** The levels of the option `consistency`. `db.stale` is the third. */
+/**
+ * The values of the `consistency` option. A third level, stale reads, is available through
+ * `db.stale`.
+ */
 export type SqlConsistency = "lease" | "linearizable";
 
 type Parts = {
   readonly link: LeaderLink;
   readonly engine: SqlEngine;
   readonly repair: Repair;
-  /** Undefined in virtual time, where every read runs in this thread. */
+  /** Undefined when running in virtual time, where all reads run on the current thread. */
   readonly killable: KillableReads | undefined;
   readonly clock: Clock;
   readonly runId: string;
@@ -57,11 +62,11 @@ export class StatementRouter {
   readonly #killable: KillableReads | undefined;
   readonly #spans: SqlSpans;
   readonly #readSlicer: TimeSlicer;
-  /** The transaction in whose callback the present code runs. */
+  /** The transaction whose callback is running in the current async context. */
   readonly #inCallback = new AsyncLocalStorage<OpenTransaction>();
   readonly #runId: string;
   #idCount = 0;
-  /** The confirmation of the leader that the reads of this turn share. */
+  /** A leadership check shared by all reads issued in the same event loop turn. */
   #nextConfirmation: Promise<void> | undefined;
 
   constructor({ link, engine, repair, killable, clock, runId, consistency }: Parts) {
@@ -79,12 +84,12 @@ export class StatementRouter {
     this.#runId = runId;
   }
 
-  /** True if the present code runs in the callback of an open transaction. */
+  /** True when called from inside the callback of an open transaction. */
   get isInCallback(): boolean {
     return this.#inCallback.getStore()?.isOpen === true;
   }
 
-  /** Runs statements atomically and linearizably, whether they read or write. */
+  /** Runs statements atomically and linearizably. They can be reads or writes. */
   run(
     work: Work,
     options: SendOptions & ReadOptions = {},
@@ -95,25 +100,31 @@ export class StatementRouter {
     );
   }
 
-  /** Reads linearizably. Rejects with `SQLITE_READONLY` for a statement that writes. */
+  /** Performs a linearizable read. Rejects with `SQLITE_READONLY` if a statement tries to write. */
   read(statements: readonly Statement[], options: ReadOptions = {}): Promise<Result[]> {
     return this.#spans.around(statements, () => this.#read(statements, options));
   }
 
-  /** Reads this node's committed state, which includes its own writes. */
+  /** Reads the locally committed state, which includes all writes made through this node. */
   readStale(statements: readonly Statement[], options: ReadOptions = {}): Promise<Result[]> {
     return this.#spans.around(statements, () =>
       this.gate.pass(options, (remaining) => this.#readStale(statements, remaining)),
     );
   }
 
-  /** Resolves when this node has every write that was acknowledged before. Relies on no clock. */
+  /**
+   * Resolves once this node has applied every write that was acknowledged before the call. This
+   * doesn't depend on clocks.
+   */
   catchUp(options: CallOptions = {}): Promise<void> {
     const { link } = this;
     return this.gate.pass(options, (remaining) => link.node.catchUp(link.boundsOf(remaining)));
   }
 
-  /** Like `catchUp`, at the level of this database's reads. Under a lease, it resolves at once. */
+  /**
+   * Like `catchUp`, but uses the database's read consistency level. Resolves immediately if there's
+   * a valid lease.
+   */
   confirmRead(options: ReadOptions = {}): Promise<void> {
     return this.gate.pass(options, (remaining) => this.#confirmRead(remaining));
   }
@@ -127,10 +138,12 @@ export class StatementRouter {
     if (hasOwnBounds || consistency !== this.consistency) {
       return link.node.catchUp({ consistency, ...link.boundsOf(options) });
     }
-    // A read must not join a confirmation that was requested before that read began.
+    // Reads can only share a leadership check that hasn't been sent yet. A check that started
+    // before the read began wouldn't guarantee fresh data.
     if (this.#nextConfirmation === undefined) {
       const { promise, resolve } = Promise.withResolvers<void>();
-      // In a promise's executor, an overflow of the stack would be kept for all later reads.
+      // Call `defer` outside the promise executor. Otherwise a stack overflow here would be cached
+      // as a rejected promise and fail every later read.
       this.clock.defer(resolve);
       this.#nextConfirmation = promise.then(() => {
         this.#nextConfirmation = undefined;
@@ -140,7 +153,7 @@ export class StatementRouter {
     return this.#nextConfirmation;
   }
 
-  /** Returns a transaction. It sends nothing until its first statement. */
+  /** Creates a transaction. Nothing is sent to the leader until the first statement runs. */
   begin(options: CallOptions = {}, client: string = LOCAL_CLIENT): OpenTransaction {
     const { strayWrites } = this;
     const atBegin = strayWrites.positionOf(client);
@@ -157,7 +170,7 @@ export class StatementRouter {
     return open;
   }
 
-  /** Returns a read-only transaction on this node's file. */
+  /** Creates a read-only transaction on the local database file. */
   beginRead(options: ReadOptions = {}): ReadTransaction {
     return new ReadTransaction(this.#spans.begin(), async () => {
       await this.confirmRead(options);
@@ -168,7 +181,10 @@ export class StatementRouter {
     });
   }
 
-  /** Calls `callback`, in which other writes of this router are rejected while `open` is open. */
+  /**
+   * Runs a transaction's callback. Until `open` ends, any other write that the callback makes
+   * through this router is rejected.
+   */
   during<Value>(open: OpenTransaction, callback: () => Value): Value {
     const run = () => this.#inCallback.run(open, callback);
     return open.span === undefined ? run() : open.span.activate(run);
@@ -190,7 +206,8 @@ export class StatementRouter {
 
   #run(work: Work, options: SendOptions, position: Position): Promise<readonly Result[]> {
     if (options.idempotencyKey !== undefined) {
-      // The key may expire while the write waits for a transaction of its client.
+      // Record the start time now, because the idempotency key could expire while the write is
+      // queued behind one of the client's transactions.
       const keyed = { ...options, start: this.link.node.machine.layer.noteStart() };
       return this.#write(work, keyed, position);
     }
@@ -209,7 +226,8 @@ export class StatementRouter {
     return measure(link.node.monitor.measurements.operations.stale, async () => {
       const minIndex = link.unappliedIndex;
       link.node.machine.noteRead();
-      // The `await` is needed in any case: the caller may be a function inside a running statement.
+      // Always await, even if there's nothing to wait for, because the caller may be a user-defined
+      // function inside a running statement.
       await (minIndex && link.untilApplied(minIndex, options));
       if (link.unappliedIndex === minIndex) link.unappliedIndex = undefined;
       return this.#readSlicer.run(() => this.#readFile(statements, options));
@@ -241,7 +259,8 @@ export class StatementRouter {
 
   async #write(work: Work, options: SendOptions, position: Position): Promise<readonly Result[]> {
     this.#checkOutsideOfCallback();
-    // An outer tag may still withdraw this write. All writes wait here, so they keep their order.
+    // Give an outer tag the chance to cancel this write. Every write yields here, so their order is
+    // preserved.
     await Promise.resolve();
     checkNotWithdrawn(work.statements);
     const send = (remaining: CallOptions) =>
@@ -256,19 +275,21 @@ export class StatementRouter {
       throw tooLargeForKey({ sizeBytes: payload.length, limitBytes: chunkBytes }, chunkLimitCause);
     }
     const { mark } = options;
-    // Chunks carry no mark, so such a write is skipped here until its predecessor has ended.
+    // Chunked writes don't carry a sequence mark, so the leader can't order them. Report the write
+    // as skipped until the previous one has finished.
     if (payload.length > chunkBytes && mark?.follows === true) return [];
     const results =
       payload.length <= chunkBytes
         ? await this.link.send({ type: "write", ticket: undefined, mark, payload }, options)
         : await this.#writeInChunks(payload, options);
-    // The engine returns the results of a write.
+    // The cast is safe because the engine answers `write` with the statements' results.
     return results as Result[];
   }
 
   /**
-   * A new leader lacks the chunks that its predecessor has received, so the write begins again.
-   * It does so only once, because the write itself may be what stops each leader.
+   * Sends a large write in chunks. If the leader changes, the upload has to start over because the
+   * new leader doesn't have the earlier chunks. We only retry once, in case this write is what's
+   * bringing the leaders down.
    */
   async #writeInChunks(payload: Uint8Array, options: SendOptions): Promise<unknown> {
     try {
@@ -288,7 +309,10 @@ export class StatementRouter {
   }
 }
 
-/** Each attempt has another ticket, so the leader would not recognise a duplicate. */
+/**
+ * Chunked writes can't have an idempotency key. Each attempt uses a different ticket, so the leader
+ * wouldn't recognize a duplicate.
+ */
 function tooLargeForKey(
   details: { sizeBytes: number; limitBytes: number },
   limitCause: string | undefined,
@@ -304,7 +328,10 @@ function tooLargeForKey(
   });
 }
 
-/** An error with a cause stands for a failed request, such as one that has used up its timeout. */
+/**
+ * Returns true if the leader itself reported the transaction as lost. If the error has a `cause`,
+ * the request failed instead, for example by timing out.
+ */
 function isLostByLeader(error: unknown): boolean {
   const isLost = isQuorateError(error) && error.code === "QUORATE_TRANSACTION_LOST";
   return isLost && error.cause === undefined;

@@ -1,8 +1,9 @@
-// The caller's side of `migrate`: finds out which steps have run, and sends the others.
+// The client side of `migrate`, which works out which steps have already run and sends the rest to
+// the leader.
 //
-// The catalog has the checksums of the steps that have run. An imported file has no catalog, but
-// only the two numbers that engine/migration.ts writes to its header. Other programs use those
-// numbers too, so they count only if they match the steps.
+// The catalog stores a checksum for each completed step. An imported file has no catalog, only the
+// two header fields that engine/migration.ts sets. Other applications use those fields too, so we
+// only trust them if they match the steps.
 
 import { crc32 } from "node:zlib";
 import { QuorateError } from "@quorate/contracts";
@@ -15,11 +16,11 @@ import { rejected } from "../sql/errors.ts";
 import type { Statement } from "../sql/statement.ts";
 import type { StatementRouter } from "./statement-router.ts";
 
-/** The options of `migrate`. */
+/** Options for `migrate`. */
 export type MigrateOptions = CallOptions & {
   /**
-   * Confirms that an imported file with this `PRAGMA user_version` has run that many of the steps.
-   * It applies to no other file, so it can stay.
+   * Confirms that an imported file with this `PRAGMA user_version` has already run that many steps.
+   * The option has no effect on any other file, so it's safe to leave in place.
    */
   readonly trustUserVersion?: number | undefined;
 };
@@ -46,7 +47,7 @@ export async function runSteps(
     }
   };
 
-  // Which steps are written must not depend on a lease, and so on a clock.
+  // Catch up without using the lease, so that clock drift can't affect which steps we run.
   await router.catchUp(patient);
   const [header] = await router.read([{ sql: HEADER }], patient);
   const [userVersion = 0, applicationId] = header?.rows[0]?.map(Number) ?? [];
@@ -57,7 +58,7 @@ export async function runSteps(
     const isProven = applicationId === checksums[userVersion - 1];
     if (!isProven && userVersion !== trustUserVersion) throw unknownVersion(userVersion);
     stepsRun = userVersion;
-    // The catalog adopts those steps, so that a later change of them is noticed.
+    // Record the imported file's steps in the catalog, so that later edits to them are detected.
     if (stepsRun <= steps.length) await send(stepsRun, []);
   }
   for (const [index, sql] of steps.entries()) {
@@ -65,11 +66,15 @@ export async function runSteps(
   }
 }
 
-/** Each checksum covers the earlier steps too. It is signed, like `PRAGMA application_id`. */
+/**
+ * Returns a cumulative checksum for each step, covering that step and all earlier ones. Checksums
+ * are signed integers so that they fit in `PRAGMA application_id`.
+ */
 function checksumsOf(steps: readonly string[]): number[] {
   let checksum = 0;
   return steps.map((sql) => {
-    // A formatter may change the white space between tokens, but not that inside a string.
+    // Ignore whitespace between tokens, which a formatter might change. Whitespace inside strings
+    // still counts.
     for (const { text, index } of tokensOf(sql)) {
       checksum = crc32(`${sql.slice(index, index + text.length)} `, checksum);
     }

@@ -1,11 +1,13 @@
-// Keeps a write from committing alone if it was meant as a part of a transaction.
+// Prevents a write that was meant to be part of a transaction from committing on its own.
 //
-// An ORM runs the callback of its transaction itself. A write through `orm` in place of `tx`
-// therefore looks like the write of another request. But such a *stray write* keeps its callback
-// waiting. On the leader, it would run as soon as that transaction is lost, and without it.
+// ORMs run transaction callbacks themselves, so a write that mistakenly uses `orm` instead of `tx`
+// looks like it came from an unrelated request. The callback then blocks on this *stray write*,
+// which in turn waits for the transaction's lock. If the write were queued on the leader, it would
+// commit by itself as soon as the transaction was lost.
 //
-// So a write waits here until its client has ended the transactions that were open when the write
-// began. If one of them stands still, the write fails with `SQLITE_BUSY`, as on a plain file.
+// Instead, each write waits here until its client has ended all the transactions that were open
+// when the write began. If one of them stalls, the write fails with `SQLITE_BUSY`, just as it would
+// with a plain SQLite file.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { aborted, inEmptyContext } from "@quorate/contracts/internal";
@@ -14,19 +16,27 @@ import { stopped } from "@quorate/raft/internal";
 import { IDLE_LIMIT_MS } from "../engine/write-lock.ts";
 import type { LeaderLink } from "./leader-link.ts";
 
-/** The client of all calls in this process. Each user of Hrana is another client. */
+/**
+ * The client name for all calls made in this process. Each Hrana user counts as a separate client.
+ */
 export const LOCAL_CLIENT = "";
 
-/** Ends before the leader's limit, so that the caller gets this cause instead of a loss. */
+/**
+ * Slightly shorter than the leader's idle limit, so that the caller sees `SQLITE_BUSY` rather than
+ * a less helpful lost-transaction error.
+ */
 const BUSY_AFTER_MS = IDLE_LIMIT_MS - 500;
 const MAX_REMEMBERED = 64;
 const SQLITE_BUSY = 5;
 
-/** The place of a write or transaction: behind the transactions of its client up to `number`. */
+/**
+ * The queue position of a write or transaction. It has to wait for all of its client's transactions
+ * up to and including `number`.
+ */
 export type Position = {
   readonly client: string;
   readonly number: number;
-  /** The transactions that had stood still before. */
+  /** How many transactions had stalled when this position was assigned. */
   readonly stuckCount: number;
 };
 
@@ -36,12 +46,12 @@ type Waiter = Position & { readonly start: () => void; readonly fail: (error: Er
 export class StrayWrites {
   readonly #link: LeaderLink;
   readonly #clock: Clock;
-  /** By transaction, in the order of their numbers. */
+  /** The open transactions, ordered by number. */
   readonly #open = new Map<object, Open>();
   readonly #waiters = new Set<Waiter>();
   #lastNumber = 0;
   #stuckCount = 0;
-  /** The latest transactions that have stood still, oldest first. */
+  /** The most recently stalled transactions, oldest first. */
   #stuck: readonly Open[] = [];
 
   constructor(link: LeaderLink, clock: Clock) {
@@ -59,15 +69,19 @@ export class StrayWrites {
   }
 
   /**
-   * Returns the place behind all transactions that were active before this one. So one transaction
-   * of a client reaches the leader at a time, and a client that hangs costs only one idle limit.
+   * Returns a position behind all the transactions that became active before this one. Each client
+   * therefore only has one transaction on the leader at a time, and a hung client can only block
+   * others for a single idle timeout.
    */
   positionOfOpen(transaction: object): Position | undefined {
     const open = this.#open.get(transaction);
     return open && { ...this.positionOf(open.client), number: open.number - 1 };
   }
 
-  /** Calls `write` with the remaining time, when the transactions before `position` have ended. */
+  /**
+   * Waits for the transactions ahead of `position` to end, then calls `write` with the remaining
+   * timeout.
+   */
   run<Value>(
     position: Position,
     options: CallOptions,
@@ -105,7 +119,7 @@ export class StrayWrites {
     return promise;
   }
 
-  /** The transaction has begun, or runs a statement. */
+  /** Called when a transaction begins or starts running a statement. */
   onActive(transaction: object, client: string): void {
     if (this.#link.node.signal.aborted) return;
     const known = this.#open.get(transaction);
@@ -115,7 +129,7 @@ export class StrayWrites {
     this.#open.set(transaction, { client, number, isStuck: false, cancelTimer() {} });
   }
 
-  /** The transaction waits for its caller. */
+  /** Called when a transaction starts waiting for its caller's next statement. */
   onIdle(transaction: object): void {
     const open = this.#open.get(transaction);
     if (open === undefined) return;
@@ -127,13 +141,17 @@ export class StrayWrites {
       for (const waiter of this.#waiters) {
         if (isBefore(open, waiter)) waiter.fail(busy());
       }
-      // A transaction that its caller has forgotten must not reject writes for ever.
+      // Stop tracking the transaction eventually. Otherwise an abandoned transaction would cause
+      // writes to be rejected forever.
       const forget = () => this.onEnd(transaction);
       open.cancelTimer = this.#clock.schedule(sinceMs + IDLE_LIMIT_MS, forget);
     });
   }
 
-  /** The caller has ended the transaction, so its callback waits for no write. */
+  /**
+   * Called when the caller ends a transaction, at which point its callback can't be waiting for a
+   * stray write.
+   */
   onEnd(transaction: object): void {
     this.#open.get(transaction)?.cancelTimer();
     if (!this.#open.delete(transaction)) return;
@@ -142,7 +160,11 @@ export class StrayWrites {
     }
   }
 
-  /** A write may wait behind other calls of its session until its transaction is forgotten. */
+  /**
+   * Returns true if a transaction ahead of `position` stalled after the position was assigned. A
+   * write can be queued behind other calls in its session for so long that the stalled transaction
+   * is no longer tracked as open.
+   */
   #hasMissedStuck(position: Position): boolean {
     const missed = this.#stuckCount - position.stuckCount;
     return missed > 0 && this.#stuck.slice(-missed).some((open) => isBefore(open, position));

@@ -1,17 +1,18 @@
-// Keeps the order of a session's writes, without waiting for the commit of each. They would
-// otherwise never share a commit. But a retry may overtake another one, for example after an
-// election. So a write names its predecessor, and the leader skips it unless it has run that one.
+// Pipelines a session's writes while keeping them in order. If each write waited for the previous
+// one to commit, they could never be batched into one commit. However, retries can reorder writes,
+// for example after an election. Each write therefore identifies its predecessor, and the leader
+// skips the write if it hasn't run that predecessor.
 
 import type { SequenceMark } from "../engine/requests.ts";
 import type { Result } from "../sql/statement.ts";
 
-/** Resolves with no results if the leader has skipped the write. */
+/** Sends a write. Resolves with an empty array if the leader skipped it. */
 type Send = (mark: SequenceMark) => Promise<readonly Result[]>;
 
 class Write {
-  /** Resolves when the write is sent again, or has ended. */
+  /** Resolves when the write is resent or finishes. */
   readonly resent = Promise.withResolvers<void>();
-  /** Resolves when this write and all earlier ones have ended. */
+  /** Resolves when this write and all earlier ones have finished. */
   readonly ended = Promise.withResolvers<void>();
   hasEnded = false;
 
@@ -41,8 +42,8 @@ export class WriteSequence {
     try {
       const first = await attempt();
       if (first.length > 0) return first;
-      // Waiting for the end of the predecessor would leave one write for each commit, for as long
-      // as new writes arrive.
+      // Only wait for the previous write to be resent, not to finish. Otherwise we'd be stuck at
+      // one write per commit for as long as new writes keep arriving.
       await previous?.resent.promise;
       own.resent.resolve();
       const second = await attempt();

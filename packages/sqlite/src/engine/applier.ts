@@ -1,5 +1,6 @@
-// Applies committed changes on a node that has not run them. Most changes are applied at once. A
-// change waits for a slow checkpoint, for a page from a peer, and for space on the disk.
+// Applies committed changes on nodes that didn't execute them. Most changes are applied
+// immediately, but a change may have to wait for a slow checkpoint, a page from a peer or free disk
+// space.
 
 import { type Clock, type Condition, QuorateError } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
@@ -10,22 +11,22 @@ import type { OpenReplica } from "./open-replica.ts";
 export type ApplierSettings = {
   readonly directory: string;
   readonly clock: Clock;
-  /** Called after each attempt to apply a change for which the disk had no space. */
+  /** Called each time a change can't be applied because the disk is full. */
   readonly onWaitingForSpace: () => void;
   readonly onCondition: (condition: Condition) => void;
 };
 
 type Parts = ApplierSettings & {
-  /** Throws `QUORATE_CLOSED` after the engine was closed, which ends a change that waits. */
+  /** Throws `QUORATE_CLOSED` once the engine is closed, which aborts any change that's waiting. */
   readonly replica: () => OpenReplica;
   readonly onApplied: () => void;
 };
 
-/** The pause before a change that must wait is tried again. */
+/** How long to wait before retrying a blocked change. */
 const RETRY_MS = 1000;
 
 export class Applier {
-  /** True while a change has frames in the WAL that no version includes yet. */
+  /** True while a change has written WAL frames that aren't part of any version yet. */
   isInProgress = false;
   isWaitingForSpace = false;
   readonly #parts: Parts;
@@ -48,12 +49,12 @@ export class Applier {
     return undefined;
   }
 
-  /** Tries a waiting change again now, because its obstacle may be gone. */
+  /** Retries a blocked change immediately, in case whatever was blocking it has cleared. */
   wake(): void {
     this.#endPause();
   }
 
-  /** Retries `attempt` while it returns false, which means that the disk is full. */
+  /** Retries `attempt` until it succeeds. `attempt` returns false if the disk is full. */
   async untilSpace(attempt: () => boolean | Promise<boolean>): Promise<void> {
     const { directory, onCondition, onWaitingForSpace } = this.#parts;
     while (!(await attempt())) {
@@ -87,14 +88,17 @@ export class Applier {
     this.#parts.onApplied();
   }
 
-  /** Lets other work run between the parts of a change. Returns false if the disk is full. */
+  /**
+   * Applies a change one part at a time, yielding to the event loop in between. Returns false if
+   * the disk is full.
+   */
   async #applyInTurns(last: Part): Promise<boolean> {
     const { replica, clock } = this.#parts;
     this.isInProgress = true;
     try {
       for (const _ of replica().pages.apply(last)) {
         await new Promise<void>((resolve) => clock.defer(resolve));
-        replica(); // throws if the files were closed meanwhile
+        replica(); // throws if the files were closed while we yielded
       }
       return true;
     } catch (error) {

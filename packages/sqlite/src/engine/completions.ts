@@ -1,4 +1,5 @@
-// The completion of a request as the call layer carries it: a result, or an error as a rejection.
+// Converts between a request's result or error and the completion format used by the call layer,
+// which carries errors as rejections.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Data } from "@quorate/state";
@@ -8,7 +9,10 @@ type Fields = Pick<QuorateError, "hint" | "outcome" | "retryable"> & {
   readonly details: Record<string, Data>;
 };
 
-/** SQLite quotes values of any size in its errors. The log and every node's memory get them. */
+/**
+ * SQLite error messages can quote arbitrarily large values. We truncate them because they're stored
+ * in the log and in every node's memory.
+ */
 const MAX_MESSAGE_LENGTH = 4096;
 
 export function ok(value: Data | undefined): Uint8Array {
@@ -18,7 +22,7 @@ export function ok(value: Data | undefined): Uint8Array {
 export function failed(error: QuorateError): Uint8Array {
   const { code, message, hint, outcome, retryable, details } = error;
   const scalars = Object.entries(details).filter(([, value]) => Object(value) !== value);
-  // The filter has left only strings, numbers and the like.
+  // The cast is safe because the filter only keeps primitive values.
   const fields: Fields = {
     hint,
     outcome,
@@ -33,11 +37,12 @@ function shortened(message: string): string {
   return `${message.slice(0, MAX_MESSAGE_LENGTH).toWellFormed()}…`;
 }
 
-/** Returns the result, or throws the error that `failed` has encoded. */
+/** Returns a completion's result, or throws the error encoded by `failed`. */
 export function unwrap(completion: Completion): unknown {
   if (completion.type === "ok") return completion.value;
   const { code, message = code } = completion;
-  // A rejection by the call layer has other facts, and gets the hint of its code.
+  // Rejections from the call layer itself have different details, so they fall back to the default
+  // hint for their code.
   const fields: Partial<Fields> = Object(completion.details);
   throw new QuorateError({ ...fields, code, message });
 }

@@ -1,5 +1,6 @@
-// Joins the engine to the snapshots of its node. A snapshot begins with pages, which only the store
-// of src/store reads and writes. The call layer and the tables get the bytes after those pages.
+// Connects the SQL engine to the node's snapshots. Each snapshot starts with the database pages,
+// which are only read and written by the store in src/store. The remaining bytes belong to the call
+// layer and the tables.
 
 import type {
   DurableStateMachine,
@@ -15,7 +16,10 @@ import type { Checkpoint } from "../replication/checkpoints.ts";
 import { concatenated } from "../replication/chunks.ts";
 import type { SqlEngine } from "./sql-engine.ts";
 
-/** Like `withSnapshots`, for a machine that contains `engine`. Each snapshot is a checkpoint. */
+/**
+ * Like `withSnapshots`, but for a state machine that contains `engine`. Taking a snapshot also
+ * checkpoints the database.
+ */
 export function withDatabase<Query, QueryResult, Result>(
   machine: StateMachine<Query, QueryResult, Result>,
   engine: SqlEngine,
@@ -47,7 +51,8 @@ export function withDatabase<Query, QueryResult, Result>(
         isStored = true;
         return stored;
       } catch (error) {
-        // Any other error would stop the node, and close the last descriptor of the lost file.
+        // Report a lost file as lost storage. Any other error would stop the node and close the
+        // last open descriptor for that file.
         const lost = engine.findLostFile();
         throw lost === undefined ? error : storageLost(lost);
       } finally {
@@ -58,7 +63,10 @@ export function withDatabase<Query, QueryResult, Result>(
   };
 }
 
-/** Returns the store as `install` needs it. That step must not read the whole database. */
+/**
+ * Wraps the store so that its readers skip the database pages. Otherwise `install` would read the
+ * entire database.
+ */
 function skippingPages(store: SnapshotStore, engine: SqlEngine): SnapshotStore {
   return {
     load: () => store.load(),

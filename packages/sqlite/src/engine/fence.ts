@@ -1,24 +1,33 @@
-// Rejects the writes of a program that has lost its lock to another one (Kleppmann, "How to do
-// distributed locking", 2016). Such a program may be paused, or its request may be on its way.
+// Rejects writes from an application instance that has lost its lock to another instance
+// (Kleppmann, "How to do distributed locking", 2016). The old holder may have been paused, or may
+// still have a request in flight.
 //
-// 1. The requests of a node that holds the lock carry the lock's *fencing token*.
-// 2. Before its first read, a new holder commits its token to the catalog, by the request `fence`.
-//    That request waits for the write lock, and so for an open transaction of the old holder.
-// 3. The leader rejects a request with a lower token. A request without a token is always accepted.
+// 1. While a node holds the lock, its requests carry the lock's *fencing token*.
+// 2. Before its first read, a new holder sends a `fence` request to commit its token to the
+//    catalog. That request needs the write lock, so it waits for any transaction that the old
+//    holder has open.
+// 3. The leader rejects requests with a lower token. Requests without a token are always accepted.
 //
-// So a write of the old holder precedes the first read of the new one, or has no effect.
+// As a result, every write from the old holder either happens before the new holder's first read or
+// has no effect.
 
 import { QuorateError } from "@quorate/contracts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { SqlRequest } from "./requests.ts";
 
-/** Rule 2. `checkFence` has accepted the request. */
+/**
+ * Records a new fencing token in the catalog (rule 2). The request must already have passed
+ * `checkFence`.
+ */
 export function raiseFence(pages: ReplicatedPages, { fencingToken = 0 }: SqlRequest): void {
   const { header, catalog } = pages.versions.pending;
   pages.writes.add({ header, catalog: { ...catalog, fence: fencingToken } });
 }
 
-/** Rule 3. It uses the pending version, on top of which the request would run. */
+/**
+ * Throws if the request's fencing token is out of date (rule 3). Checks against the pending
+ * version, since that's what the request would run on.
+ */
 export function checkFence(pages: ReplicatedPages, { fencingToken }: SqlRequest): void {
   const { fence = 0 } = pages.versions.pending.catalog;
   if (fencingToken === undefined || fencingToken >= fence) return;

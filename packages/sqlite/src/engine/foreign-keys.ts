@@ -1,5 +1,5 @@
-// Checks the foreign keys that a migration may have broken. A check of all keys would read the
-// whole database after every step, while all writes wait.
+// Checks only the foreign keys that a migration could have broken. Checking all of them would scan
+// the entire database after every step, blocking writes in the meantime.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Connection } from "../sql/connection.ts";
@@ -11,12 +11,12 @@ const KEYS =
   "pragma_foreign_key_list(child.name, 'main') as reference where child.type = 'table'";
 const VIOLATION = "select * from pragma_foreign_key_check(?, 'main') limit 1";
 
-/** Calls `change`. Then checks each key whose child table or parent table it has changed. */
+/** Calls `change`, then checks every foreign key whose child or parent table was modified. */
 export function checkingForeignKeys<Value>(connection: Connection, change: () => Value): Value {
   const before = tablesOf(connection);
   const changed = new Set<string>();
   const value = connection.observeChanges(change, (table) => changed.add(table.toLowerCase()));
-  // SQLite reports only the old name of a renamed table.
+  // SQLite only reports a renamed table under its old name, so treat every new name as changed too.
   for (const table of tablesOf(connection)) {
     if (!before.has(table)) changed.add(table);
   }
@@ -37,7 +37,7 @@ function checkTable(connection: Connection, child: string): void {
   if (violation !== undefined) throw missingParent(violation);
 }
 
-/** `violation` is a row of `PRAGMA foreign_key_check`. */
+/** Builds the error for a foreign key violation, given a row from `PRAGMA foreign_key_check`. */
 export function missingParent(violation: readonly unknown[]): QuorateError {
   const [table, rowid, parent] = violation.map(String);
   return new QuorateError({

@@ -1,8 +1,8 @@
-// Creates the database on the leader: empty, or from the pages of an existing SQLite file. Those
-// pages take the same way through the log as the pages that SQL writes.
+// Creates the database on the leader, either empty or from an existing SQLite file. Imported pages
+// are replicated through the log just like pages written by SQL.
 //
-// Page 1 comes last, with the request `create`. Until then, SQLite sees an empty database, so a
-// node can start in the middle of an import.
+// Page 1 is sent last, in the `create` request. Until then SQLite sees an empty database, so it's
+// safe for a node to start in the middle of an import.
 
 import { PAGE_BYTES } from "../pages/page.ts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
@@ -12,13 +12,14 @@ import type { ImportedPages } from "./requests.ts";
 
 /**
  * - `continue`: the pages were added.
- * - `pause`: the pages were added, but a checkpoint is behind. The engine cannot block the next
- *   request instead: it would wait behind the requests that wait for its lock.
- * - `exists`: the database is already created.
+ * - `pause`: the pages were added, but the sender should pause because checkpointing has fallen
+ *   behind. The engine can't simply block the next import request, which would then be queued
+ *   behind requests that are waiting for the importer's lock.
+ * - `exists`: the database has already been created.
  */
 type ImportResult = "continue" | "pause" | "exists";
 
-/** Adds pages, or replaces those of an earlier attempt. */
+/** Adds imported pages, overwriting any left by an earlier attempt. */
 export function importPages(
   pages: ReplicatedPages,
   { firstPage, bytes }: ImportedPages,
@@ -31,8 +32,8 @@ export function importPages(
 }
 
 /**
- * Ends an import. The payload is page 1, which has the size of the database, and then the hash of
- * the file. Without a payload, the database is empty.
+ * Finishes an import. The payload is page 1, which holds the database size, followed by the hash of
+ * the source file. An empty payload creates an empty database.
  */
 export function create(pages: ReplicatedPages, payload: Uint8Array): boolean {
   if (pages.versions.pending.catalog.isCreated) return false;

@@ -1,8 +1,9 @@
-// Runs a change of the schema in the way that "ALTER TABLE", section 8, prescribes.
+// Runs schema changes using the procedure in section 8 of SQLite's "ALTER TABLE" documentation.
 //
-// Schema tools rebuild a table: they copy it, drop the original, and rename the copy. With foreign
-// keys on, the drop would delete the rows of all child tables. Their scripts begin with
-// `PRAGMA foreign_keys = OFF`, but that statement does nothing inside a transaction.
+// Migration tools rebuild a table by copying it, dropping the original and renaming the copy. With
+// foreign keys enabled, the drop would delete the rows in all of its child tables. The tools'
+// scripts start with `PRAGMA foreign_keys = OFF`, but that has no effect inside a transaction, so
+// we disable foreign keys before starting one.
 
 import type { QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
@@ -19,7 +20,10 @@ const EXISTS_HINT =
   "if the database began with the file of the option from, leave what that file already has out " +
   'of the steps, or write "if not exists"; otherwise correct the step';
 
-/** Runs and commits the statements. A numbered step that has already run does nothing. */
+/**
+ * Runs a migration's statements and commits them. Does nothing for a numbered step that has already
+ * run.
+ */
 export function migrate(connection: Connection, work: Work, catalog: Catalog): Migrated {
   const { steps, unless } = work;
   if (steps !== undefined && hasRun(catalog, steps)) return { results: [], catalog };
@@ -39,7 +43,9 @@ export function migrate(connection: Connection, work: Work, catalog: Catalog): M
   }
 }
 
-/** Throws if other statements have run under the number of one of these steps. */
+/**
+ * Throws if any of these steps differs from the step that has already run under the same number.
+ */
 export function checkUnchanged(catalog: Catalog, steps: readonly number[]): void {
   const number =
     1 + steps.findIndex((checksum, at) => checksum !== (catalog.steps[at] ?? checksum));
@@ -51,7 +57,7 @@ export function checkUnchanged(catalog: Catalog, steps: readonly number[]): void
   throw copyError(error, { details: { step: number } });
 }
 
-/** Adds the number of the failed step to an error of `migrate`. */
+/** Adds the number of the failed step to a `migrate` error. */
 export function inStep(error: QuorateError, step: number): QuorateError {
   if ("step" in error.details) return error;
   const message = `step ${step} of migrate: ${error.message}`;
@@ -66,7 +72,9 @@ function hasRun(catalog: Catalog, steps: readonly number[]): boolean {
   return catalog.steps.length >= steps.length;
 }
 
-/** Writes the count and the checksum of the steps to the file, so that a backup has them too. */
+/**
+ * Stores the step count and checksum in the database header, so that they're included in backups.
+ */
 function markFile(connection: Connection, steps: readonly number[]): void {
   connection.runOwn(`pragma user_version = ${steps.length}`);
   const [[id] = []] = connection.runOwn("pragma application_id");

@@ -1,4 +1,4 @@
-// One generation of a node's database files, with everything that has them open.
+// Holds one generation of a node's database files, along with all the objects that have them open.
 
 import type { QuorateError } from "@quorate/contracts";
 import type { FilesName } from "../pages/file-names.ts";
@@ -13,11 +13,14 @@ import { RequestRunner, type RunnerSettings } from "./request-runner.ts";
 
 export type ReplicaSettings = RunnerSettings & {
   readonly limits: PageLimits;
-  /** Called for the first corrupted page, or without a page if all pages need a check. */
+  /**
+   * Called with the first corrupted page found, or with no argument if every page needs to be
+   * checked.
+   */
   readonly onCorruption: (pageNumber?: number) => void;
-  /** Called if another program has removed or replaced a file. */
+  /** Called if another process removes or replaces a database file. */
   readonly onFileLost: (file: string) => void;
-  /** Called if another connection has written to the database. It must stop the node. */
+  /** Called if an external connection writes to the database. The callback must stop the node. */
   readonly onForeignWriter: (error: QuorateError) => void;
 };
 
@@ -28,13 +31,15 @@ export class OpenReplica {
   readonly views: ReadViews;
   readonly runner: RequestRunner;
   readonly corruption: Corruption;
-  /** True from a logged call until the next seal or undo. */
+  /** True if a logged call has run since the last seal or undo. */
   hasUnsealedCalls = false;
-  /** True until the next undo, if pending writes or results may rest on a corrupted page. */
+  /**
+   * True if pending writes or results may be based on a corrupted page. Cleared by the next undo.
+   */
   isTainted = false;
   readonly #onForeignWriter: ReplicaSettings["onForeignWriter"];
 
-  /** `summary` describes the database file. */
+  /** `summary` must describe the current contents of the database file. */
   constructor(name: FilesName, summary: Summary, settings: ReplicaSettings) {
     const { limits } = settings;
     const onCorruption = (pageNumber: number): void => this.corruption.report(pageNumber);
@@ -49,11 +54,11 @@ export class OpenReplica {
       this.#suspend();
       settings.onCorruption(pageNumber);
     });
-    // No connection opens with a corrupted page 1.
+    // Check page 1 up front, because SQLite can't open a connection if it's corrupted.
     this.corruption.check(1);
   }
 
-  /** Suspends SQL if another program has written to the database. */
+  /** Suspends SQL execution if another process has written to the database. */
   noticeOutsideWrites(): void {
     if (this.corruption.isSuspended) return;
     const error = findForeignWriter(this.files.pathOf(undefined));
@@ -68,7 +73,7 @@ export class OpenReplica {
     this.pages.close();
   }
 
-  /** Closes the connections, because their caches may have the corrupted bytes. */
+  /** Closes all connections, because their page caches may contain corrupted data. */
   #suspend(): void {
     this.isTainted ||= this.hasUnsealedCalls || this.pages.writes.isSpreading;
     this.runner.reset("the leader has found a corrupted page");

@@ -1,11 +1,12 @@
-// The views of a node's read-only transactions. Each view is a connection with an open read
-// transaction of SQLite, so it keeps seeing the version that was committed when it opened.
+// Manages the views used by read-only transactions. A view is a connection with an open SQLite read
+// transaction, so it keeps seeing the version that was committed when it was opened.
 //
-// A view depends on the database file and on the numbers of its frames in the WAL. So the engine
-// drops no frames while a view is open, and ends all views before a checkpoint changes the file.
+// Views rely on the database file staying unchanged and on their WAL frames keeping the same
+// numbers. The engine therefore doesn't drop frames while a view is open, and closes all views
+// before a checkpoint modifies the file.
 //
-// A pin is a view whose connection is in another process: see killable/.
-// A shared view is one whose connection is in another thread: see lending/.
+// A *pin* is a view whose connection is in another process (see killable/), and a *shared view* is
+// one whose connection is on another thread (see lending/).
 
 import type { Versions } from "../replication/versions.ts";
 import { Connection, type Hooks } from "../sql/connection.ts";
@@ -17,27 +18,36 @@ import type { WalHeader } from "../wal/wal-index.ts";
 import { schemaOf } from "./reader.ts";
 
 export type ReadView = {
-  /** The hash of the version that the view sees. */
+  /** The hash of the database version that this view sees. */
   readonly version: string;
-  /** Throws `SQLITE_READONLY` for a statement that writes, or `QUORATE_TRANSACTION_LOST`. */
+  /**
+   * Throws `SQLITE_READONLY` if a statement tries to write, or `QUORATE_TRANSACTION_LOST` if the
+   * view is no longer valid.
+   */
   readonly read: (statements: readonly Statement[]) => Result[];
   /** Idempotent. */
   readonly close: () => void;
 };
 
-/** A version that stays readable in the files until it is released or lost. */
+/** Keeps a database version readable on disk until the pin is released or lost. */
 export type Pin = {
   readonly files: DatabaseFiles;
   readonly header: WalHeader;
-  /** A connection can serve two pins of the same files only if this string is equal. */
+  /**
+   * A connection can only be reused for another pin on the same files if both pins have the same
+   * era.
+   */
   readonly era: string;
-  /** Aborted with `QUORATE_TRANSACTION_LOST` before the files change. */
+  /** Aborted with `QUORATE_TRANSACTION_LOST` just before the files are modified. */
   readonly lost: AbortSignal;
   /** Idempotent. */
   readonly release: () => void;
 };
 
-/** Each view has its own page cache, and one client may hold more than a hundred views. */
+/**
+ * Kept small because each view has its own page cache, and a single client can hold more than a
+ * hundred views.
+ */
 const CACHE_KIB = 256;
 
 export class ReadViews {
@@ -45,9 +55,9 @@ export class ReadViews {
   readonly #hooks: Hooks;
   readonly #connections = new Set<Connection>();
   readonly #pins = new Set<AbortController>();
-  /** How often `closeAll` was called. */
+  /** The number of times `closeAll` has been called. */
   #closings = 0;
-  /** The committed schema, once a view is shared. */
+  /** The committed schema. Only tracked once a view has been shared. */
   #sharedSchema: string | undefined;
 
   constructor(versions: Versions, hooks: Hooks) {
@@ -55,7 +65,10 @@ export class ReadViews {
     this.#hooks = hooks;
   }
 
-  /** A shared view counts only during a read, because it stays open while its thread is idle. */
+  /**
+   * True if no views are in use. A shared view stays open even when its thread is idle, so it only
+   * counts during a read.
+   */
   get isEmpty(): boolean {
     if (this.#versions.files.index.sharedView?.isReading === true) return false;
     return this.#connections.size === 0 && this.#pins.size === 0;
@@ -67,10 +80,10 @@ export class ReadViews {
     const connection = new Connection(files, "reader", this.#hooks);
     this.#connections.add(connection);
     try {
-      // This comes after `setup`, whose cache size is meant for the two lasting connections.
+      // Override any cache size from `setup`, which is meant for the two long-lived connections.
       connection.runOwn(`pragma cache_size = -${CACHE_KIB}`);
       connection.runOwn("begin");
-      // SQLite chooses the version at the first read, not at `begin`.
+      // Force a read, because SQLite takes its snapshot at the first read rather than at `begin`.
       connection.runOwn("pragma schema_version");
     } catch (error) {
       this.#close(connection);
@@ -83,10 +96,11 @@ export class ReadViews {
     };
   }
 
-  /** Pins the committed version. */
+  /** Pins the latest committed version. */
   pin(): Pin {
     const versions = this.#versions;
-    // After a repair, a page cache may have corrupted bytes. After a drop, the frames have moved.
+    // Start a new era after a repair, when page caches may hold corrupted data, and after dropping
+    // frames, which renumbers the rest.
     const era = `${this.#closings} ${versions.dropCount} ${schemaOf(versions)}`;
     const loss = new AbortController();
     this.#pins.add(loss);
@@ -100,7 +114,10 @@ export class ReadViews {
     this.#sharedSchema ??= schemaOf(this.#versions);
   }
 
-  /** Another thread would compile for the old schema, and keep the columns of its statements. */
+  /**
+   * Revokes the shared view if the schema changed. Otherwise the other thread would compile
+   * statements against the old schema and keep returning the old columns.
+   */
   onCommit(pages: ReadonlyMap<number, unknown>): void {
     if (this.#sharedSchema === undefined || !pages.has(1)) return;
     const schema = schemaOf(this.#versions);
@@ -118,7 +135,8 @@ export class ReadViews {
 
   #read(connection: Connection, statements: readonly Statement[]): Result[] {
     if (!this.#connections.has(connection)) throw fileChanged();
-    // SQLite ends a transaction after some errors. The next read would see any version.
+    // Some errors make SQLite end the transaction, after which a read could see a different
+    // version.
     if (!connection.isInTransaction) throw transactionLost("an earlier statement has failed");
     return connection.runAll(statements, "read");
   }

@@ -1,4 +1,4 @@
-// Runs reading SQL on any node. It sees the committed version, and never a pending write.
+// Runs read-only SQL on any node. Reads see the committed version and never see pending writes.
 
 import { PAGE_BYTES } from "../pages/page.ts";
 import type { Versions } from "../replication/versions.ts";
@@ -6,7 +6,9 @@ import { Connection, type Hooks } from "../sql/connection.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import type { WalHeader } from "../wal/wal-index.ts";
 
-/** The bytes of page 1 from the number of the schema up to the encoding of strings. */
+/**
+ * The byte range in the database header (page 1) from the schema cookie through the text encoding.
+ */
 const SCHEMA_FIELDS = [40, 60] as const;
 
 const firstPage = Buffer.alloc(PAGE_BYTES);
@@ -15,7 +17,7 @@ export class Reader {
   readonly #versions: Versions;
   readonly #hooks: Hooks;
   #connection: Connection | undefined;
-  /** The version that the last read has seen. */
+  /** The version seen by the most recent read. */
   #header: WalHeader | undefined;
   #schema = "";
 
@@ -24,7 +26,10 @@ export class Reader {
     this.#hooks = hooks;
   }
 
-  /** All statements see the same version. Throws `SQLITE_READONLY` for a statement that writes. */
+  /**
+   * Runs all the statements against the same version. Throws `SQLITE_READONLY` if one of them tries
+   * to write.
+   */
   read(statements: readonly Statement[]): Result[] {
     const { files, committed } = this.#versions;
     if (committed.header !== this.#header) this.#closeIfSchemaChanged();
@@ -39,7 +44,10 @@ export class Reader {
     this.#connection = undefined;
   }
 
-  /** The cached statements of the connection would keep the columns of the old schema. */
+  /**
+   * Closes the connection after a schema change, because its cached statements would keep returning
+   * the old columns.
+   */
   #closeIfSchemaChanged(): void {
     const schema = schemaOf(this.#versions);
     if (schema !== this.#schema) this.close();
@@ -47,7 +55,7 @@ export class Reader {
   }
 }
 
-/** Returns a string that changes with every committed change of the schema. */
+/** Returns a fingerprint that changes whenever a schema change commits. */
 export function schemaOf(versions: Versions): string {
   const version = versions.findCommitted(1);
   if (version !== undefined) versions.files.read(version, firstPage);

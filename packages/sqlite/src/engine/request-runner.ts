@@ -1,4 +1,4 @@
-// Runs the requests of requests.ts on the leader, under the rules of the write lock.
+// Executes the requests defined in requests.ts on the leader, enforcing the write lock.
 
 import { type Clock, QuorateError, type Random } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/adapter-kit";
@@ -19,14 +19,20 @@ export type RunnerSettings = Hooks & {
   readonly admit: Admit;
   readonly random: Random;
   readonly clock: Clock;
-  /** Limits the results of a `write`, which the log carries and every node keeps in memory. */
+  /**
+   * The size limit for the results of a `write`. Results are stored in the log and kept in memory
+   * on every node.
+   */
   readonly maxResultBytes: number;
-  /** Receives the code of each failed request. SQLite may have met a corrupted page. */
+  /**
+   * Called with the error code of each failed request, since the error may mean that SQLite hit a
+   * corrupted page.
+   */
   readonly onSqlError: (code: string) => void;
 };
 
-// The lock keeps the losses of thousands of transactions. A closure for each would double their
-// memory.
+// These callbacks are shared because the lock remembers why thousands of past transactions ended.
+// Allocating a closure for each would double the memory used.
 const endedByCaller: Loss = () => transactionLost("its caller has ended it");
 const undone: Loss = () => transactionLost("the leader has discarded its uncommitted writes");
 
@@ -49,7 +55,10 @@ export class RequestRunner {
     this.#maxResultBytes = maxResultBytes;
   }
 
-  /** If the request needs the write lock, the lock must be free. */
+  /**
+   * Runs a request. If the request needs to acquire the write lock, the caller must ensure that the
+   * lock is free.
+   */
   run(request: SqlRequest, elapsedMs: number): EngineRun {
     const { type, ticket } = request;
     const isProvisional = type === "upload" || type === "execute" || type === "download";
@@ -65,31 +74,35 @@ export class RequestRunner {
     }
   }
 
-  /** Rolls back the transaction of a holder that has sent nothing for too long. */
+  /** Rolls back the lock holder's transaction if it has been idle for too long. */
   expire(elapsedMs: number): void {
     const { holder } = this.lock;
     if (holder === undefined) return;
-    // The deadline counts from the start of the last statement, which may itself have taken long.
+    // The deadline was set when the last statement started. That statement may have been slow, so
+    // measure the idle time from when it finished.
     const leftMs = (holder.idleSinceMs ?? -Infinity) + holder.idleLimitMs - this.#clock.now();
     const reason = `it ran no statement for ${holder.idleLimitMs} ms`;
     if (leftMs >= 1) holder.deadlineMs = elapsedMs + Math.floor(leftMs);
     else this.#release(holder.id, () => lostByOwnFault(reason));
   }
 
-  /** Takes the lock from its holder, and rolls its transaction back. */
+  /** Revokes the write lock and rolls back the holder's transaction. */
   abort(reason: string): void {
     const { holder } = this.lock;
     if (holder !== undefined) this.#release(holder.id, () => transactionLost(reason));
   }
 
-  /** Ends the use of the pending version. A later request opens a new connection. */
+  /**
+   * Stops using the pending version and closes the write connection. The next request opens a new
+   * one.
+   */
   reset(reason = "the leader has changed"): void {
     this.#writer.close();
     this.#sequences.clear();
     this.abort(reason);
   }
 
-  /** Runs a provisional request once, however often it arrives. */
+  /** Runs a provisional request at most once. Duplicates get the cached response. */
   #runStep(request: SqlRequest, ticket: Ticket, holder: Holder): Uint8Array {
     const { step } = ticket;
     if (holder.last !== undefined && step <= holder.last.step) return holder.last.completion;
@@ -101,10 +114,13 @@ export class RequestRunner {
     return completion;
   }
 
-  /** Returns the results or the error. A transaction can continue after a failed statement. */
+  /**
+   * Runs statements and returns their encoded results or error. The transaction can continue after
+   * a statement fails.
+   */
   #execute(request: SqlRequest, holder: Holder): Uint8Array {
     const statements = decodePayload("execute", payloadOf(request, holder));
-    // The statement would otherwise commit by itself.
+    // The transaction has been rolled back, so running the statement now would autocommit it.
     if (holder.transaction === "aborted") return failed(alreadyRolledBack());
     try {
       if (holder.transaction === "none") {
@@ -132,7 +148,8 @@ export class RequestRunner {
     try {
       return this.#change(request, this.lock.use(ticket, elapsedMs));
     } finally {
-      // A call runs a second time only after an undo.
+      // Unless the caller rolled back, this ticket can only be seen again if the call is rerun
+      // after an undo.
       const loss = type === "rollback" ? endedByCaller : undone;
       if (type !== "import") this.#release(ticket.id, loss);
     }
@@ -189,7 +206,7 @@ export class RequestRunner {
   }
 }
 
-/** Returns the payload of a request, after the chunks that its caller has uploaded. */
+/** Reassembles a request's payload by appending it to any chunks that were uploaded earlier. */
 function payloadOf({ payload }: SqlRequest, holder: Holder | undefined): Uint8Array {
   const chunks = holder?.uploaded.splice(0) ?? [];
   return chunks.length === 0 ? payload : concatBytes([...chunks, payload]);

@@ -1,17 +1,17 @@
-// The requests that nodes send to the engine on the leader, and their bytes.
+// Defines the requests that nodes send to the leader's SQL engine, and their wire format.
 //
 //   request   type · fencing token · [id · token · step, if the caller has or wants the write lock,
-//             or else the mark of a session's write] · payload
+//             otherwise the sequence mark for a session's write] · payload
 //
-// A request and its response must each fit a message. The holder of the lock sends a larger payload
-// in chunks with `upload`, and fetches the rest of a larger response with `download`.
+// Each request and response must fit in a single message. The lock holder can send a larger payload
+// in chunks using `upload`, and fetch the rest of a larger response using `download`.
 
 import type { Data } from "@quorate/state";
 import { Decoder, Encoder } from "@quorate/state/internal";
 import type { Statement } from "../sql/statement.ts";
 
 /**
- * | Type       | Payload         | Response    | The lock afterwards |
+ * | Type       | Payload         | Response    | Lock afterwards     |
  * | ---------- | --------------- | ----------- | ------------------- |
  * | `upload`   | a chunk         | `Step`      | kept                |
  * | `execute`  | statements      | `Step`      | kept                |
@@ -23,7 +23,8 @@ import type { Statement } from "../sql/statement.ts";
  * | `create`   | see importer.ts |             | released            |
  * | `fence`    |                 |             | released            |
  *
- * The first three types are provisional: they get a response at once, and are not logged.
+ * The first three types are *provisional*, meaning that the leader responds immediately and doesn't
+ * write them to the log.
  */
 const types = [
   "upload",
@@ -39,54 +40,61 @@ const types = [
 
 export type RequestType = (typeof types)[number];
 
-/** Names one use of the write lock. */
+/** Identifies a single acquisition of the write lock. */
 export type Ticket = {
   /** See `ticketId`. */
   readonly id: string;
   /**
-   * The leader's token from the response to step 0, which takes the lock. 0 before that response.
+   * The token that the leader returned when step 0 acquired the lock, or 0 until that response
+   * arrives.
    */
   readonly token: number;
-  /** Counts the provisional requests, from 0. */
+  /** The sequence number of the provisional request, starting at 0. */
   readonly step: number;
-  /** The most bytes of a result that one response can carry to the caller. */
+  /** The maximum number of result bytes that the leader can send in one response. */
   readonly chunkBytes: number;
 };
 
-/** The place of a write among those of its session. See calls/write-sequence.ts. */
+/** A write's position within its session. See calls/write-sequence.ts. */
 export type SequenceMark = {
   readonly id: string;
   readonly number: number;
-  /** True if the write must not run before the write with the previous number. */
+  /** True if this write can only run after the previous write in the sequence. */
   readonly follows: boolean;
 };
 
 export type SqlRequest = {
   readonly type: RequestType;
   readonly ticket: Ticket | undefined;
-  /** Only a `write` without a ticket can have it. */
+  /** Only set on `write` requests that don't have a ticket. */
   readonly mark?: SequenceMark | undefined;
   /** See fence.ts. */
   readonly fencingToken?: number | undefined;
   readonly payload: Uint8Array;
 };
 
-/** The response to a provisional request. `bytes` is a chunk of an encoded completion. */
+/** The response to a provisional request. `bytes` holds one chunk of the encoded completion. */
 export type Step = {
   readonly token: number;
   readonly bytes: Uint8Array;
   readonly hasMore: boolean;
-  /** The hash of the version on which the transaction began, unless writes were pending then. */
+  /**
+   * The hash of the version that the transaction started from, or null if there were pending writes
+   * at the time.
+   */
   readonly version: string | null;
 };
 
-/** Statements that commit together. */
+/** A group of statements that commit atomically. */
 export type Work = {
   readonly place: "alone" | "transaction" | "migration";
   readonly statements: readonly Statement[];
-  /** For a step of `migrate`: the checksums of all steps up to it. */
+  /** For a `migrate` step, the checksums of all steps up to and including this one. */
   readonly steps?: readonly number[];
-  /** For a migration. If this query returns a row, the work does nothing and has no results. */
+  /**
+   * Only used for migrations. If this query returns a row, the statements are skipped and there are
+   * no results.
+   */
   readonly unless?: Statement;
 };
 
@@ -94,12 +102,15 @@ export type ImportedPages = { readonly firstPage: number; readonly bytes: Uint8A
 
 type Payloads = { execute: Statement[]; write: Work; import: ImportedPages };
 
-/** The room for the type and the ticket of a request, and for the fields around a response. */
+/** Space reserved in each message for a request's type and ticket, or for a response's envelope. */
 export const OVERHEAD_BYTES = 512;
 
 const writer = new Encoder();
 
-/** A process. Its `runId` is random, so that the tickets of a restarted node never repeat. */
+/**
+ * Identifies the process that created a ticket. `runId` is random so that a node never reuses
+ * ticket IDs after a restart.
+ */
 type TicketOwner = { readonly nodeId: string; readonly runId: string };
 
 export function ticketId({ nodeId, runId }: TicketOwner, counter: number): string {
@@ -121,7 +132,10 @@ export function encodeRequest(request: SqlRequest, fencingToken?: number): Uint8
   return writer.takePooled();
 }
 
-/** The payload shares the memory of `bytes`. Throws `QUORATE_INPUT_INVALID/malformedBytes`. */
+/**
+ * Decodes a request without copying, so the payload aliases `bytes`. Throws
+ * `QUORATE_INPUT_INVALID/malformedBytes` if the encoding is invalid.
+ */
 export function decodeRequest(bytes: Uint8Array): SqlRequest {
   const reader: Decoder = new Decoder(bytes);
   const type = types[reader.byte()] ?? reader.fail("an unknown request for the database");
@@ -161,6 +175,6 @@ export function decodePayload<Type extends keyof Payloads>(
   _type: Type,
   bytes: Uint8Array,
 ): Payloads[Type] {
-  // Only nodes send requests, so the value has the type that the type of the request implies.
+  // Requests only come from other nodes, so we trust the payload to match the request type.
   return new Decoder(bytes).data() as Payloads[Type];
 }

@@ -1,5 +1,5 @@
-// The leader's side of calls/write-sequence.ts. It knows the last write that it has run for each
-// session. Forgetting one is safe: the next write is then sent again.
+// The leader side of calls/write-sequence.ts, which remembers the last write run for each session.
+// It's safe to forget a session, because the client will just resend its next write.
 
 import type { SequenceMark } from "./requests.ts";
 
@@ -8,7 +8,7 @@ const MAX_SEQUENCES = 4096;
 export class Sequences {
   readonly #lastNumbers = new Map<string, number>();
 
-  /** Returns false if the write would overtake its predecessor. Otherwise it counts as run. */
+  /** Records a write as having run, or returns false if it arrived ahead of its predecessor. */
   admit({ id, number, follows }: SequenceMark): boolean {
     if (follows && this.#lastNumbers.get(id) !== number - 1) return false;
     if (this.#lastNumbers.size >= MAX_SEQUENCES) this.clear();
@@ -16,7 +16,7 @@ export class Sequences {
     return true;
   }
 
-  /** Call it when pending writes are undone. They may run again, in any order. */
+  /** Call this when pending writes are undone, because they may then be rerun in any order. */
   clear(): void {
     this.#lastNumbers.clear();
   }

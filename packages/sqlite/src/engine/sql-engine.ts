@@ -1,16 +1,18 @@
-// The engine for SQLite: the second engine of a node's call layer, beside the tables. Start reading
-// here.
+// The SQLite engine, which runs alongside the table engine in a node's call layer. This is the best
+// place to start reading.
 //
-// The path of a write:
+// A write goes through these stages:
 //
-// 1. Run. The leader runs the SQL as a real transaction of SQLite (request-runner.ts, writer.ts).
-//    Its commit only appends pages to the WAL. Later writes see them, but reads do not.
-// 2. Seal. The changed bytes of those pages go into an effect batch (replication/capture.ts).
-// 3. Confirm. When the batch is committed, the leader shows those pages to reads (reader.ts).
-// 4. Apply. A follower appends the same pages to its own WAL (applier.ts, replication/patch.ts).
+// 1. Run. The leader executes the SQL in a real SQLite transaction (request-runner.ts, writer.ts).
+//    Committing it only appends pages to the WAL, where they're visible to later writes but not to
+//    reads.
+// 2. Seal. The bytes that changed in those pages are packed into an effect batch
+//    (replication/capture.ts).
+// 3. Confirm. Once the batch commits, the leader makes the pages visible to reads (reader.ts).
+// 4. Apply. Each follower appends the same pages to its own WAL (applier.ts, replication/patch.ts).
 //
-// An undo forgets the pending pages, and later pages overwrite them. Forwarding, sessions and the
-// holding of results are the work of the call layer.
+// An undo simply forgets the pending pages and lets later writes overwrite them. The call layer
+// takes care of forwarding, sessions and holding back results.
 
 import { crc32 } from "node:zlib";
 import { codeOf, QuorateError } from "@quorate/contracts";
@@ -35,49 +37,61 @@ import type { Holder } from "./write-lock.ts";
 
 export type EngineSettings = ReplicaSettings &
   ApplierSettings & {
-    /** Marks the work whose duration depends on the statements of the application. */
+    /** Tracks work whose duration depends on the application's statements. */
     readonly longWork: LongWork;
-    /** Called after each change of the committed version while a checkpoint is due. */
+    /** Called whenever the committed version changes while a checkpoint is due. */
     readonly onCheckpointDue: () => void;
-    /** Called when a call that `isBlocked` has rejected may be able to run. */
+    /** Called when a request that `isBlocked` held back may now be able to run. */
     readonly onUnblocked: () => void;
-    /** Called after each request that leaves the write lock taken. */
+    /** Called after any request that leaves the write lock held. */
     readonly onLocked: () => void;
   };
 
-/** Learns of every change of the committed version. It must run no SQL during these calls. */
+/** Notified whenever the committed version changes. The callbacks must not run any SQL. */
 type Observer = {
-  /** The keys of `pages` are the numbers of the changed pages. */
+  /** `pages` is keyed by the numbers of the pages that changed. */
   onCommit(pages: ReadonlyMap<number, unknown>): void;
-  /** Any page may have changed, because of a snapshot or a repair. */
+  /** Called after a snapshot restore or a repair, when any page may have changed. */
   onReplaced(): void;
 };
 
-/** A look at the files before every read would make a small read half as fast. */
+/**
+ * Rate-limits the check for external writes. Checking the files before every read would double the
+ * cost of small reads.
+ */
 const NOTICE_EVERY_MS = 1;
 
 const reading = { kind: "read" } as const;
-/** Work that always ends, such as a commit. A transfer would discard the finished statements. */
+/**
+ * Work that's guaranteed to finish, such as a commit. The limit is generous because a leadership
+ * transfer would discard statements that have already completed.
+ */
 const finishing = { kind: "write", limitMs: 60_000 } as const;
 
 export class SqlEngine implements Engine {
-  /** `node:sqlite` cannot interrupt a statement. A time limit would only discard finished work. */
+  /**
+   * `node:sqlite` can't interrupt a running statement, so a time limit would only throw away work
+   * that had already finished.
+   */
   readonly canBeInterrupted = false;
-  /** The files that the next `restore` opens. */
+  /** The generation of database files that the next `restore` will open. */
   generation = 0;
   observer: Observer | undefined;
-  /** True while `restore` runs. */
   isRestoring = false;
   readonly #settings: EngineSettings;
   readonly #applier: Applier;
   readonly #throttle: Throttle;
   #replica: OpenReplica | undefined;
-  /** Until the node has started, a full disk fails `restore`. Later it only delays that step. */
+  /**
+   * A full disk makes `restore` fail during startup, but only delays it once the node is running.
+   */
   #hasStarted = false;
   #isClosed = false;
   #areWritesBlocked = false;
   #nextNoticeMs = -Infinity;
-  /** True while the old files are closed, and the disk has no space to open the new files. */
+  /**
+   * True if the old files have been closed but there isn't enough disk space to open the new ones.
+   */
   #isBetweenFiles = false;
 
   constructor(settings: EngineSettings) {
@@ -91,24 +105,25 @@ export class SqlEngine implements Engine {
   }
 
   /**
-   * Call it when the node has started. Opens the files, unless the log or a snapshot has done so.
+   * Call this once the node has started. Opens the database files, unless replaying the log or
+   * restoring a snapshot already did.
    *
-   * That step needs space on the disk. If it were left to the first use, even a background check
-   * could stop the node, on a disk that has filled since the start.
+   * Opening the files requires disk space. If we opened them lazily and the disk filled up in the
+   * meantime, even a background check could stop the node.
    */
   start(): void {
     if (!this.#isClosed) this.#replica ??= this.#openFiles(emptySummary());
     this.#hasStarted = true;
   }
 
-  // The state, for `DatabaseEngine` and the monitor
+  // State exposed to `DatabaseEngine` and the monitor
 
-  /** True while a committed change waits for space on the disk. */
+  /** True while a committed change is waiting for disk space. */
   get isWaitingForSpace(): boolean {
     return this.#applier.isWaitingForSpace;
   }
 
-  /** Describes the committed version. */
+  /** A summary of the committed version. */
   get summary(): Summary {
     return this.#replica?.pages.versions.committed.summary ?? emptySummary();
   }
@@ -117,38 +132,48 @@ export class SqlEngine implements Engine {
     return this.summary.hash;
   }
 
-  /** A checkpoint waits for a repair, so that it copies no corrupted frame to the file. */
+  /**
+   * Checkpoints are postponed during a repair, so that corrupted frames aren't copied into the
+   * database file.
+   */
   get isCheckpointDue(): boolean {
     if (this.#replica === undefined || this.#isBetweenFiles || this.isSuspended) return false;
     const { pages, views } = this.#replica;
-    // A checkpoint ends the open views, so it waits for them while the WAL has room.
+    // A checkpoint closes all open views, so let them finish as long as the WAL has room.
     return views.isEmpty ? pages.checkpoints.isDue : pages.checkpoints.isOverdue;
   }
 
-  /** The corruption of the present files. A received snapshot replaces this object. */
+  /** Tracks corruption in the current files. Installing a snapshot replaces this object. */
   get corruption(): Corruption {
     return (this.#replica ?? this.#open).corruption;
   }
 
-  /** True while corruption keeps SQL from running. The caller of `read` must wait for its end. */
+  /**
+   * True while SQL execution is suspended because of corruption. Callers must wait for this to
+   * clear before calling `read`.
+   */
   get isSuspended(): boolean {
     return this.#replica?.corruption.isSuspended === true;
   }
 
   /**
-   * True while the cluster has only tables. Snapshots then omit the database. Otherwise the release
-   * that adds `openDatabase` could not be rolled back, and would stop the nodes that lack it.
+   * True while the cluster only uses tables, in which case snapshots leave out the database.
+   * Otherwise a release that adds `openDatabase` couldn't be rolled back, and its snapshots would
+   * stop any nodes that hadn't been upgraded yet.
    */
   get isUnused(): boolean {
     return this.generation === 0 && this.#open.pages.isUnused;
   }
 
-  /** Returns the checksum of a committed page, or undefined if the database ends before it. */
+  /**
+   * Returns the checksum of a committed page, or undefined if the page is past the end of the
+   * database.
+   */
   checksumOf(pageNumber: number): number | undefined {
     return this.#open.pages.versions.findCommitted(pageNumber)?.checksum;
   }
 
-  /** The pages of the present files. A received snapshot replaces this object. */
+  /** The pages in the current files. Installing a snapshot replaces this object. */
   get pages(): OpenReplica["pages"] {
     return this.#open.pages;
   }
@@ -157,7 +182,10 @@ export class SqlEngine implements Engine {
     return this.#replica?.pages.checkpoints.unstoredFrames ?? 0;
   }
 
-  /** The frames for which the next checkpoint needs space. One in progress is taking its space. */
+  /**
+   * The number of frames that the next checkpoint will need disk space for. This is 0 during a
+   * checkpoint, which is already allocating its space.
+   */
   get owedFrames(): number {
     return this.#replica?.pages.checkpoints.isInProgress === true ? 0 : this.unstoredFrames;
   }
@@ -166,7 +194,10 @@ export class SqlEngine implements Engine {
     return this.#replica?.runner.lock.holder;
   }
 
-  /** The constructor cannot open the files, because the node must have locked them first. */
+  /**
+   * Opens the files on first use. The constructor can't open them, because the node has to lock
+   * them first.
+   */
   get #open(): OpenReplica {
     if (this.#isBetweenFiles) throw diskFull(this.#settings.directory);
     this.#replica ??= this.#openFiles(emptySummary());
@@ -174,7 +205,7 @@ export class SqlEngine implements Engine {
     return this.#replica;
   }
 
-  // The leader
+  // Leader only
 
   isBlocked(request: Uint8Array): boolean {
     const { pages, runner } = this.#open;
@@ -183,7 +214,7 @@ export class SqlEngine implements Engine {
     return !isLockFree && runner.lock.isNeededBy(decodeRequest(request).ticket);
   }
 
-  /** Lets no further write run, because the node is about to stop. */
+  /** Blocks all further writes because the node is about to shut down. */
   blockWrites(): void {
     this.#areWritesBlocked = true;
   }
@@ -198,15 +229,18 @@ export class SqlEngine implements Engine {
     return run;
   }
 
-  /** Runs a request under the watchdog, unless its statements have cost an earlier leader. */
+  /**
+   * Runs a request under the watchdog, or rejects it if the same statements brought down a previous
+   * leader.
+   */
   #runLimited({ type, payload }: SqlRequest, limitMs: number, run: () => EngineRun): EngineRun {
     const { longWork } = this.#settings;
     if (type !== "write" && type !== "execute") return longWork.run(finishing, run);
     const write = { kind: "write", limitMs, fingerprint: crc32(payload) } as const;
     const rejection = longWork.notices.rejectionOf(write);
     if (rejection === undefined) return longWork.run(write, run);
-    // A final rejection is logged, so that no late duplicate runs. A temporary rejection must not
-    // be.
+    // Log permanent rejections, so that a delayed duplicate of the request can't run later.
+    // Temporary rejections must not be logged.
     return { completion: failed(rejection), revisions: 0, isProvisional: rejection.retryable };
   }
 
@@ -219,7 +253,7 @@ export class SqlEngine implements Engine {
     return 0;
   }
 
-  /** Rolls back the transaction of `holder`, unless it has already ended. */
+  /** Rolls back `holder`'s transaction if it's still open. */
   abortTransaction(holder: Holder, reason: string): void {
     if (this.lockHolder !== holder) return;
     this.#open.runner.abort(reason);
@@ -240,7 +274,8 @@ export class SqlEngine implements Engine {
 
   seal(): Uint8Array | undefined {
     const replica = this.#open;
-    // The calls may have copied foreign values to other pages, which would pass every checksum.
+    // Check for external writes before sealing. The calls may have copied externally written data
+    // into other pages, where no checksum would catch it.
     if (replica.hasUnsealedCalls) this.#lookAtFiles();
     if (replica.isTainted) return undefined;
     replica.hasUnsealedCalls = false;
@@ -262,13 +297,15 @@ export class SqlEngine implements Engine {
     replica.isTainted = false;
   }
 
-  // Every node
+  // All nodes
 
   apply(effects: Uint8Array): Promise<void> | undefined {
     return this.#applier.apply(effects);
   }
 
-  /** Sets `isSuspended` if another program has written to the database. Call it before a read. */
+  /**
+   * Sets `isSuspended` if another process has written to the database. Call this before each read.
+   */
   noticeOutsideWrites(): void {
     const nowMs = this.#settings.clock.now();
     if (nowMs < this.#nextNoticeMs || this.#isClosed || this.#isBetweenFiles) return;
@@ -276,13 +313,13 @@ export class SqlEngine implements Engine {
     this.#lookAtFiles();
   }
 
-  /** Runs statements on the committed version. Throws their error. */
+  /** Runs statements against the committed version, and throws if one of them fails. */
   read(statements: readonly Statement[]): Result[] {
     const read = () => this.#open.reader.read(statements);
     return this.#settings.longWork.run(reading, () => withFullError(read));
   }
 
-  /** Returns a view that keeps seeing the committed version. The caller closes it. */
+  /** Opens a view of the version that's currently committed. The caller must close the view. */
   openView(): ReadView {
     const { version, read, close } = withFullError(() => this.#open.views.open());
     const readIntact: ReadView["read"] = (statements) => {
@@ -292,17 +329,22 @@ export class SqlEngine implements Engine {
     return { version, read: readIntact, close };
   }
 
-  /** Keeps the committed version readable for another process. The caller releases it. */
+  /**
+   * Pins the committed version so that another process can read it. The caller must release the
+   * pin.
+   */
   pin(): Pin {
     return this.#open.views.pin();
   }
 
-  /** Revokes `view` from now on, whenever the present files or their schema change. */
+  /**
+   * Registers a shared view, which will be revoked whenever the current files or the schema change.
+   */
   share(view: SharedView): void {
     this.#open.views.share(view);
   }
 
-  /** Begins a checkpoint. The snapshot that it belongs to must be taken at the same moment. */
+  /** Starts a checkpoint. The caller must take the corresponding snapshot at the same instant. */
   beginCheckpoint(): Checkpoint {
     this.#open.files.checkInPlace();
     this.#open.views.closeAll();
@@ -313,7 +355,7 @@ export class SqlEngine implements Engine {
     const endAndTrim = (isStored: boolean): void => {
       end(isStored);
       if (this.#isClosed || this.#isBetweenFiles) return;
-      // A received database may have replaced the files meanwhile.
+      // A snapshot from the leader may have replaced the files during the checkpoint.
       if (corruption === this.corruption) corruption.outsideWrites.endOwnWrite();
       if (!this.isSuspended) this.corruption.outsideWrites.save();
       this.#trimWal();
@@ -334,12 +376,18 @@ export class SqlEngine implements Engine {
     yield* committedRecords(this.pages.versions);
   }
 
-  /** Returns the path of a file that another program has deleted, moved or replaced. */
+  /**
+   * Returns the path of a database file that another process has deleted, moved or replaced, if
+   * there is one.
+   */
   findLostFile(): string | undefined {
     return this.#replica?.files.findLost();
   }
 
-  /** Switches to the files of `generation`, which the store has made equal to this snapshot. */
+  /**
+   * Switches to the files for `generation`, which the store has already updated to match this
+   * snapshot.
+   */
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     this.isRestoring = true;
     let hasSummary = false;
@@ -348,13 +396,15 @@ export class SqlEngine implements Engine {
       else await this.#switchFiles(summaryOfSnapshot(chunk));
       hasSummary = true;
     }
-    // The cluster had only tables when this snapshot was taken.
+    // This snapshot was taken before the cluster had a database.
     if (!hasSummary) await this.#switchFiles(emptySummary());
-    // Old copies of both files would match each other, but this node's hashes would be wrong. As
-    // a leader, it would then stop every follower.
+    // If both files were replaced with old copies, they'd be consistent with each other but this
+    // node's hashes would be wrong. If it then became leader, it would cause every follower to
+    // stop.
     this.corruption.verifyChecksums();
     const { outsideWrites } = this.corruption;
-    // After the start, the files come from the store, which has just verified them.
+    // Only verify during startup. After that, the files come from the store, which has just
+    // verified them.
     const isVerified = this.#hasStarted || outsideWrites.isAsSaved;
     if (!isVerified) await this.corruption.checkAll(this.#settings.clock);
     if (!this.isSuspended) outsideWrites.save();
@@ -362,20 +412,22 @@ export class SqlEngine implements Engine {
     this.observer?.onReplaced();
   }
 
-  /** Continues a paused `apply` and the blocked calls, whose obstacle may be gone. */
+  /** Retries a paused `apply` and any blocked calls, in case they can now make progress. */
   wake(): void {
     this.#applier.wake();
     this.#settings.onUnblocked();
   }
 
-  /** Shrinks the WAL. The frames of a failed transaction would otherwise keep the disk full. */
+  /**
+   * Truncates the WAL. Otherwise the frames left by a failed transaction would keep the disk full.
+   */
   releaseSpace(): void {
     const { files, pages, runner } = this.#open;
     if (this.#applier.isInProgress || runner.lock.holder !== undefined) return;
     files.shrinkWal(pages.versions.pending.header.frameCount);
   }
 
-  /** Closes the files. The node must have stopped. Idempotent. */
+  /** Closes the database files. The node must already have stopped. Idempotent. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -386,7 +438,8 @@ export class SqlEngine implements Engine {
 
   #lookAtFiles(): void {
     this.#replica?.noticeOutsideWrites();
-    // The check would read a stored page from the WAL, and miss a change of that page in the file.
+    // Trim the WAL first. Otherwise the integrity check would read checkpointed pages from the WAL
+    // and miss changes to them in the database file.
     if (this.#replica?.corruption.isSuspected === true) this.#trimWal();
   }
 
@@ -394,13 +447,17 @@ export class SqlEngine implements Engine {
     if (this.isCheckpointDue) this.#settings.onCheckpointDue();
   }
 
-  /** Drops the frames that a checkpoint has stored, unless work in progress refers to frames. */
+  /**
+   * Drops checkpointed frames from the WAL, unless an operation in progress still refers to frames.
+   */
   #trimWal(): void {
     const { pages, runner, views } = this.#open;
-    // An import has the lock too, and for long, but it opens no transaction of SQLite.
+    // Holding the lock isn't enough to prevent trimming. An import holds it for a long time, but
+    // never opens a SQLite transaction.
     const isInTransaction = runner.lock.holder?.transaction === "open";
     if (this.#applier.isInProgress || pages.writes.isSpreading || isInTransaction) return;
-    // Under load, there may never be a moment with neither a view nor a transaction.
+    // Under load there may always be a view or transaction open, so eventually we have to force the
+    // views to close.
     if (pages.checkpoints.isTrimOverdue) views.closeAll();
     if (views.isEmpty) pages.checkpoints.trim();
   }
@@ -414,7 +471,10 @@ export class SqlEngine implements Engine {
     return this.#applier.untilSpace(() => this.#tryToOpen(summary));
   }
 
-  /** Returns false if the disk is full. A received database may have taken its last bytes. */
+  /**
+   * Returns false if the disk is full, which can happen if a received snapshot used up the
+   * remaining space.
+   */
   #tryToOpen(summary: Summary): boolean {
     try {
       this.#replica = this.#openFiles(summary);
@@ -439,7 +499,8 @@ export class SqlEngine implements Engine {
       return replica;
     } catch (error) {
       const { code } = sqlErrorOf(error);
-      // Another thread may have freed a descriptor before the cause of SQLITE_CANTOPEN was found.
+      // SQLITE_CANTOPEN may also be temporary. We could have run out of file descriptors, and
+      // another thread could have freed one before we diagnosed the error.
       const mayPass = code === "SQLITE_FULL" || (this.#hasStarted && code === "SQLITE_CANTOPEN");
       throw mayPass ? diskFull(name.directory) : error;
     }
@@ -455,7 +516,10 @@ export class SqlEngine implements Engine {
   }
 }
 
-/** A read may have to open a connection first, and the link for that needs space. */
+/**
+ * Converts disk-full errors from a read into SQL errors. Even a read can need disk space, because
+ * opening a connection creates a link to the database file.
+ */
 function withFullError<Value>(read: () => Value): Value {
   try {
     return read();

@@ -1,18 +1,25 @@
-// Slows the leader's writes while its checkpoints fall behind. Otherwise the WAL would reach its
-// limit, and all writes would stop for the rest of the checkpoint, which can take many seconds.
+// Applies backpressure to writes on the leader when checkpoints fall behind. Otherwise the WAL
+// would hit its size limit and all writes would stall until the checkpoint finished, which can take
+// many seconds.
 
 import type { Clock } from "@quorate/contracts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 
 type Parts = { readonly clock: Clock; readonly onUnblocked: () => void };
 
-/** With the default limits, the WAL then grows by 1.3 MB each second, and has room for 25 s. */
+/**
+ * At this rate the WAL grows by 1.3 MB per second, which leaves 25 s of headroom with the default
+ * limits.
+ */
 const STEP_MS = 50;
 const FRAMES_PER_STEP = 16;
 
 export class Throttle {
   readonly #parts: Parts;
-  /** Writes may begin while the WAL has fewer frames. Undefined until the step has a write. */
+  /**
+   * New writes can start as long as the WAL has fewer frames than this. Undefined until the first
+   * write in each interval.
+   */
   #limitFrames: number | undefined;
   #cancelTimer = (): void => {};
 
@@ -20,7 +27,9 @@ export class Throttle {
     this.#parts = parts;
   }
 
-  /** Returns true if a write must wait. `onUnblocked` is called when that may have changed. */
+  /**
+   * Returns true if writes have to wait. `onUnblocked` is called when it's worth checking again.
+   */
   blocks({ checkpoints, versions }: ReplicatedPages): boolean {
     if (!checkpoints.isBehind) return false;
     if (checkpoints.isOverloaded) return true;

@@ -1,50 +1,56 @@
-// The leader's write lock. SQLite has one writer, so an open transaction keeps all other writes
-// waiting. The lock is not replicated: it ends with its leader.
+// The leader's write lock. SQLite only allows one writer, so an open transaction blocks all other
+// writes. The lock isn't replicated, and is lost when the leader changes.
 
 import type { QuorateError, Random } from "@quorate/contracts";
 import { transactionLost } from "../sql/errors.ts";
 import type { Ticket } from "./requests.ts";
 
-/** A holder that sends no request for this long loses the lock. */
+/** A lock holder that doesn't send a request for this long loses the lock. */
 export const IDLE_LIMIT_MS = 5000;
-/** An import waits for checkpoints between its requests, and keeps no other writer waiting. */
+/**
+ * Imports get a longer idle limit, because they wait for checkpoints between requests and there are
+ * no other writers to block.
+ */
 export const IDLE_LIMIT_OF_IMPORT_MS = 60_000;
-/** The number of ended holders that are remembered. */
+/** How many former lock holders to remember. */
 const MAX_ENDED = 4096;
 
 export type Holder = {
   readonly id: string;
   /**
-   * Step 0 can run twice, on two leaders, and read different rows each time. The token makes the
-   * later steps continue only the run whose rows the caller has received.
+   * Step 0 can run on two different leaders and read different rows on each. The token ensures that
+   * later steps only continue the attempt whose rows the caller actually received.
    */
   readonly token: number;
-  /** The `elapsedMs` at which the holder has taken the lock. */
+  /** When the lock was acquired, in terms of `elapsedMs`. */
   readonly sinceMs: number;
-  /** The `elapsedMs` at which the holder loses the lock. */
+  /** When the lock expires, in terms of `elapsedMs`. */
   deadlineMs: number;
   idleLimitMs: number;
-  /** The time of the node's clock at which the last provisional request has ended. */
+  /** When the last provisional request finished, according to the node's clock. */
   idleSinceMs?: number;
-  /** The last provisional request. A duplicate gets this completion. */
+  /** The last provisional request and its completion, which is resent if a duplicate arrives. */
   last?: { readonly step: number; readonly completion: Uint8Array };
   /** See `Step.version`. */
   version?: string | undefined;
-  /** The chunks of a payload that is not complete yet. */
+  /** The chunks received so far for a partially uploaded payload. */
   uploaded: Uint8Array[];
-  /** The rest of the last response. */
+  /** The part of the last response that hasn't been downloaded yet. */
   undelivered: Uint8Array;
-  /** `aborted` if a failed statement has made SQLite roll the transaction back. */
+  /** `aborted` means that a statement failed and caused SQLite to roll back the transaction. */
   transaction: "none" | "open" | "aborted";
 };
 
-/** Creates the error for a holder that has lost the lock. */
+/** Creates the error that tells a former holder why it lost the lock. */
 export type Loss = () => QuorateError;
 
 export class WriteLock {
   #holder: Holder | undefined;
   readonly #random: Random;
-  /** Why each recent holder has lost the lock. A late copy of its step 0 must not take it again. */
+  /**
+   * Why each recent holder lost the lock. This also stops a delayed duplicate of step 0 from
+   * acquiring the lock again.
+   */
   readonly #ended = new Map<string, Loss>();
 
   constructor(random: Random) {
@@ -55,13 +61,16 @@ export class WriteLock {
     return this.#holder;
   }
 
-  /** True if a request can run only while no other caller has the lock. */
+  /** Returns true if a request has to wait until no one else holds the lock. */
   isNeededBy(ticket: Ticket | undefined): boolean {
     if (ticket === undefined) return true;
     return ticket.step === 0 && ticket.id !== this.#holder?.id && !this.#ended.has(ticket.id);
   }
 
-  /** Takes or keeps the lock for a request. Throws `QUORATE_TRANSACTION_LOST`. */
+  /**
+   * Acquires or renews the lock for a request. Throws `QUORATE_TRANSACTION_LOST` if the ticket no
+   * longer holds it.
+   */
   use(ticket: Ticket, elapsedMs: number): Holder {
     if (this.#holder === undefined && this.isNeededBy(ticket)) {
       const token = 1 + Math.floor(this.#random() * 2 ** 48);
@@ -77,7 +86,7 @@ export class WriteLock {
     return holder;
   }
 
-  /** Frees the lock if `id` has it, and keeps `id` from taking it later. */
+  /** Releases the lock if `id` holds it, and prevents `id` from acquiring it in the future. */
   end(id: string, loss: Loss): void {
     if (this.#holder?.id === id) this.#holder = undefined;
     if (this.#ended.has(id)) return;

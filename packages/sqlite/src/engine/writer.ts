@@ -1,5 +1,5 @@
-// Runs writing SQL on the leader, on top of all pending writes. Each commit of SQLite appends
-// frames to the WAL, and becomes the new pending version.
+// Executes writes on the leader, on top of any pending writes. Each SQLite commit appends frames to
+// the WAL and becomes the new pending version.
 
 import { codeOf, type QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
@@ -13,7 +13,7 @@ import type { Result, SessionState, Statement } from "../sql/statement.ts";
 import { migrate } from "./migration.ts";
 import type { Work } from "./requests.ts";
 
-/** Throws if the disks cannot take a transaction. */
+/** Throws if there isn't enough disk space for a transaction. */
 export type Admit = (transaction: TransactionSize) => void;
 
 const TEMPORARY_OBJECTS = `select name from temp.sqlite_schema where tbl_name <> '${RESET_TABLE}'`;
@@ -35,8 +35,8 @@ export class Writer {
   }
 
   /**
-   * Runs and commits statements, and returns what `encode` makes of their results. If this method
-   * throws, nothing was written, unless the error has the outcome `unknown`.
+   * Runs and commits statements, and returns their results as encoded by `encode`. If this throws,
+   * nothing was written unless the error's outcome is `unknown`.
    */
   write(work: Work, encode: (results: readonly Result[]) => Uint8Array): Uint8Array {
     const { pending } = this.#pages.versions;
@@ -73,14 +73,15 @@ export class Writer {
     try {
       return this.#connect().runAll(statements, "transaction");
     } catch (error) {
-      // A write with too many rows has failed, but SQLite has kept its changes.
+      // If a write fails because it returned too many rows, SQLite still keeps its changes, so we
+      // have to roll back.
       const hasEnded = codeOf(error) === "QUORATE_TOO_LARGE" || !this.isInTransaction;
       if (hasEnded) this.#abandon();
       throw error;
     }
   }
 
-  /** Commits the open transaction. If this method throws, the transaction is rolled back. */
+  /** Commits the open transaction, or rolls it back and throws if the commit fails. */
   commit(): void {
     const connection = this.#connect();
     try {
@@ -97,10 +98,12 @@ export class Writer {
   }
 
   /**
-   * Closes the connection. Call it before the pending version changes by other means than SQL.
+   * Closes the connection. Call this before changing the pending version by any means other than
+   * SQL.
    *
-   * The connection would notice the new pages, but not a new schema with the number of the schema
-   * that it has cached. That happens when an undone `create table` is followed by another one.
+   * An open connection would notice the new pages, but it would miss a new schema that has the same
+   * version number as the one it has cached. That can happen if a `create table` is undone and a
+   * different one takes its place.
    */
   close(): void {
     if (this.#connection === undefined) return;
@@ -121,7 +124,7 @@ export class Writer {
   }
 
   #runWork(connection: Connection, { place, statements }: Work): Result[] {
-    // `VACUUM` cannot run in a transaction.
+    // Don't wrap standalone statements in a transaction, because `VACUUM` can't run inside one.
     if (place === "alone") return connection.runAll(statements, place);
     connection.runOwn("begin immediate");
     const results = connection.runAll(statements, place);
@@ -129,7 +132,10 @@ export class Writer {
     return results;
   }
 
-  /** Returns true if SQLite has written pages. Throws after it has discarded too many pages. */
+  /**
+   * Adds SQLite's last commit to the pending writes, and returns true if it wrote any pages. If the
+   * commit is too large, discards it and throws.
+   */
   #addPending(catalog?: Catalog): boolean {
     const { files, pending } = this.#pages.versions;
     const header = files.index.readHeader();
@@ -143,12 +149,13 @@ export class Writer {
     return header !== pending.header;
   }
 
-  /** Rolls back, and returns the error for the caller. */
+  /** Rolls back after a failure and returns the error to report to the caller. */
   #afterFailure(cause: unknown): QuorateError {
     const error = sqlErrorOf(cause);
     if (this.isInTransaction) this.#connection?.runOwn("rollback");
     if (error.code === "QUORATE_TOO_LARGE") this.#discardCommit();
-    // `INSERT OR FAIL` and a script outside of a transaction keep their work before the failure.
+    // `INSERT OR FAIL` and scripts that run outside a transaction both keep any changes made before
+    // the failure.
     const hasWritten = this.#addPending();
     this.#pages.writes.releaseFrames();
     if (this.#connection?.hasUsedTemporaryObject) this.close();
@@ -156,7 +163,10 @@ export class Writer {
     return copyError(error, { outcome: "unknown" });
   }
 
-  /** Takes back what SQLite has just committed. No other transaction has seen it. */
+  /**
+   * Reverts the commit that SQLite just made. This is safe because no other transaction has seen it
+   * yet.
+   */
   #discardCommit(): void {
     const { versions } = this.#pages;
     versions.files.index.readHeader();
@@ -184,7 +194,11 @@ export class Writer {
   }
 }
 
-/** A migration switches foreign keys off itself, and then checks them, even if its caller did. */
+/**
+ * Returns the session state to run with. Migrations ignore the caller's `foreign_keys` setting,
+ * because they disable foreign keys themselves and should check them afterwards even if the caller
+ * turned them off.
+ */
 function sessionOf({ place, statements }: Work): SessionState | undefined {
   const session = statements[0]?.session;
   if (session === undefined || place !== "migration") return session;

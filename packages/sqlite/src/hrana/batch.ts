@@ -1,13 +1,15 @@
-// Runs a batch of Hrana: statements with conditions on the success of earlier steps.
+// Runs a Hrana batch, which is a list of statements that can be conditional on the success of
+// earlier steps.
 //
-// Clients write an atomic batch in the following form. It runs in one round trip to the leader,
-// instead of holding the write lock for a round trip per statement.
+// Clients send atomic batches in the form shown below. We recognize this form and run it in a
+// single round trip to the leader, rather than holding the write lock for one round trip per
+// statement.
 //
 //   [PRAGMA foreign_keys = off]   makes the batch a migration
 //   BEGIN
-//   statements, COMMIT            each if the previous step has succeeded
-//   ROLLBACK                      unless COMMIT has succeeded
-//   [further steps]
+//   statements, COMMIT            each runs only if the previous step succeeded
+//   ROLLBACK                      runs unless COMMIT succeeded
+//   [more steps]
 
 import { isDeepStrictEqual } from "node:util";
 import { controlOf } from "../sessions/control.ts";
@@ -22,7 +24,7 @@ export type StepCompletion =
   | { readonly type: "error"; readonly error: unknown }
   | { readonly type: "skipped" };
 
-/** `begin` and `commit` are positions of steps. */
+/** `begin` and `commit` are indexes into the batch's steps. */
 type Atomic = { readonly mode: AtomicMode; readonly begin: number; readonly commit: number };
 
 const done: StepCompletion = { type: "ok", result: noResult };
@@ -39,7 +41,8 @@ export async function runBatch(
     const isDue = condition === undefined || holds(condition, completions, session);
     const completion = isDue ? (rejection ?? (await runStep(session, statement))) : skipped;
     completions.push(completion);
-    // Clients do not check this step. With foreign keys on, their next steps would delete rows.
+    // Clients don't check whether disabling foreign keys succeeded, so fail the remaining steps
+    // too. Running them with foreign keys still enabled could delete child rows.
     const isIgnored = completion.type === "error" && controlOf(statement.sql) === "foreignKeysOff";
     if (isIgnored) rejection = completion;
   }
@@ -80,7 +83,8 @@ function findAtomic(steps: readonly Step[]): Atomic | undefined {
   const commit = controls.indexOf("commit");
   if (controls[begin]?.startsWith("begin") !== true) return undefined;
   if (commit < begin || controls[commit + 1] !== "rollback") return undefined;
-  // The session rejects a batch with `ROLLBACK`. Step by step, its rest would commit by itself.
+  // A stray `ROLLBACK` is left for the session to reject as part of an atomic batch. If we ran that
+  // batch step by step, the statements after the `ROLLBACK` would autocommit.
   const hasSecondBegin = controls
     .slice(begin + 1, commit)
     .some((control) => control?.startsWith("begin"));
@@ -97,7 +101,10 @@ function findAtomic(steps: readonly Step[]): Atomic | undefined {
   return { mode: begin === 1 ? "migration" : "write", begin, commit };
 }
 
-/** Clients of version 3 also require that the transaction is still open. */
+/**
+ * Returns true if `condition` requires `step` to have succeeded. Hrana 3 clients also require the
+ * transaction to still be open.
+ */
 function followsStep(condition: Condition | undefined, step: number): boolean {
   const isOk = { type: "ok", step };
   const isOpen = { type: "not", cond: { type: "is_autocommit" } };
@@ -105,7 +112,10 @@ function followsStep(condition: Condition | undefined, step: number): boolean {
   return forms.some((form) => isDeepStrictEqual(condition, form));
 }
 
-/** Returns the completions of the steps up to `ROLLBACK`. */
+/**
+ * Runs the atomic part of a batch, and returns a completion for each step up to and including
+ * `ROLLBACK`.
+ */
 async function runAtomic(
   session: Session,
   steps: readonly Step[],
@@ -114,7 +124,8 @@ async function runAtomic(
   const statements = steps.slice(begin + 1, commit).map(({ statement }) => statement);
   const completions: StepCompletion[] = Array.from({ length: commit + 2 }, () => done);
   try {
-    // The pragma also holds for the later statements of the stream.
+    // Run the pragma through the session, because it also applies to later statements on the
+    // stream.
     for (const { statement } of steps.slice(0, begin)) await session.execute(statement);
     const results = await session.runAtomically(statements, mode);
     for (const [at, result] of results.entries()) {
@@ -122,7 +133,7 @@ async function runAtomic(
     }
     completions[commit + 1] = skipped;
   } catch (error) {
-    // The steps before the failure were rolled back, and their results stay empty.
+    // The steps before the failure were rolled back, so leave their results empty.
     const { statementIndex }: { statementIndex?: number } = Object(Object(error).details);
     const failed = statementIndex === undefined ? commit : begin + 1 + statementIndex;
     completions[failed] = { type: "error", error };

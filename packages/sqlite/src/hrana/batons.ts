@@ -1,9 +1,9 @@
-// Keeps the streams that have a transaction or stored SQL between their HTTP requests. Each
-// response carries a new random baton, and the next request exchanges that baton for the stream. So
-// no two requests use a stream at once. For other streams, see portable-batons.ts.
+// Holds on to streams between HTTP requests if they have an open transaction or stored SQL. Each
+// response includes a new random *baton*, which the next request exchanges for the stream, so two
+// requests can never use a stream at the same time. See portable-batons.ts for all other streams.
 //
-// Only a stream with a transaction expires. It is closed during a later request, and needs no
-// timer. The leader ends an idle transaction by itself.
+// Only streams with an open transaction expire. They're closed lazily during a later request;
+// there's no need for a timer because the leader times out idle transactions itself.
 
 import { randomBytes } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
@@ -16,14 +16,14 @@ const MAX_STREAMS_PER_CLIENT = 128;
 
 export class Batons {
   readonly #nodeId: string;
-  /** Oldest first. */
+  /** The streams waiting for their next request, keyed by baton, oldest first. */
   readonly #waiting = new Map<string, Waiting>();
 
   constructor(nodeId: string) {
     this.#nodeId = nodeId;
   }
 
-  /** Returns the baton with which the stream can be continued once. */
+  /** Stores a stream and returns a single-use baton for resuming it. */
   keep(stream: Stream, owner: Owner, nowMs: number): string {
     this.#makeRoom(owner.client);
     const baton = `${randomBytes(32).toString("base64url")}@${this.#nodeId}`;
@@ -32,7 +32,10 @@ export class Batons {
     return baton;
   }
 
-  /** Throws `BATON_INVALID` or `STREAM_EXPIRED`, the codes on which clients of Hrana act. */
+  /**
+   * Exchanges a baton for its stream. Throws `BATON_INVALID` or `STREAM_EXPIRED`, which are the
+   * codes that Hrana clients recognize.
+   */
   take(baton: string, owner: Owner): Stream {
     const issuer = /^[\w-]{43}@(.{1,256})$/.exec(baton)?.[1];
     if (issuer !== this.#nodeId) throw this.#foreignBaton(issuer);
@@ -48,7 +51,10 @@ export class Batons {
     }
   }
 
-  /** A client that never closes its streams displaces only its own, and its transactions last. */
+  /**
+   * Evicts a client's oldest stream when it reaches the limit, preferring streams without a
+   * transaction. The limit is per client, so a client that leaks streams only affects itself.
+   */
   #makeRoom(client: string): void {
     const own = [...this.#waiting].filter(([, { owner }]) => owner.client === client);
     if (own.length < MAX_STREAMS_PER_CLIENT) return;
@@ -86,7 +92,10 @@ function isSame(one: Owner, other: Owner): boolean {
   return isSameSender && one.mayWrite === other.mayWrite;
 }
 
-/** The same error for every cause, so that it does not confirm the baton of another caller. */
+/**
+ * Uses the same error for every cause, so that it doesn't reveal whether another caller's baton is
+ * valid.
+ */
 function streamExpired(): QuorateError {
   return new QuorateError({
     code: "STREAM_EXPIRED",

@@ -1,11 +1,11 @@
-// The entries of a cursor: the results of a batch, with a line of JSON for each row.
+// Converts the results of a batch into cursor entries, with one line of JSON per row.
 //
-// The batch has ended before the first line is sent. So a client that reads slowly holds neither
-// the write lock nor a version of the file.
+// The batch finishes before the first line is sent, so a slow client can't hold the write lock or
+// pin a database version.
 
 import type { EncodedBatch, HranaError } from "./responses.ts";
 
-/** Clients treat a response without this entry or an error as incomplete. */
+/** Clients treat a response as truncated unless it contains either this entry or an error. */
 const END = { type: "replication_index", replication_index: null };
 
 export function* entriesOfBatch({ step_results, step_errors }: EncodedBatch): Generator<object> {
@@ -21,9 +21,10 @@ export function* entriesOfBatch({ step_results, step_errors }: EncodedBatch): Ge
   yield END;
 }
 
-/** Returns the entries for a batch that has failed as a whole. */
+/** Returns the cursor entries to send when the entire batch fails. */
 export function entriesOfFailure(error: HranaError): object[] {
-  // The client in Rust cannot decode the entry `error`, and would report that instead of the cause.
+  // Send a `step_error` first. The Rust client can't decode `error` entries, and would report a
+  // decoding failure instead of the real cause.
   return [
     { type: "step_error", step: 0, error },
     { type: "error", error },

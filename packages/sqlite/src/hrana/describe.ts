@@ -1,4 +1,5 @@
-// Serves the request `describe`: the parameters and columns of a statement, without running it.
+// Handles `describe` requests, which return a statement's parameters and columns without running
+// it.
 
 import { controlOf, pragmaOf } from "../sessions/control.ts";
 import { parameterNamesOf } from "../parameter-check.ts";
@@ -9,7 +10,8 @@ import { encodeColumns } from "./responses.ts";
 
 export async function describe(session: Session, sql: string): Promise<object> {
   const isExplain = keywordOf(sql) === "explain";
-  // The session carries these out itself, and SQLite's connection would reject their `explain`.
+  // The session handles these statements itself, and the SQLite connection would refuse to
+  // `explain` them.
   const isOfSession = controlOf(sql) !== undefined || flagPragmas.has(pragmaOf(sql)?.name ?? "");
   const hasProgram = !isExplain && !isBlank(sql) && !isOfSession;
   const explain = hasProgram ? [{ sql: `explain ${sql}` }] : [];
@@ -18,7 +20,8 @@ export async function describe(session: Session, sql: string): Promise<object> {
     params: parameterNamesOf(sql).map((name) => ({ name })),
     cols: encodeColumns(compiled ?? noResult),
     is_explain: isExplain,
-    // `node:sqlite` does not offer `sqlite3_stmt_readonly`. No check of access uses this result.
+    // `node:sqlite` doesn't expose `sqlite3_stmt_readonly`, so inspect the bytecode instead. The
+    // result isn't used for access control.
     is_readonly: program?.rows.some(isWritingInstruction) !== true,
   };
 }

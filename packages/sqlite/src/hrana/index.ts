@@ -1,11 +1,11 @@
-// Hrana over HTTP, the protocol of libsql, as routes for `serve`. With it, other processes and
-// languages use the database through their own libsql clients.
+// Implements Hrana over HTTP, the libsql protocol, as routes for `serve`. This lets applications in
+// other processes and languages access the database with a standard libsql client.
 //
-//   stream-routes.ts    rights, limits and errors of one HTTP request
-//   batons.ts           streams between their requests; see also portable-batons.ts
+//   stream-routes.ts    permissions, limits and errors for each HTTP request
+//   batons.ts           keeps streams between requests; see also portable-batons.ts
 //   stream.ts           runs requests in a session; see also batch.ts, cursor.ts and describe.ts
-//   reach.ts            pragmas and transactions that would end with their stream
-//   requests.ts, responses.ts   the JSON; room-for-rows.ts limits its size
+//   reach.ts            rejects pragmas and transactions that would end with their stream
+//   requests.ts, responses.ts   JSON encoding; room-for-rows.ts limits the response size
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { Hono, operation, requireRole } from "@quorate/server/http";
@@ -14,7 +14,7 @@ import { type Database, databaseSchema } from "../database.ts";
 import { cursor, pipeline, StreamRoutes } from "./stream-routes.ts";
 
 export type HranaOptions = {
-  /** The limit for the body of a request, in bytes. Default 1 MiB. */
+  /** The maximum request body size in bytes. Default: 1 MiB. */
   readonly maxBodyBytes?: number | undefined;
 };
 
@@ -23,9 +23,12 @@ const optionsSchema = schema.exactObject<HranaOptions>({
 });
 
 /**
- * Returns the routes of Hrana 2 and 3 in JSON, under `/v2` and `/v3`, for the option `routes` of
- * `serve`. The role `read` can only read. The option `authorize` decides about a `query` and a
- * `call` with the path `sql`: the first permits reading, and both together permit writing.
+ * Returns routes that serve the JSON variants of Hrana 2 and 3 under `/v2` and `/v3`. Pass them as
+ * the `routes` option of `serve`.
+ *
+ * Callers with the `read` role can only read. If you set the `authorize` option, it's asked about a
+ * `query` and a `call` with the path `sql`. Allowing the `query` grants read access, and allowing
+ * both grants write access.
  *
  * @example
  * await serve(db, { http: 8080, access, routes: hrana(db) });

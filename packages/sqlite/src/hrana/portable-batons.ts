@@ -1,12 +1,14 @@
-// The baton of a stream that has only settings. It contains them, so no node keeps that stream. It
-// continues after any pause, after a restart, and at any node.
+// Batons for streams whose only state is their settings. The settings are encoded in the baton
+// itself, so nothing is stored on the server. The client can resume the stream on any node, after
+// any delay and even after a restart.
 //
-// It needs no signature. It grants no right, and its sender could reach the same state with SQL.
+// These batons don't have to be signed, because they don't grant any permissions and the client
+// could reach the same state by running SQL.
 
 import * as v from "valibot";
 import type { SavedSettings } from "../sessions/settings.ts";
 
-/** No other baton begins with it. */
+/** Distinguishes portable batons from other batons, which never start with this character. */
 const PREFIX = ".";
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -28,7 +30,10 @@ export function batonWith(settings: SavedSettings): string {
   return PREFIX + Buffer.from(json).toString("base64url");
 }
 
-/** Returns undefined for any other baton, including a corrupted one. */
+/**
+ * Decodes the settings in a portable baton. Returns undefined if the baton is corrupted or isn't a
+ * portable one.
+ */
 export function settingsIn(baton: string): SavedSettings | undefined {
   if (!baton.startsWith(PREFIX)) return undefined;
   const json = Buffer.from(baton.slice(PREFIX.length), "base64url").toString();

@@ -1,7 +1,7 @@
-// Rejects `BEGIN` and `PRAGMA foreign_keys = OFF` if their stream closes before the statements that
-// they are meant for. `@libsql/client` closes its stream after each call, and the client in Rust
-// after each write. Their next call would commit by itself. Or it would drop a table with foreign
-// keys on, and so delete the rows of its children.
+// Rejects `BEGIN` and `PRAGMA foreign_keys = OFF` if the stream would close before the statements
+// they're meant to affect. `@libsql/client` closes its stream after every call, and the Rust client
+// does so after every write. The client's next call would then autocommit, or drop a table with
+// foreign keys enabled and delete the rows in its child tables.
 
 import type { StatementRouter } from "../calls/statement-router.ts";
 import { controlOf, foreignKeysIn, pragmaOf } from "../sessions/control.ts";
@@ -12,15 +12,16 @@ import type { StreamRequest } from "./requests.ts";
 
 const typesWithSql = new Set(["execute", "batch", "sequence"]);
 
-/** Returns the last request that runs SQL before a `close`, if the pipeline has both. */
+/** If the pipeline contains a `close`, returns the last request before it that runs SQL. */
 export function lastBeforeClose(requests: readonly StreamRequest[]): StreamRequest | undefined {
   const close = requests.findIndex(({ type }) => type === "close");
   return requests.slice(0, Math.max(close, 0)).findLast(({ type }) => typesWithSql.has(type));
 }
 
 /**
- * Rejects with `QUORATE_SQL_REJECTED`. `statements` are those of the result of `lastBeforeClose`.
- * `staysOff` is true if an earlier HTTP request has switched foreign keys off, and they still are.
+ * Rejects with `QUORATE_SQL_REJECTED` if closing the stream would silently undo these statements.
+ * `statements` come from the request returned by `lastBeforeClose`. `staysOff` is true if an
+ * earlier HTTP request disabled foreign keys and they're still disabled.
  */
 export async function checkReach(
   router: StatementRouter,
@@ -42,14 +43,14 @@ export async function checkReach(
   }
   if (!statements.every((sql) => keywordOf(sql) === "pragma")) return;
   const flags = statements.filter((sql) => flagPragmas.has(pragmaOf(sql)?.name ?? ""));
-  // Without a session, SQLite's connection rejects each flag that would change.
+  // Run the pragmas without a session, so that the connection rejects any that would change a flag.
   if (flags.length > 0) await router.read(flags.map((sql) => ({ sql })));
 }
 
 function endsWithOpening(statements: readonly string[]): boolean {
   const keyword = keywordOf(statements.at(-1) ?? "");
   if (keyword !== "begin") return keyword === "savepoint";
-  // Within a transaction, `BEGIN` fails by itself, with the error that clients expect.
+  // Let a nested `BEGIN` through, because it will fail anyway with the error that clients expect.
   const previous = statements.slice(0, -1).findLast((sql) => controlOf(sql) !== undefined);
   return keywordOf(previous ?? "") !== "begin";
 }

@@ -1,5 +1,6 @@
-// The requests of Hrana, the protocol of libsql, in JSON. See HRANA_3_SPEC.md in the repository of
-// libsql. Clients send null for an absent field, and the protocol ignores unknown fields.
+// Parses JSON requests in Hrana, the libsql protocol (see HRANA_3_SPEC.md in the libsql
+// repository). Clients send null for missing fields, and the protocol requires unknown fields to be
+// ignored.
 
 import { messageOf, type QuorateError } from "@quorate/contracts";
 import { requestError } from "@quorate/server/http";
@@ -7,14 +8,14 @@ import { isDeeperThan } from "@quorate/server/http/internal";
 import * as v from "valibot";
 import type { Value } from "../sql/statement.ts";
 
-/** Decides whether a step of a batch runs. `step` is the position of an earlier step. */
+/** Determines whether a batch step runs. `step` is the index of an earlier step. */
 export type Condition =
   | { readonly type: "ok" | "error"; readonly step: number }
   | { readonly type: "not"; readonly cond: Condition }
   | { readonly type: "and" | "or"; readonly conds: readonly Condition[] }
   | { readonly type: "is_autocommit" };
 
-/** A string, or the id under which the stream has stored a string. */
+/** Either SQL text or the ID of some SQL that was previously stored on the stream. */
 export type SqlSource = {
   readonly sql?: string | null | undefined;
   readonly sql_id?: number | null | undefined;
@@ -49,7 +50,7 @@ export type Pipeline = {
   readonly requests: readonly StreamRequest[];
 };
 
-/** Deeper conditions could overflow the stack. */
+/** Limits JSON nesting, because deeply nested conditions could overflow the stack. */
 const MAX_NESTING = 64;
 
 const wholeNumber = v.pipe(v.number(), v.safeInteger());
@@ -110,12 +111,15 @@ const cursor = v.object({ baton: v.nullish(v.string()), batch: v.object({ steps 
 
 const decoder = new TextDecoder("utf-8", { fatal: true });
 
-/** Throws `QUORATE_REQUEST_INVALID/json` or `QUORATE_REQUEST_INVALID`. */
+/**
+ * Parses a pipeline request. Throws `QUORATE_REQUEST_INVALID/json` for malformed JSON, or
+ * `QUORATE_REQUEST_INVALID` for any other problem.
+ */
 export function parsePipeline(body: Uint8Array): Pipeline {
   return parse(pipeline, body);
 }
 
-/** Throws like `parsePipeline`. */
+/** Parses a cursor request. Throws the same errors as `parsePipeline`. */
 export function parseCursor(body: Uint8Array): Cursor {
   return parse(cursor, body);
 }

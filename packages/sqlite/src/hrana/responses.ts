@@ -1,12 +1,15 @@
-// The results and errors of Hrana in JSON.
+// Encodes Hrana results and errors as JSON.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { primaryCodeOf } from "../sql/errors.ts";
 import type { Result, Value } from "../sql/statement.ts";
 
-/** `outcome` and `hint` are additions to the protocol. */
+/** `outcome` and `hint` are our own extensions to the protocol. */
 export type HranaError = Pick<QuorateError, "message" | "code" | "outcome" | "hint"> & {
-  /** Present if it differs from `code`, as `SQLITE_CONSTRAINT_UNIQUE` does. */
+  /**
+   * The extended result code, such as `SQLITE_CONSTRAINT_UNIQUE`. Omitted if it's the same as
+   * `code`.
+   */
   readonly extended_code?: string;
 };
 
@@ -20,7 +23,7 @@ type EncodedResult = {
   readonly query_duration_ms: number;
 };
 
-/** Both lists have an element for each step. Both elements are null for a skipped step. */
+/** Both arrays have one element per step. A skipped step is null in both. */
 export type EncodedBatch = {
   readonly step_results: readonly (EncodedResult | null)[];
   readonly step_errors: readonly (HranaError | null)[];
@@ -32,7 +35,7 @@ export function encodeResult(result: Result, wantsRows: boolean): EncodedResult 
     rows: wantsRows ? result.rows.map((row) => row.map(encodeValue)) : [],
     affected_row_count: result.changes,
     last_insert_rowid: result.lastInsertRowid?.toString() ?? null,
-    // Some clients of version 3 require these statistics, which `node:sqlite` does not report.
+    // Some Hrana 3 clients require these statistics, but `node:sqlite` doesn't provide them.
     rows_read: 0,
     rows_written: 0,
     query_duration_ms: 0,
@@ -43,13 +46,14 @@ export function encodeColumns({ columns, types }: Result): object[] {
   return columns.map((name, at) => ({ name, decltype: types[at] ?? null }));
 }
 
-/** Throws an error without a code again, because it is a defect. */
+/** Encodes an error for the client. Errors without a code indicate a bug, so they're rethrown. */
 export function encodeError(error: unknown): HranaError {
   if (!(error instanceof QuorateError || isQuorateError(error))) throw error;
   const { outcome, hint } = error;
-  // A client of version 2 does not notice the end of its transaction, and passes this code on.
+  // Hrana 2 clients can't tell that their transaction has ended, so report it with a code that
+  // they'll pass on to the application.
   const code = error.details["wasRolledBack"] === true ? "TRANSACTION_CLOSED" : error.code;
-  // Clients pass only the code and the message to their callers.
+  // Clients only expose the code and message, so append the hint and outcome to the message.
   let { message } = error;
   if (!code.startsWith("SQLITE_") && hint) message += ` (${hint})`;
   if (outcome === "unknown") message += " [outcome unknown: the write may have taken effect]";
@@ -63,9 +67,10 @@ export function encodeError(error: unknown): HranaError {
   };
 }
 
-/** Returns the JSON of a response, or of one line of it. */
+/** Serializes a response, or a single line of one, as JSON. */
 export function stringify(response: object): string {
-  // JSON has no word for the infinities of SQLite. Within a string, these quotes would be escaped.
+  // JSON can't represent infinity, so send 1e999 instead. The pattern can't match inside a string
+  // value, because the quotes there would be escaped.
   const infinity = /"type":"float","value":"(?<sign>-?)Infinity"/g;
   return JSON.stringify(response).replaceAll(infinity, '"type":"float","value":$<sign>1e999');
 }
@@ -75,7 +80,7 @@ function encodeValue(value: Value): object {
   if (typeof value === "bigint") return { type: "integer", value: value.toString() };
   if (typeof value === "string") return { type: "text", value };
   if (typeof value === "object") {
-    // The decoders of some clients reject padding.
+    // Strip the Base64 padding, which some clients reject.
     return { type: "blob", base64: Buffer.from(value).toString("base64").replace(/==?$/, "") };
   }
   return { type: "float", value: Number.isFinite(value) ? value : String(value) };

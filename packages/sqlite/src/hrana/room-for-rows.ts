@@ -1,18 +1,28 @@
-// Limits the rows of one response before they are encoded. `JSON.stringify` can end the process,
-// instead of throwing, if its result exceeds the longest string of 512 MiB.
+// Limits the total size of the rows in a response before they're encoded. If the output of
+// `JSON.stringify` exceeds the maximum string length of 512 MiB, it can crash the process instead
+// of throwing.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import type { Result, Value } from "../sql/statement.ts";
 
-/** The estimate ignores escapes. They make a string at most six times as long, which still fits. */
+/**
+ * The size estimate ignores JSON escaping. Escaping can make a string up to six times longer, which
+ * still fits within the maximum string length.
+ */
 const LIMIT_BYTES = 64 * 1024 * 1024;
-/** The JSON around a value, and the digits of a usual number. */
+/**
+ * The estimated overhead per value, covering the surrounding JSON and the digits of a typical
+ * number.
+ */
 const VALUE_BYTES = 32;
 
 export class RoomForRows {
   #usedBytes = 0;
 
-  /** Throws `QUORATE_TOO_LARGE` with this outcome if the rows do not fit. They then use no room. */
+  /**
+   * Reserves space for the rows. If they don't fit, reserves nothing and throws `QUORATE_TOO_LARGE`
+   * with the given outcome.
+   */
   take(results: readonly Result[], outcome: Outcome): void {
     let sizeBytes = this.#usedBytes;
     for (const row of results.flatMap(({ rows }) => rows)) {
@@ -23,7 +33,7 @@ export class RoomForRows {
   }
 }
 
-/** A blob is sent as Base64. */
+/** Returns the encoded length of a string or blob. Blobs are sent as Base64. */
 function lengthOf(value: Value): number {
   if (value instanceof Uint8Array) return Math.ceil((value.length * 4) / 3);
   return typeof value === "string" ? value.length : 0;

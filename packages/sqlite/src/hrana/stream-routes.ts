@@ -1,5 +1,5 @@
-// The handlers of a pipeline and of a cursor. They find out what the caller may do, and pass the
-// work in the body to the caller's stream.
+// HTTP handlers for the pipeline and cursor endpoints. They check the caller's permissions, then
+// run the request on the caller's stream.
 
 import { codeOf, fullCodeOf } from "@quorate/contracts";
 import { requestError } from "@quorate/server/http";
@@ -17,13 +17,13 @@ import { parseCursor, parsePipeline } from "./requests.ts";
 import { encodeError, stringify } from "./responses.ts";
 import { type Owner, Stream } from "./stream.ts";
 
-/** The body of a request, after its check. */
+/** A parsed and validated request body. */
 type Task<Results> = {
   readonly baton: string | null | undefined;
   readonly run: (stream: Stream) => Promise<Results>;
 };
 
-/** The part in which a pipeline and a cursor differ. */
+/** The behaviour that differs between the pipeline and cursor endpoints. */
 type Endpoint<Results> = {
   readonly parse: (body: Uint8Array) => Task<Results>;
   readonly encode: (head: object, results: Results) => string;
@@ -54,7 +54,7 @@ export const cursor: Endpoint<Iterable<object>> = {
   contentType: "application/x-ndjson",
 };
 
-/** The paths of commands and queries contain a dot, so this path is none of them. */
+/** This path can't collide with a command or query, because their paths always contain a dot. */
 const ACTION = { path: "sql", input: undefined };
 
 export class StreamRoutes {
@@ -77,15 +77,16 @@ export class StreamRoutes {
     }
     const { task, stream, owner } = admitted;
     const { writes } = scopeOf(c);
-    // The baton would reach no client, so a transaction would keep the write lock until it expires.
-    // And the remaining statements could take effect long after the client has retried them.
+    // Abort the stream if the client disconnects. Otherwise nobody would receive the baton, so an
+    // open transaction would hold the write lock until it expired. The remaining statements could
+    // also take effect long after the client had retried them.
     const { signal } = c.req.raw;
     const close = (): void => stream.abort();
     signal.addEventListener("abort", close);
     if (signal.aborted) close();
     try {
       const run = () => task.run(stream);
-      // A later failure of this request must not report the outcome `none`.
+      // Track the request as a write, so that a later failure isn't reported with outcome `none`.
       const results = await (owner.mayWrite ? writes.track(run) : run());
       const baton = this.#batonOf(stream, owner);
       const body = endpoint.encode({ baton, base_url: null }, results);
@@ -117,7 +118,7 @@ export class StreamRoutes {
     return saved ? batonWith(saved) : this.#batons.keep(stream, owner, this.#router.clock.now());
   }
 
-  /** Any content type is accepted, because some clients send none. */
+  /** Accepts any content type, because some clients don't send one. */
   async #readBody(c: Context): Promise<Uint8Array> {
     rejectContentCoding(c);
     const limitBytes = this.#maxBodyBytes;
@@ -128,7 +129,10 @@ export class StreamRoutes {
   }
 }
 
-/** Asks the option `authorize` whether the user may read at all, and whether it may write too. */
+/**
+ * Identifies the caller, and uses the `authorize` option to check that they can read and find out
+ * whether they can also write.
+ */
 async function ownerOf(c: Context): Promise<Owner> {
   const { caller } = scopeOf(c);
   const { name: client, permissions } = caller;
@@ -144,7 +148,10 @@ async function ownerOf(c: Context): Promise<Owner> {
   }
 }
 
-/** Clients of Hrana would discard the server's usual `application/problem+json`. */
+/**
+ * Sends an error in Hrana's format, because Hrana clients would discard the server's usual
+ * `application/problem+json` response.
+ */
 function rejection(c: Context, error: unknown): Response {
   const body = encodeError(error);
   const isOfHrana = !body.code.startsWith("QUORATE_");

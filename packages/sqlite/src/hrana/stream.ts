@@ -1,4 +1,4 @@
-// A stream of Hrana: a session, and the strings of SQL that its client has stored.
+// A Hrana stream, which consists of a session and any SQL strings that the client has stored.
 
 import { codeOf, type Outcome, QuorateError } from "@quorate/contracts";
 import type { StatementRouter } from "../calls/statement-router.ts";
@@ -22,14 +22,17 @@ import { type EncodedBatch, encodeError, encodeResult, type HranaError } from ".
 import { RoomForRows } from "./room-for-rows.ts";
 
 const MAX_STORED_STRINGS = 256;
-/** The characters of all stored strings together. */
+/** The maximum combined length of all stored strings, in characters. */
 const MAX_STORED_LENGTH = 1024 * 1024;
 
-/** The sender of a request. Only the same sender with the same rights can continue a stream. */
+/**
+ * Identifies who sent a request. A stream can only be resumed by the same caller with the same
+ * permissions.
+ */
 export type Owner = {
-  /** The name of the token or certificate. */
+  /** The name of the caller's token or certificate. */
   readonly client: string;
-  /** Undefined without the option `authorize`. */
+  /** Undefined unless the `authorize` option is set. */
   readonly userId: string | undefined;
   readonly mayWrite: boolean;
 };
@@ -61,12 +64,17 @@ export class Stream {
     return this.#session.isInTransaction;
   }
 
-  /** Returns the whole state of the stream, unless it has a transaction or stored SQL. */
+  /**
+   * Returns the stream's complete state, or undefined if it has an open transaction or stored SQL.
+   */
   save(): SavedSettings | undefined {
     return this.isInTransaction || this.#stored.size > 0 ? undefined : this.#session.save();
   }
 
-  /** Returns a result for each request. In Hrana, an error does not stop the later requests. */
+  /**
+   * Runs each request and returns its result. In Hrana, a failed request doesn't stop the rest of
+   * the pipeline.
+   */
   async runPipeline(requests: readonly StreamRequest[]): Promise<object[]> {
     const results: object[] = [];
     const room = new RoomForRows();
@@ -87,7 +95,7 @@ export class Stream {
     return results;
   }
 
-  /** Runs a batch, and returns the entries of its cursor. */
+  /** Runs a batch and returns its results as cursor entries. */
   async runCursor(steps: readonly HranaStep[]): Promise<Iterable<object>> {
     try {
       return entriesOfBatch(await this.#runBatch(steps, new RoomForRows()));
@@ -96,12 +104,12 @@ export class Stream {
     }
   }
 
-  /** Rolls an open transaction back, and begins no further statement. Idempotent. */
+  /** Rolls back any open transaction and prevents further statements from starting. Idempotent. */
   close(): void {
     this.#session.close();
   }
 
-  /** Like `close`, and cancels a statement that waits for the write lock. */
+  /** Like `close`, but also cancels any statement that's waiting for the write lock. */
   abort(): void {
     this.close();
     this.#connection.abort();
@@ -158,7 +166,7 @@ export class Stream {
     };
   }
 
-  /** The outcome of an error that occurs after these statements have run. */
+  /** Returns the outcome to report if an error occurs after these statements have run. */
   #outcomeOf(statements: readonly Statement[]): Outcome {
     const onlySelects = statements.every(({ sql }) => keywordOf(sql) === "select");
     return this.#mayWrite && !onlySelects ? "unknown" : "none";

@@ -1,8 +1,8 @@
-// Runs an operator's SQL from the cluster page, in a read process of killable/. select.ts is the
-// part that runs in that process.
+// Runs SQL that an operator enters in the dashboard, using a read process from killable/. The code
+// that runs inside that process is in select.ts.
 //
-// Each query gets a new process. So it works while slow reads occupy the pool, and its limits of
-// time and memory measure only that query.
+// Each query gets a fresh process. This keeps the dashboard working when slow reads have tied up
+// the pool, and means that the time and memory limits apply to that query alone.
 
 import { codeOf, QuorateError, systemClock } from "@quorate/contracts";
 import type { Inspection } from "@quorate/state";
@@ -10,7 +10,10 @@ import type { SqlEngine } from "../engine/sql-engine.ts";
 import { ReadProcess } from "../killable/read-process.ts";
 
 const MAX_ATTEMPTS = 3;
-/** The watchdog counts the time of the processor. This limit ends a process that waits. */
+/**
+ * A wall-clock limit. The watchdog only counts CPU time, so it wouldn't catch a process that's
+ * blocked.
+ */
 const TIMEOUT_MS = 20_000;
 
 export class Inspector {
@@ -21,7 +24,9 @@ export class Inspector {
     this.#engine = engine;
   }
 
-  /** Rejects with `QUORATE_BUSY`, `QUORATE_SQL_REJECTED` or an error of SQLite. */
+  /**
+   * Runs a dashboard query. Rejects with `QUORATE_BUSY`, `QUORATE_SQL_REJECTED` or a SQLite error.
+   */
   async inspect(sql: string, signal: AbortSignal): Promise<Inspection> {
     if (this.#running) throw busy("another query of the cluster page is running on this node");
     this.#running = this.#inspect(sql, signal);
@@ -32,7 +37,7 @@ export class Inspector {
     }
   }
 
-  /** Resolves when no process of a query is left. */
+  /** Resolves once the current query's process, if any, has exited. */
   async untilIdle(): Promise<void> {
     await this.#running?.catch(() => {});
   }

@@ -1,4 +1,4 @@
-// Runs one statement that only reads, and formats a bounded part of its result.
+// Runs a single read-only statement and formats its result, truncating it if it's too large.
 
 import { constants, type DatabaseSync, type StatementSync } from "node:sqlite";
 import type { Inspection } from "@quorate/state";
@@ -9,9 +9,9 @@ import type { DatabaseFiles } from "../wal/database-files.ts";
 
 const MAX_ROWS = 200;
 const MAX_CELL_LENGTH = 500;
-/** The result ends with the row that reaches this many characters. */
+/** Stop adding rows once the result reaches this many characters. */
 const MAX_RESULT_LENGTH = 500_000;
-/** SQLite refuses to make a larger string or blob. */
+/** SQLite will refuse to create a string or blob larger than this. */
 const MAX_VALUE_BYTES = 32 * 2 ** 20;
 
 const readingActions = new Set([
@@ -19,7 +19,10 @@ const readingActions = new Set([
   constants.SQLITE_READ,
   constants.SQLITE_RECURSIVE,
 ]);
-/** These pragmas describe the schema. Full-text search reads the last two. */
+/**
+ * Pragmas that describe the schema, plus `data_version` and `page_size`, which full-text search
+ * needs.
+ */
 const readingPragmas =
   /^(table_(list|x?info)|index_(list|x?info)|foreign_key_list|data_version|page_size)$/i;
 
@@ -28,12 +31,13 @@ export function connectForPage(files: DatabaseFiles): DatabaseSync {
   return files.connect({ readOnly: true, defensive: true, limits });
 }
 
-/** Throws `QUORATE_SQL_REJECTED` or an error of `node:sqlite`. */
+/** Runs a read-only statement. Throws `QUORATE_SQL_REJECTED` or a `node:sqlite` error. */
 export function select(database: DatabaseSync, sql: string): Inspection {
-  // A large sort would fill the disk with temporary files. In memory, the watchdog limits it.
+  // Keep temporary data in memory, where the watchdog can limit it. Otherwise a large sort could
+  // fill the disk.
   database.exec("pragma temp_store = memory; pragma query_only = on");
-  // An R-tree prepares its own writes when it is first used, and the authorizer would deny them.
-  // This pragma uses every virtual table before there is an authorizer.
+  // An R-tree prepares its internal write statements on first use, which the authorizer would deny.
+  // This pragma initializes every virtual table before we install the authorizer.
   database.exec("pragma table_list");
   const statement = compile(database, sql);
   statement.setReadBigInts(true);
@@ -66,9 +70,10 @@ function compile(database: DatabaseSync, sql: string): StatementSync {
   } catch (error) {
     throw isDenied ? notReading() : error;
   }
-  // `node:sqlite` would silently ignore the later statements.
+  // Reject extra statements, because `node:sqlite` would silently ignore them.
   if (!isBlank(sql.slice(statement.sourceSQL.length))) throw notOneStatement();
-  // SQLite compiles `VACUUM` without asking the authorizer.
+  // SQLite doesn't consult the authorizer when compiling `VACUUM`, so also reject statements that
+  // don't return any columns.
   if (statement.columns().length === 0) throw notReading();
   return statement;
 }
@@ -85,7 +90,10 @@ function isReading({ action, first, second }: Request): boolean {
   return readingActions.has(action);
 }
 
-/** Numbers become strings too, because JSON would round a 64-bit integer. */
+/**
+ * Formats a value as a string. This includes numbers, because 64-bit integers would lose precision
+ * in JSON.
+ */
 function formatCell(value: Value): string | null {
   if (value === null) return null;
   if (!(value instanceof Uint8Array)) return formatText(String(value));

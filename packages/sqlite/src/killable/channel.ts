@@ -1,7 +1,9 @@
-// The bytes of the messages: a length, and the value in the format of V8.
+// Frames messages between a node and a read process. Each message is a length prefix followed by a
+// V8-serialized value.
 //
-// The IPC of `fork` cannot be read while SQLite waits for a function. And the blobs that it returns
-// share one buffer, so `new Float32Array(blob.buffer)` would contain the whole message.
+// We can't use the IPC channel from `fork`, because it can't be read while SQLite is blocked on a
+// user-defined function. The blobs it returns also share one buffer, so `new
+// Float32Array(blob.buffer)` would cover the entire message.
 
 import { readSync, writeSync } from "node:fs";
 import { Deserializer, Serializer } from "node:v8";
@@ -19,11 +21,14 @@ export function encodeMessage(message: unknown): Buffer {
   return bytes;
 }
 
-/** Joins the chunks of a socket to messages. */
+/** Reassembles messages from the chunks read from a socket. */
 export class MessageDecoder {
   #chunks: Buffer[] = [];
   #sizeBytes = 0;
-  /** Joining the chunks before a large message is complete would take quadratic time. */
+  /**
+   * Wait for this many bytes before concatenating chunks. Concatenating on every chunk would take
+   * quadratic time for a large message.
+   */
   #neededBytes = LENGTH_BYTES;
 
   add(chunk: Buffer): void {
@@ -31,7 +36,7 @@ export class MessageDecoder {
     this.#sizeBytes += chunk.length;
   }
 
-  /** Returns undefined until the next message is complete. */
+  /** Returns the next message, or undefined if it hasn't fully arrived yet. */
   take(): unknown {
     if (this.#sizeBytes < this.#neededBytes) return undefined;
     const bytes = Buffer.concat(this.#chunks);
@@ -47,7 +52,7 @@ export class MessageDecoder {
   }
 }
 
-/** The end of the socket in the read process. It ends that process when the node has ended. */
+/** The read process's end of the socket. Exits the process if the node has gone away. */
 export class BlockingChannel {
   readonly #decoder = new MessageDecoder();
   readonly #buffer = Buffer.alloc(64 * 1024);

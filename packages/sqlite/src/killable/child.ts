@@ -1,4 +1,4 @@
-// Starts the program main.ts, exchanges messages with it, and kills it.
+// Spawns main.ts as a child process, exchanges messages with it and kills it when asked.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { Socket } from "node:net";
@@ -20,30 +20,33 @@ import {
 
 const KEPT_OUTPUT_LENGTH = 2000;
 
-/** Keeps no script alive, except from `kill` until its end. */
+/** The child doesn't keep the event loop alive, except between a call to `kill` and its exit. */
 export class Child {
-  /** Resolves when the process and its files are gone, with the error for an unfinished read. */
+  /**
+   * Resolves once the process has exited and its files have been removed. The value is the error to
+   * report for any unfinished read.
+   */
   readonly ended: Promise<QuorateError>;
   readonly #process: ChildProcess;
   readonly #sockets: readonly Socket[];
 
-  /** Throws `QUORATE_WORKER_FAILED`. */
+  /** Throws `QUORATE_WORKER_FAILED` if the process can't be spawned. */
   constructor(directory: string, onMessage: (message: ProcessMessage) => void) {
     const child = inEmptyContext(startProgram);
     this.#process = child;
-    // A process that could not start has no sockets.
+    // There are no sockets if the process failed to start.
     this.#sockets = [child.stdio ?? []].flat().filter((each) => each instanceof Socket);
     let output = "";
     let failure: string | undefined;
     child.on("error", (error) => (failure = error.message));
     child.stderr?.on("data", (chunk) => (output = (output + chunk).slice(-KEPT_OUTPUT_LENGTH)));
-    // The event `close` reports the end of the process.
+    // Ignore socket errors, since the `close` event will tell us that the process has exited.
     for (const socket of this.#sockets) socket.on("error", () => {});
     const decoder = new MessageDecoder();
     this.#channel?.on("data", (chunk: Buffer) => {
       decoder.add(chunk);
       for (let message = decoder.take(); message; message = decoder.take()) {
-        // The same release has written it.
+        // The cast is safe because the child runs the same release as we do.
         onMessage(message as ProcessMessage);
       }
     });
@@ -68,21 +71,25 @@ export class Child {
   /** Idempotent. */
   kill(): void {
     for (const handle of [this.#process, ...this.#sockets]) handle.ref();
-    // Without a process id, the signal would go to the whole process group.
+    // If the process never started, it has no PID and the signal would go to our entire process
+    // group.
     if (this.#process.pid !== undefined) this.#process.kill("SIGKILL");
   }
 }
 
 function startProgram(): ChildProcess {
-  // Bun lacks this module. With a static import, it would fail before `openDatabase` could say why.
+  // Bun doesn't have this module, so a static import would fail before `openDatabase` could report
+  // a helpful error.
   const sea = process.getBuiltinModule("node:sea");
-  // The executable would start the application again.
+  // In a single executable application, spawning `process.execPath` would start another copy of the
+  // application.
   if (sea.isSea()) throw noProcess("the application is a single executable");
   const extension = /\.ts(\?.*)?$/.test(import.meta.url) ? "ts" : "js";
   const program = fileURLToPath(new URL(`main.${extension}`, import.meta.url));
-  // The process must hold as many rows as the node.
+  // Match the node's heap size, so that the child can hold as many rows as the node can.
   const flags = [`--max-old-space-size=${Math.ceil(memoryOfProcess().heapBytes / 2 ** 20)}`];
-  // With the default size, garbage of the messages takes 200 MB before it is collected.
+  // With the default semi-space size, discarded messages build up to 200 MB before they're garbage
+  // collected.
   flags.push("--max-semi-space-size=2");
   if (extension === "ts") flags.push("--conditions=quorate-source");
   try {
@@ -95,11 +102,13 @@ function startProgram(): ChildProcess {
   }
 }
 
-/** A process has files only while it opens the database. */
+/**
+ * Removes the scratch files that a process leaves behind if it's killed while opening the database.
+ */
 function removeLeftovers(link: string): void {
   try {
     removeScratchFiles(link);
   } catch {
-    // The next start of the node removes them.
+    // The node will remove the files the next time it starts.
   }
 }

@@ -1,10 +1,13 @@
-// The errors of reads that run in another process.
+// Errors for reads that run in a child process.
 
 import { QuorateError } from "@quorate/contracts";
 import { rejected } from "../sql/errors.ts";
 import { EXCEEDED_PREFIX } from "./protocol.ts";
 
-/** No caller gets this error. It becomes an incident, and the read runs in the node's thread. */
+/**
+ * This error is never returned to a caller. It's reported as an incident, and the read falls back
+ * to running on the node's thread.
+ */
 export function noProcess(reason: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_WORKER_FAILED",
@@ -36,7 +39,9 @@ export function allBusy(processCount: number, timeoutMs: number): QuorateError {
   });
 }
 
-/** `output` is the end of the standard error of the process. */
+/**
+ * Builds the error for a read whose process exited. `output` is the tail of the process's stderr.
+ */
 export function processEnded(status: string, output: string): QuorateError {
   const line = output.split("\n").find((each) => each.startsWith(EXCEEDED_PREFIX));
   if (line !== undefined) {

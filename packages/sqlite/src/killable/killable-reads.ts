@@ -1,15 +1,17 @@
-// Runs a read where it blocks no application, and where it can be ended. Start reading here.
+// Runs reads in a child process, where they can be interrupted and don't block the application.
+// This is the best place to start reading.
 //
-// `node:sqlite` cannot interrupt a statement, not even in a worker thread. Only a process can be
-// killed. The node pins its committed version, and the process reads that version from the files.
+// `node:sqlite` can't interrupt a statement, even on a worker thread, so the only way to stop one
+// is to kill its process. The node pins its committed version, and the child reads that version
+// directly from the database files.
 //
-//   in the node                                in the process
-//   pool.ts             which process runs     main.ts           runs the statements
-//   read-process.ts     one job, its limits    private-view.ts   opens the pinned version
-//   child.ts            start and kill         watchdog.ts       ends an orphan
-//   recorded-setup.ts   the option `setup`     setup-replay.ts   repeats that option
+//   In the node                                 In the child
+//   pool.ts             assigns processes       main.ts           runs the statements
+//   read-process.ts     runs one limited job    private-view.ts   opens the pinned version
+//   child.ts            spawns and kills        watchdog.ts       exits if orphaned
+//   recorded-setup.ts   records `setup`         setup-replay.ts   replays `setup`
 //
-// protocol.ts and channel.ts have the messages between them.
+// The messages between the two are defined in protocol.ts and channel.ts.
 
 import { fullCodeOf, isQuorateError, systemClock } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
@@ -35,9 +37,9 @@ type Parts = {
 type Read = {
   readonly statements: readonly Statement[];
   readonly bounds: CallOptions;
-  /** The version of a transaction. Default: the committed version. */
+  /** The version to read when inside a transaction. Defaults to the latest committed version. */
   readonly pin?: Pin;
-  /** Runs the read in this thread, if no process can run it. */
+  /** Runs the read on the current thread, as a fallback for when a child process can't run it. */
   readonly readHere: () => Result[] | Promise<Result[]>;
 };
 
@@ -45,14 +47,14 @@ export type KillableView = Omit<ReadView, "read"> & {
   readonly read: (statements: readonly Statement[]) => Result[] | Promise<Result[]>;
 };
 
-/** A full disk would otherwise cause an incident for each read. */
+/** Rate-limits incidents, because a full disk would otherwise trigger one for every read. */
 const REPORT_EVERY_MS = 3_600_000;
 
 export class KillableReads {
   readonly #parts: Parts;
   #nextReportMs = -Infinity;
 
-  /** The processes end with the node. */
+  /** The child processes are killed when the node stops. */
   constructor(parts: Parts) {
     const { node, pool } = parts;
     this.#parts = parts;
@@ -62,7 +64,10 @@ export class KillableReads {
     pool.removeLeftovers();
   }
 
-  /** Rejects like a read in this thread, or with `QUORATE_READ_TIMEOUT` or `QUORATE_BUSY`. */
+  /**
+   * Runs a read in a child process. Rejects with the same errors as an in-process read, as well as
+   * `QUORATE_READ_TIMEOUT` and `QUORATE_BUSY`.
+   */
   async read(read: Read): Promise<Result[]> {
     const { node } = this.#parts;
     try {
@@ -79,7 +84,10 @@ export class KillableReads {
     return read.readHere();
   }
 
-  /** Like `openView` of the engine. Any process can run a statement, so a pause occupies none. */
+  /**
+   * Like the engine's `openView`. Each statement can run in any child process, so an idle
+   * transaction doesn't tie one up.
+   */
   openView(bounds: CallOptions): KillableView {
     const { engine } = this.#parts;
     const view = engine.openView();
@@ -88,7 +96,8 @@ export class KillableReads {
       version: view.version,
       read: (statements) => {
         const readHere = () => view.read(statements);
-        // Savepoints change the state of their connection, and always end at once.
+        // Run savepoint statements locally, because they change connection state and always finish
+        // immediately.
         if (statements.every(({ sql }) => categoryOf(sql) === "transaction")) return readHere();
         return this.read({ statements, bounds, pin, readHere });
       },
@@ -120,7 +129,10 @@ export class KillableReads {
     }
   }
 
-  /** Resolves with undefined if the files have changed under the read. */
+  /**
+   * Reads the latest committed version. Resolves with undefined if the files changed during the
+   * read.
+   */
   async #readCommitted(
     process: ReadProcess,
     statements: readonly Statement[],

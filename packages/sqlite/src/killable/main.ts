@@ -1,4 +1,5 @@
-// The read process. It runs one task at a time, and never returns to its event loop.
+// The entry point for a read process. It runs one task at a time, and never returns to the event
+// loop.
 
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
@@ -12,7 +13,8 @@ import { PrivateView } from "./private-view.ts";
 import type { Completion, Job, Opening, Report, Task } from "./protocol.ts";
 import { replaySetup } from "./setup-replay.ts";
 
-// A terminal or systemd signals the whole group, and the node finishes its requests after that.
+// Ignore shutdown signals. Terminals and systemd send them to the whole process group, but the node
+// still needs this process while it finishes in-flight requests.
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => {});
 
 const extension = import.meta.url.endsWith(".ts") ? "ts" : "js";
@@ -25,7 +27,7 @@ let view: PrivateView | undefined;
 let connection: Connection | undefined;
 
 channel.send({ type: "started" });
-// The same release has written the tasks.
+// The cast is safe because the node runs the same release as we do.
 for (;;) channel.send(perform(channel.receive() as Task));
 
 function perform(task: Task): Report {
@@ -73,10 +75,10 @@ function run(job: Job): Report {
   return { type: "notOpened", reason: "no task has named the files" };
 }
 
-/** Calls a function of `setup` in the node, and waits for the result. */
+/** Calls a function that `setup` registered in the node, and blocks until it returns. */
 function callNode(id: number, args: unknown[]): unknown {
   channel.send({ type: "call", id, args });
-  // The same release has written it.
+  // The cast is safe because the node runs the same release as we do.
   const completion = channel.receive() as Completion;
   if (completion.type === "threw") throw new Error("a function of setup has thrown");
   return completion.type === "promised" ? Promise.resolve() : completion.value;

@@ -1,4 +1,5 @@
-// The read processes of a node, and the reads that wait for one. The first read starts a process.
+// Manages a node's pool of read processes and the queue of reads waiting for one. No processes are
+// started until the first read.
 
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -11,14 +12,20 @@ import { ReadProcess } from "./read-process.ts";
 
 type Waiter = PromiseWithResolvers<ReadProcess> & {
   readonly timeoutMs: number;
-  /** Without the time in which a process was starting. A short limit would fail each first read. */
+  /**
+   * Excludes time spent waiting for a process to start. Otherwise the first read would always fail
+   * if it had a short timeout.
+   */
   waitedMs: number;
 };
 
 const MAX_PROCESSES = 4;
-/** A read that has waited this long gets a further process. Fast reads share a single one. */
+/** The pool only grows once a read has waited this long, so fast reads share a single process. */
 const TICK_MS = 20;
-/** An idle process holds memory, and may hold a database file that a received one has replaced. */
+/**
+ * Idle processes are killed after this long, because they use memory and may keep a database file
+ * open after a snapshot has replaced it.
+ */
 const IDLE_MS = 60_000;
 const START_TIMEOUT_MS = 60_000;
 const PAUSE_AFTER_FAILURE_MS = 10_000;
@@ -27,9 +34,12 @@ export class ReadPool {
   readonly #directory: string;
   readonly #setup: Setup | undefined;
   readonly #all = new Set<ReadProcess>();
-  /** The latest is taken first, so that the others can reach their time. */
+  /**
+   * The most recently used process is reused first, so that the others can reach their idle
+   * timeout.
+   */
   #idle: { readonly process: ReadProcess; readonly timer: NodeJS.Timeout }[] = [];
-  /** Oldest first. */
+  /** The reads waiting for a process, oldest first. */
   readonly #waiting = new Set<Waiter>();
   #ticks: NodeJS.Timeout | undefined;
   #isStarting = false;
@@ -40,15 +50,19 @@ export class ReadPool {
     this.#setup = setup;
   }
 
-  /** Removes the files of processes that a crash of the machine has ended. Lock the files first. */
+  /**
+   * Removes scratch files left behind by read processes when the host crashed. The node must
+   * already have locked the data directory.
+   */
   removeLeftovers(): void {
     const names = readdirSync(this.#directory).filter((name) => name.startsWith(LINK_PREFIX));
     for (const name of names) rmSync(join(this.#directory, name), { force: true });
   }
 
   /**
-   * Resolves with an idle process, which the caller gives back. Rejects with `QUORATE_BUSY`,
-   * `QUORATE_ABORTED`, or `QUORATE_WORKER_FAILED` if no process can be started.
+   * Resolves with an idle process, which the caller must return with `giveBack`. Rejects with
+   * `QUORATE_BUSY` on timeout, `QUORATE_ABORTED` if aborted, or `QUORATE_WORKER_FAILED` if a
+   * process can't be started.
    */
   async take({ timeoutMs = Infinity, signal }: CallOptions): Promise<ReadProcess> {
     if (signal?.aborted === true) throw aborted(signal.reason, "none");
@@ -70,7 +84,7 @@ export class ReadPool {
     }
   }
 
-  /** The process may still run an abandoned job. */
+  /** Returns a process to the pool, first waiting for any abandoned job that it's still running. */
   async giveBack(process: ReadProcess): Promise<void> {
     await process.untilIdle();
     if (!process.isUsable) return;
@@ -84,7 +98,7 @@ export class ReadPool {
     }
   }
 
-  /** Rejects all waiting and later reads with `reason`. Resolves when all processes have ended. */
+  /** Rejects all waiting and future reads with `reason`. Resolves once every process has exited. */
   async close(reason: unknown): Promise<void> {
     this.#failure = { error: reason, untilMs: Infinity };
     for (const waiter of this.#waiting) this.#reject(waiter, reason);
@@ -97,7 +111,7 @@ export class ReadPool {
     const [oldest] = this.#waiting;
     if (oldest !== undefined && oldest.waitedMs > 0) void this.#grow();
     if (this.#isStarting) return;
-    // A process that was killed makes room in a moment.
+    // Don't count killed processes, since their slots are about to become free.
     const isFull = [...this.#all].filter(({ isUsable }) => isUsable).length >= MAX_PROCESSES;
     for (const waiter of this.#waiting) {
       waiter.waitedMs += TICK_MS;
@@ -131,7 +145,7 @@ export class ReadPool {
       throw noProcess(failure.message);
     } catch (error) {
       const untilMs = performance.now() + PAUSE_AFTER_FAILURE_MS;
-      // The error of `close` stays.
+      // Don't overwrite the error set by `close`.
       if (!this.#isPaused) this.#failure = { error, untilMs };
     } finally {
       this.#isStarting = false;

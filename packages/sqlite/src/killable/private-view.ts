@@ -1,8 +1,8 @@
-// Opens a version of a running node's database in another process.
+// Opens a version of a running node's database from a child process.
 //
-// That process must not share the node's WAL index. The node rewrites it without locks, and it also
-// has writes that are not committed. So the process shares the database file and the frames, and
-// builds an index of its own from their page numbers. No page is copied.
+// The child can't share the node's WAL index, because the node rewrites it without locking and it
+// includes uncommitted writes. Instead, the child shares the database file and WAL frames, and
+// builds its own index from the frames' page numbers. No pages are copied.
 
 import { join } from "node:path";
 import { offerForTemporaryFiles } from "../sql/temporary-files.ts";
@@ -29,19 +29,26 @@ export class PrivateView {
     }
   }
 
-  /** Makes the next statement see the version of a task. It may be older than the previous one. */
+  /**
+   * Makes the task's version visible to the next statement. This can be older than the version used
+   * by the previous task.
+   */
   show({ newFrames, frameCount, pageCount }: Task): void {
     const { index } = this.files;
     if (newFrames.length > 0) index.add(this.#knownFrames, newFrames);
     this.#knownFrames += newFrames.length;
-    // A new header empties the page cache of the connection.
+    // Only create a new header if the version changed, because doing so clears the connection's
+    // page cache.
     if (this.#header?.frameCount !== frameCount || this.#header.pageCount !== pageCount) {
       this.#header = index.newHeader({ frameCount, pageCount });
     }
     index.show(this.#header);
   }
 
-  /** Leaves no file behind, however this process ends. No further connection can be opened. */
+  /**
+   * Unlinks the scratch files, so that nothing is left behind no matter how this process exits. No
+   * new connections can be opened afterwards.
+   */
   removeNames(): void {
     removeScratchFiles(this.#link);
   }

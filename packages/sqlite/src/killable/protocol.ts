@@ -1,32 +1,39 @@
-// The messages between a node and a read process. The node sends a task, and the process ends it
-// with a report. In between, the process may call functions of the option `setup`.
+// Defines the messages between a node and a read process. The node sends a task, and the process
+// replies with a report when it's done. In between, the process can call back into functions
+// registered by the `setup` option.
 
 import type { ErrorFields } from "@quorate/contracts";
 import type { Inspection } from "@quorate/state";
 import type { FilesName } from "../pages/file-names.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 
-/** The descriptor of the socket in the process. A preloaded module may use the standard ones. */
+/**
+ * The socket's file descriptor in the child. We avoid the standard streams because a preloaded
+ * module might use them.
+ */
 export const CHANNEL = 3;
-/** With its process id, the name under which a process opens the database. */
+/** A read process opens the database through a link named with this prefix and its process ID. */
 export const LINK_PREFIX = "scratch-read-";
-/** Begins the line of the standard error in which the watchdog names the exceeded limit. */
+/** Marks the stderr line in which the watchdog reports which limit was exceeded. */
 export const EXCEEDED_PREFIX = "exceeded: ";
 
 export type Job =
   | { readonly type: "read"; readonly statements: readonly Statement[] }
-  /** A query of the cluster page. It must be the only job of its process. */
+  /** A dashboard query. This must be the only job that its process runs. */
   | { readonly type: "inspect"; readonly sql: string };
 
 export type Output = { readonly read: Result[]; readonly inspect: Inspection };
 
 export type Task = {
   readonly job: Job;
-  /** Present if the process must open the files, and forget the frames of earlier tasks. */
+  /**
+   * If set, the process must open these files and discard the frames it learned about from earlier
+   * tasks.
+   */
   readonly opening: Opening | undefined;
-  /** The page number of each frame that follows the frames of earlier tasks. */
+  /** The page number of each WAL frame added since the previous task. */
   readonly newFrames: Uint32Array;
-  /** The version that the job reads. */
+  /** Together with `pageCount`, identifies the version that the job reads. */
   readonly frameCount: number;
   readonly pageCount: number;
 };
@@ -35,14 +42,17 @@ export type Opening = {
   readonly name: FilesName;
   readonly walPath: string;
   readonly setup: readonly SetupStep[] | undefined;
-  /** That of the node, whose heap must hold the rows. */
+  /** The node's limit on the total size of a call's rows, since they have to fit in its heap. */
   readonly rowLimitBytes: number;
 };
 
-/** A function that stays in the node. SQLite takes the number of its arguments from `length`. */
+/**
+ * A reference to a function that runs in the node. SQLite uses `length` as the function's argument
+ * count.
+ */
 export type RemoteFunction = { readonly id: number; readonly length: number };
 
-/** A call that `setup` has made on its connection. */
+/** A recorded call that `setup` made on its connection. */
 export type SetupStep =
   | {
       readonly method: "exec" | "loadExtension" | "enableLoadExtension";
@@ -70,9 +80,9 @@ export type Completion =
 
 export type Report =
   | { readonly type: "done"; readonly output: Output[Job["type"]] }
-  /** `cause` has the message and the fields of the error of `node:sqlite`. */
+  /** `cause` holds the message and fields of the original `node:sqlite` error. */
   | { readonly type: "failed"; readonly error: ErrorFields; readonly cause: object | undefined }
-  /** The process has run no statement. */
+  /** The database couldn't be opened, so no statements were run. */
   | { readonly type: "notOpened"; readonly reason: string };
 
 export type ProcessMessage = { readonly type: "started" } | Call | Report;

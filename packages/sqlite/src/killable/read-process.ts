@@ -1,5 +1,6 @@
-// The node's end of one read process: sends a job with its version, serves the calls of functions,
-// and ends the job at its deadline.
+// The node's handle on a child process that runs reads. It sends each job along with the database
+// version to read, answers the child's calls to user-defined functions, and stops the job at its
+// deadline.
 
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
@@ -13,7 +14,7 @@ import type { Call, Job, Output, ProcessMessage, Report, Task } from "./protocol
 import { RecordedSetup } from "./recorded-setup.ts";
 
 export type Limits = {
-  /** A time of `systemClock`. */
+  /** An absolute time, as measured by `systemClock`. */
   readonly deadlineMs: number;
   readonly timeoutError: () => Error;
   readonly signal: AbortSignal | undefined;
@@ -21,27 +22,33 @@ export type Limits = {
 
 type Running = PromiseWithResolvers<Report> & {
   isAbandoned: boolean;
-  /** The error of a function of `setup`. */
+  /** The error thrown by a user-defined function that `setup` registered. */
   thrown?: { readonly error: unknown };
 };
 
-/** A job that has lost its caller may run this much longer. A new process would cost more. */
+/**
+ * How long an abandoned job may keep running before its process is killed. Waiting briefly is
+ * cheaper than spawning a new process.
+ */
 const GRACE_MS = 100;
 
 export class ReadProcess {
-  /** Resolves when the process accepts jobs, or with the error that has ended it before. */
+  /** Resolves once the process is ready for jobs, or resolves with the error if it exits first. */
   readonly started: Promise<QuorateError | undefined>;
-  /** Resolves when the process and its files are gone. */
+  /** Resolves once the process has exited and its files have been removed. */
   readonly ended: Promise<unknown>;
-  /** False from a kill or from the end of the process. */
+  /** False once the process has been killed or has exited. */
   isUsable = true;
   readonly #child: Child;
   readonly #setup: RecordedSetup | undefined;
   #running: Running | undefined;
-  /** The frames whose page numbers the process has received. */
+  /**
+   * Tracks which WAL frames the child already knows about, so that each job only has to send the
+   * page numbers of new ones.
+   */
   #sent: (Pick<Pin, "files" | "era"> & { readonly frameCount: number }) | undefined;
 
-  /** Throws `QUORATE_WORKER_FAILED`. */
+  /** Throws `QUORATE_WORKER_FAILED` if the process can't be set up. */
   constructor(directory: string, setup: Setup | undefined) {
     const started = Promise.withResolvers<QuorateError | undefined>();
     this.started = started.promise;
@@ -58,8 +65,9 @@ export class ReadProcess {
   }
 
   /**
-   * Runs one job at a time. Rejects with the error of the job or of a limit, with the reason of
-   * `pin.lost`, or with `QUORATE_WORKER_FAILED` if the process cannot run this job.
+   * Runs a job in the child process. Only one job may run at a time. Rejects with the job's own
+   * error, a timeout or abort error, the abort reason of `pin.lost`, or `QUORATE_WORKER_FAILED` if
+   * the process can't run this job.
    */
   async run<Given extends Job>(
     job: Given,
@@ -83,19 +91,19 @@ export class ReadProcess {
     using listeners = new DisposableStack();
     listeners.defer(systemClock.schedule(limits.deadlineMs, onTimeout));
     listeners.use(onAbort(signal, () => interrupt(aborted(signal?.reason, "none"))));
-    // From then on, the process may read a mix of two versions.
+    // Stop the job if the pin is lost, because the child could then read a mix of two versions.
     listeners.use(onAbort(pin.lost, () => interrupt(pin.lost.reason)));
     const report = await Promise.race([running.promise, interruption.promise]);
-    // The output has the type of its job.
+    // The cast is safe because the child always returns the output type that matches the job.
     return outputOf(report, running) as Output[Given["type"]];
   }
 
-  /** Resolves when the latest job has ended in the process, even if it was abandoned. */
+  /** Resolves once the child has finished its most recent job, even if the caller abandoned it. */
   async untilIdle(): Promise<void> {
     await this.#running?.promise.catch(() => {});
   }
 
-  /** Idempotent. */
+  /** Kills the child process. It's safe to call this more than once. */
   kill(): void {
     this.isUsable = false;
     this.#child.kill();
@@ -130,7 +138,8 @@ export class ReadProcess {
 
   #onCall(call: Call, running: Running): void {
     try {
-      // An error ends the statement, which spares the kill.
+      // If the job was abandoned, reply with an error. That aborts the statement, so we don't have
+      // to kill the process.
       const completion = running.isAbandoned ? undefined : this.#setup?.call(call);
       this.#child.send(completion ?? { type: "threw" });
     } catch (error) {

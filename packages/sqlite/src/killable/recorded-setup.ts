@@ -1,7 +1,8 @@
-// The option `setup` for the connection of one read process.
+// Applies the `setup` option to the connection in a read process.
 //
-// A closure cannot move to another process. So `setup` runs in the node, with a connection that
-// only records its calls. The process repeats them, and calls the node for each use of a function.
+// Closures can't be sent to another process, so `setup` runs in the node against a fake connection
+// that only records the calls made on it. The child replays those calls, and calls back into the
+// node whenever a statement uses a user-defined function.
 
 import type { DatabaseSync } from "node:sqlite";
 import { isAnyArrayBuffer, isPromise } from "node:util/types";
@@ -22,13 +23,19 @@ type Aggregate = {
 export class RecordedSetup {
   readonly steps: SetupStep[] = [];
   readonly #functions: UserFunction[] = [];
-  /** The values of the running aggregates. They may be any object, so the process gets an index. */
+  /**
+   * Accumulators for the aggregates in progress. They can be arbitrary objects, so they stay here
+   * and the child refers to them by index.
+   */
   #accumulators: unknown[] = [];
   #isRecording = true;
-  /** The error of a use that a process cannot repeat. The user's code may have caught it. */
+  /**
+   * Set when user code does something that the child can't replay. We keep the error here as well
+   * as throwing it, because the user's code might catch it.
+   */
   #misuse: Error | undefined;
 
-  /** Throws `QUORATE_WORKER_FAILED` if a process cannot repeat `setup`. */
+  /** Throws `QUORATE_WORKER_FAILED` if `setup` can't be replayed in a child process. */
   constructor(setup: Setup) {
     try {
       inEmptyContext(() => setup(this.#recorder(), "reader"));
@@ -39,7 +46,10 @@ export class RecordedSetup {
     if (this.#misuse !== undefined) throw this.#misuse;
   }
 
-  /** Throws the error of the function, or `QUORATE_WORKER_FAILED` if it has used its connection. */
+  /**
+   * Calls a user-defined function on behalf of the child. Rethrows the function's error, or throws
+   * `QUORATE_WORKER_FAILED` if the function tried to use its connection.
+   */
   call({ id, args }: Call): Completion {
     const body = this.#functions[id];
     this.#misuse = undefined;
@@ -67,7 +77,8 @@ export class RecordedSetup {
       loadExtension: plain("loadExtension"),
       enableLoadExtension: plain("enableLoadExtension"),
       function: (name: string, options: object, body?: UserFunction) => {
-        // `node:sqlite` has accepted these arguments for the node's own connections.
+        // There's no need to validate these arguments, because `node:sqlite` already accepted them
+        // on the node's own connections.
         const remote = this.#register(body ?? (options as UserFunction));
         this.#record({ method: "function", name, flags: flagsOf(options), body: remote });
       },
@@ -82,7 +93,7 @@ export class RecordedSetup {
       get: (target, key) => Reflect.get(target, key) ?? reject(target, key),
       set: reject,
     });
-    // The proxy rejects the members that it lacks.
+    // The cast is safe because the proxy throws for any member it doesn't implement.
     return recorder as DatabaseSync;
   }
 
@@ -125,7 +136,10 @@ function flagsOf(options: object): object {
   return { deterministic, directOnly, useBigIntArguments, varargs };
 }
 
-/** SQLite rejects every other object, and an empty object gets the same error. */
+/**
+ * Converts a function's result to something that can be sent to the child. SQLite rejects all
+ * objects except binary data, so an empty object stands in for them and causes the same error.
+ */
 function sendable(value: unknown): unknown {
   if (isAnyArrayBuffer(value)) return new Uint8Array(value).slice().buffer;
   if (ArrayBuffer.isView(value)) {

@@ -1,11 +1,11 @@
-// Repeats the calls of the option `setup` outside of the node's thread. Its functions stay in that
-// thread, so each becomes a stub.
+// Replays the calls recorded from the `setup` option in another thread or process. User-defined
+// functions can't leave the node's thread, so each one is replaced with a stub.
 
 import type { AggregateOptions, DatabaseSync, SQLInputValue } from "node:sqlite";
 import type { Setup } from "../sql/connection.ts";
 import type { RemoteFunction, SetupStep } from "./protocol.ts";
 
-/** Stands for the function with this id. */
+/** Called in place of the user-defined function with the given ID. */
 type CallFunction = (id: number, args: unknown[]) => unknown;
 
 export function replaySetup(steps: readonly SetupStep[], call: CallFunction): Setup {
@@ -28,6 +28,6 @@ function replay(step: SetupStep, connection: DatabaseSync, call: CallFunction): 
 
 function stubOf({ id, length }: RemoteFunction, call: CallFunction): () => SQLInputValue {
   const stub = (...args: unknown[]): unknown => call(id, args);
-  // `node:sqlite` checks the value, as it does in the node.
+  // The cast is safe because `node:sqlite` validates the return value, just as it does in the node.
   return Object.defineProperty(stub, "length", { value: length }) as () => SQLInputValue;
 }

@@ -1,13 +1,17 @@
-// The thread that kills its read process when the node has ended, or when a query of the cluster
-// page exceeds a limit. The main thread cannot do that while SQLite runs.
+// A watchdog thread that kills its own read process if the node exits or a dashboard query exceeds
+// a resource limit. This needs a separate thread because the main one is blocked while SQLite is
+// running.
 
 import { writeSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
 import { EXCEEDED_PREFIX } from "./protocol.ts";
 
-/** The time of the processor, so that a busy machine does not make a small query fail. */
+/**
+ * Measured in CPU time rather than wall-clock time, so that small queries don't fail on a busy
+ * host.
+ */
 const MAX_TIME_MS = 1000;
-/** The growth of the process since the query began. */
+/** How much the process's resident memory may grow after the query starts. */
 const MAX_MEMORY_MIB = 256;
 const CHECK_LIMITS_EVERY_MS = 5;
 const CHECK_NODE_EVERY_MS = 500;
@@ -17,7 +21,7 @@ setInterval(checkNode, CHECK_NODE_EVERY_MS);
 parentPort?.once("message", enforceLimits);
 parentPort?.postMessage("watching", []);
 
-/** An orphan gets another parent. */
+/** Detects that the node has exited by checking whether this process has been reparented. */
 function checkNode(): void {
   if (process.ppid !== workerData.nodePid) process.kill(process.pid, "SIGKILL");
 }
@@ -37,7 +41,7 @@ function stop(limit: string): void {
   try {
     writeSync(STANDARD_ERROR, `\n${EXCEEDED_PREFIX}${limit}\n`);
   } finally {
-    // The write fails if the node has ended.
+    // Kill the process even if the write fails, which it will if the node has already exited.
     process.kill(process.pid, "SIGKILL");
   }
 }

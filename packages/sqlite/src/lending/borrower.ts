@@ -1,8 +1,9 @@
-// Reads a lent version in a thread other than the node's. See lender.ts.
+// Reads a borrowed version of the database from outside the node's thread. See lender.ts.
 //
-// It returns rows or nothing. After nothing, the node runs the statement, so errors, repairs and
-// the user's functions are the node's work alone. No function of the user ever runs here: it could
-// get the values of a revoked view, and would run again in the node.
+// A read either returns rows or returns nothing, in which case the node runs the statement itself.
+// That leaves error reporting, page repair and user-defined functions entirely to the node.
+// User-defined functions must never run here, because they could be passed values from a revoked
+// view and would then run a second time in the node.
 
 import { linkSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -21,9 +22,12 @@ import { SharedView } from "../wal/shared-view.ts";
 import { findForeignWriter } from "../wal/write-protection.ts";
 import type { LentVersion, Loan, LoanOpening } from "./lender.ts";
 
-/** As often as the node looks for outside writes. */
+/** How often to check for writes by other programs. The node checks at the same interval. */
 const LOOK_EVERY_MS = 1;
-/** On a full disk, each attempt to open a connection would need a loan, and pause the node. */
+/**
+ * How long to back off after a failure. On a full disk, every attempt to open a connection would
+ * otherwise request another loan and pause the node.
+ */
 const PAUSE_AFTER_FAILURE_MS = 1000;
 
 type Opened = {
@@ -35,7 +39,7 @@ type Opened = {
 };
 
 export class Borrower {
-  /** How often a statement has ended here because it needs a function of the user. */
+  /** The number of statements abandoned here because they called a user-defined function. */
   functionCalls = 0;
   readonly #revocations: Int32Array;
   #opened: Opened | undefined;
@@ -46,25 +50,28 @@ export class Borrower {
     this.#revocations = revocations;
   }
 
-  /** The version that `read` sees. It has the node's committed schema, but may lack rows. */
+  /**
+   * The version that `read` sees. Its schema matches the node's committed schema, but it may be
+   * missing recent rows.
+   */
   get held(): LentVersion | undefined {
     const loan = this.#unrevoked()?.loan;
     return loan && { revocations: loan.revocations, frameCount: loan.frameCount };
   }
 
-  /** True if a loan would be in vain. */
+  /** True while backing off after a failure, when there's no point in requesting a loan. */
   get isPaused(): boolean {
     return performance.now() < this.#pausedUntilMs;
   }
 
-  /** Returns true if a read that begins now needs no new loan, and counts that read. */
+  /** Returns true if a read can start now without a new loan, and counts the read if so. */
   admitsRead(consistency: SqlConsistency): boolean {
     const opened = this.#unrevoked();
     if (opened === undefined || this.#suspectsOutsideWrite(opened)) return false;
     return opened.lease?.admitsRead(opened.loan.appliedIndex, consistency) === true;
   }
 
-  /** Switches to the version of a loan for `held`. Returns false if that has failed. */
+  /** Switches to the version in a loan that was requested with `held`. Returns false on failure. */
   accept(loan: Loan): boolean {
     try {
       return loan.opening === undefined ? this.#advance(loan) : this.#open(loan, loan.opening);
@@ -75,12 +82,16 @@ export class Borrower {
     }
   }
 
-  /** Runs a query, or compiles any statement. Returns undefined if the node must do that. */
+  /**
+   * Runs a query, or compiles a statement of any kind. Returns undefined if the caller should send
+   * the statement to the node instead.
+   */
   read(statement: Statement): Result | undefined {
     const opened = this.#unrevoked();
     if (opened === undefined) return undefined;
     const { connection, view } = opened;
-    // SQLite ends a transaction after some errors. The next read would see any version.
+    // SQLite rolls back automatically after some errors. Without the open transaction, the next
+    // read could see an arbitrary version.
     if (!connection.isInTransaction) {
       this.close();
       return undefined;
@@ -90,7 +101,8 @@ export class Borrower {
       const [result] = connection.runAll([statement], "read");
       return this.#unrevoked() && result;
     } catch (error) {
-      // The page cache would keep the bad bytes, even if the node finds the file intact.
+      // Close the connection to drop its page cache, which would otherwise keep the bad bytes even
+      // if the node finds that the file is intact.
       if (isCorruptionReport(codeOf(error))) this.close();
       return undefined;
     } finally {
@@ -98,13 +110,15 @@ export class Borrower {
     }
   }
 
-  /** Idempotent. A later loan opens a connection again. */
+  /**
+   * Closes the connection until the next loan reopens it. It's safe to call this more than once.
+   */
   close(): void {
     const connection = this.#opened?.connection;
     if (connection === undefined) return;
     this.#opened = undefined;
     connection.close();
-    // Ends the wait of `#closeWhenRevoked`.
+    // Wake the waiter in `#closeWhenRevoked`.
     Atomics.notify(this.#revocations, 0);
   }
 
@@ -122,7 +136,8 @@ export class Borrower {
       throw new Error("only the node calls the functions of the user");
     });
     const files = { connect: (options: DatabaseSyncOptions) => connect(opening, options) };
-    // A new connection reads the header too, so it opens while the node holds still.
+    // Opening a connection also reads the WAL index header, so it has to happen while the node is
+    // paused.
     return view.takeOffer(() => {
       const connection = new Connection(files, "reader", { setup, keepsContext: true });
       this.#opened = { connection, view, lease, path: databasePath(opening.name), loan };
@@ -142,15 +157,19 @@ export class Borrower {
   }
 
   /**
-   * An idle connection would keep the space of a replaced file. It would also keep the WAL index of
-   * a stopped node, with which no other node of this process can start.
+   * Closes the connection as soon as the loan is revoked. An idle connection would stop a replaced
+   * file's disk space from being freed. It would also keep a stopped node's WAL index alive, which
+   * prevents another node from starting in this process.
    */
   #closeWhenRevoked({ revocations }: Loan): void {
     const { value } = Atomics.waitAsync(this.#revocations, 0, revocations);
     void Promise.resolve(value).then(() => this.#unrevoked());
   }
 
-  /** The node looks at its files before it lends again, and suspends SQL if it agrees. */
+  /**
+   * Returns true if another program may have written to the database. The node checks the files
+   * itself before the next loan, and suspends SQL if it comes to the same conclusion.
+   */
   #suspectsOutsideWrite({ path, loan }: Opened): boolean {
     const nowMs = performance.now();
     if (nowMs < this.#nextLookMs) return false;
@@ -166,13 +185,14 @@ export class Borrower {
 function beginTransaction(connection: Connection): void {
   if (connection.isInTransaction) connection.runOwn("commit");
   connection.runOwn("begin");
-  // SQLite chooses the version at the first read, not at `begin`.
+  // Run a dummy query, because SQLite takes its snapshot at the first read rather than at `begin`.
   connection.runOwn("select 1 from sqlite_schema limit 1");
 }
 
 /**
- * The node may use its own link at any moment, so this thread has another name for both files.
- * SQLite finds the WAL index by the identity of the database file.
+ * Connects through separate hard links to the database and its WAL, because the node could be using
+ * its own links at any time. Both connections still share a WAL index, since SQLite looks it up by
+ * file identity rather than by name.
  */
 function connect({ name, walPath }: LoanOpening, options: DatabaseSyncOptions): DatabaseSync {
   const link = join(name.directory, `${LINK_PREFIX}thread`);

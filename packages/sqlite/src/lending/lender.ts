@@ -1,11 +1,13 @@
-// Lends the committed version to one other thread of this process. Start reading here.
+// Lends the committed version of the database to one other thread in this process. This is the
+// entry point for the directory.
 //
-// The program of the better-sqlite3 driver runs in another thread than its node, and a request to
-// the node costs thirty times as much as a small read. So that thread has its own connection.
+// With the better-sqlite3 driver, the application and the node run in different threads, and a
+// round trip to the node costs 30 times as much as a small read. To avoid that cost, the
+// application's thread gets its own connection.
 //
-//   lender.ts               in the node's thread: confirms a read, and describes the version
-//   borrower.ts             in the other thread: reads that version while a lease covers it
-//   ../wal/shared-view.ts   keeps that thread from seeing anything else
+//   lender.ts               in the node's thread: confirms reads and describes the version
+//   borrower.ts             in the other thread: reads that version while its lease is valid
+//   ../wal/shared-view.ts   stops the other thread from seeing any other version
 
 import type { LentLease } from "@quorate/node/internal";
 import { stopped } from "@quorate/raft/internal";
@@ -16,15 +18,18 @@ import type { FilesName } from "../pages/file-names.ts";
 import type { Repair } from "../repair/repair.ts";
 import { SharedView } from "../wal/shared-view.ts";
 
-/** Between two revocations, the WAL only grows. So these numbers name a version. */
+/** The WAL is append-only between revocations, so these two numbers uniquely identify a version. */
 export type LentVersion = { readonly revocations: number; readonly frameCount: number };
 
 export type Loan = LentVersion & {
-  /** The version has the entries up to this index. */
+  /** The index of the last log entry included in this version. */
   readonly appliedIndex: number;
-  /** The database file has this modification time, unless another program has written it. */
+  /**
+   * The database file's expected modification time. Any other value suggests that another program
+   * has written to the file.
+   */
   readonly modifiedMs: number;
-  /** Present if the borrower must open a connection. */
+  /** Set if the borrower needs to open a new connection. */
   readonly opening: LoanOpening | undefined;
 };
 
@@ -33,14 +38,14 @@ export type LoanOpening = {
   readonly walPath: string;
   readonly setup: readonly SetupStep[];
   readonly words: Int32Array;
-  /** Undefined if Raft runs in the node's thread. Each read then needs a loan. */
+  /** Undefined if Raft runs in the node's thread, in which case every read needs its own loan. */
   readonly lease: LentLease | undefined;
 };
 
 type Parts = {
   readonly router: StatementRouter;
   readonly engine: SqlEngine & { readonly repair: Repair };
-  /** The counter that the borrower has too. */
+  /** The revocation counter, which is shared with the borrower. */
   readonly revocations: Int32Array;
 };
 
@@ -54,8 +59,9 @@ export class Lender {
   }
 
   /**
-   * Lends this node's committed version. For a current read, call `confirmRead` of the router
-   * first. Pass the result on at once, because the node's next statement waits for the borrower.
+   * Lends out this node's committed version. Call the router's `confirmRead` first if the read must
+   * be up to date. Hand the loan to the borrower immediately, because the node's next statement
+   * blocks until the borrower has taken it.
    */
   lend(held: LentVersion | undefined, setup: readonly SetupStep[]): Promise<Loan> {
     const { router, engine } = this.#parts;

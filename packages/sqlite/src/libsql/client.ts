@@ -1,5 +1,5 @@
-// The client that `libsql` returns. It converts arguments, results and errors, and passes the work
-// to its session.
+// The client returned by `libsql`. It's a thin wrapper around a session that converts arguments,
+// results and errors.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { StatementRouter } from "../calls/statement-router.ts";

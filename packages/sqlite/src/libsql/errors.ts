@@ -1,4 +1,4 @@
-// Gives the errors of the database the fields that tools expect of `@libsql/client`.
+// Converts database errors to the shape that tools expect from `@libsql/client`.
 
 import { isDate } from "node:util/types";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
@@ -6,15 +6,16 @@ import { fieldsOf } from "@quorate/contracts/internal";
 import { primaryCodeOf } from "../sql/errors.ts";
 
 /**
- * An error of the libsql client. It has the fields of the `LibsqlError` of `@libsql/client`, and
- * those of a `QuorateError`, such as `outcome`. `code` is a primary code: `SQLITE_CONSTRAINT`.
+ * An error thrown by the libsql client. It has the same fields as `LibsqlError` in
+ * `@libsql/client`, plus `QuorateError` fields such as `outcome`. `code` holds the primary result
+ * code, for example `SQLITE_CONSTRAINT`.
  */
 export class LibsqlError extends QuorateError {
-  /** The detailed code of an error of SQLite, such as `SQLITE_CONSTRAINT_UNIQUE`. */
+  /** SQLite's extended result code, such as `SQLITE_CONSTRAINT_UNIQUE`. */
   readonly extendedCode: string | undefined;
-  /** The number of the detailed code, such as 2067. */
+  /** The numeric value of the extended result code, such as 2067. */
   readonly rawCode: number | undefined;
-  /** The position of the failed statement in its batch, from 0. */
+  /** The zero-based index of the failed statement within its batch. */
   readonly statementIndex: number | undefined;
 
   /** @internal */
@@ -31,19 +32,25 @@ export class LibsqlError extends QuorateError {
   }
 }
 
-/** A handler for the rejection of a statement or a script. */
+/**
+ * Rethrows an error from a statement or script, converting it to a `LibsqlError` if it's one of
+ * ours.
+ */
 export function rethrow(error: unknown): never {
   throw isCoded(error) ? new LibsqlError(error) : error;
 }
 
-/** A handler for the rejection of a batch. */
+/** Like `rethrow`, but also reports which statement in the batch failed. */
 export function rethrowOfBatch(error: unknown): never {
   if (!isCoded(error)) throw error;
   const { statementIndex } = error.details;
   throw new LibsqlError(error, typeof statementIndex === "number" ? statementIndex : undefined);
 }
 
-/** Returns the error for a value that SQLite cannot store, in the class that libsql uses. */
+/**
+ * Returns a `RangeError` or `TypeError` for a value that SQLite can't store, matching what libsql
+ * throws.
+ */
 export function unusableValue(cause: unknown, value: unknown): unknown {
   if (!isCoded(cause)) return cause;
   const isOutOfRange = typeof value === "number" || typeof value === "bigint" || isDate(value);
@@ -59,7 +66,10 @@ export function clientClosed(): LibsqlError {
   );
 }
 
-/** Like `rethrow`, but with libsql's error if an earlier statement has ended the transaction. */
+/**
+ * Like `rethrow`, but throws libsql's `TRANSACTION_CLOSED` error if an earlier statement already
+ * ended the transaction.
+ */
 export function rethrowOfTransaction(error: unknown, otherwise: typeof rethrow = rethrow): never {
   const { wasRolledBack, isSessionClosed } = isQuorateError(error) ? error.details : {};
   if (wasRolledBack === true || isSessionClosed === true) throw transactionClosed();

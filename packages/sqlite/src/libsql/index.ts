@@ -1,5 +1,5 @@
-// The interface of `@libsql/client` for a database in this process. Drizzle, Kysely and other tools
-// accept it in place of that client.
+// Implements the `@libsql/client` API for an in-process database, so that it can be used as a
+// drop-in replacement with Drizzle, Kysely and other tools.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { State } from "@quorate/state";
@@ -22,7 +22,7 @@ export type {
 } from "./types.ts";
 
 export type LibsqlOptions = {
-  /** The type of an INTEGER in a row. Default: `number`. */
+  /** The JavaScript type used for INTEGER values in results. Defaults to `number`. */
   readonly intMode?: IntMode | undefined;
 };
 
@@ -31,8 +31,8 @@ const optionsSchema = schema.exactObject<LibsqlOptions>({
 });
 
 /**
- * Returns a client with the interface of `@libsql/client`. It works on every node, with the
- * guarantees of the database. Closing it does not close the database.
+ * Returns a client that's compatible with `@libsql/client`. It works on any node and has the same
+ * guarantees as the underlying database. Closing the client doesn't close the database.
  *
  * @example
  * const orm = drizzle({ client: libsql(db) });

@@ -1,4 +1,4 @@
-// Gives a result of SQLite the form that `@libsql/client` returns.
+// Converts SQLite results to the format returned by `@libsql/client`.
 
 import type { Value as ExactValue, Result } from "../sql/statement.ts";
 import { fromValue } from "../values.ts";
@@ -12,7 +12,7 @@ export class LibsqlResultSet implements ResultSet {
   lastInsertRowid: bigint | undefined;
 
   constructor({ columns, types, rows, changes, lastInsertRowid }: Result, intMode: IntMode) {
-    // The connection keeps its arrays for the next run of the statement.
+    // Copy the array, because the connection reuses it the next time the statement runs.
     this.columns = [...columns];
     this.columnTypes = types.map((type) => type ?? "");
     this.rows = rows.map((values) => rowOf(values, columns, intMode));
@@ -28,7 +28,10 @@ export class LibsqlResultSet implements ResultSet {
   }
 }
 
-/** Only the names are enumerable. If two columns have the same name, the first one counts. */
+/**
+ * Builds a row that can be indexed by position or column name, although only the names are
+ * enumerable. If two columns share a name, the first one wins.
+ */
 function rowOf(values: readonly ExactValue[], columns: readonly string[], intMode: IntMode): Row {
   const converted = values.map((value) => valueOf(value, intMode));
   const row = Object.defineProperty({}, "length", { value: values.length });
@@ -43,12 +46,13 @@ function rowOf(values: readonly ExactValue[], columns: readonly string[], intMod
       writable: true,
     });
   }
-  // TypeScript does not follow `defineProperty`.
+  // TypeScript can't see the properties added by `defineProperty`.
   return row as Row;
 }
 
 function valueOf(value: ExactValue, intMode: IntMode): Value {
-  // The bytes may be a part of a larger buffer, which holds the messages of other callers.
+  // Copy blobs, because they may be views into a larger buffer that also holds other callers'
+  // messages.
   if (typeof value === "object" && value !== null) return new Uint8Array(value).buffer;
   if (typeof value !== "bigint" || intMode === "bigint") return value;
   if (intMode === "string") return value.toString();

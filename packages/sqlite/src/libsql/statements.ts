@@ -1,4 +1,4 @@
-// Checks the statements of the libsql client, and converts their values to those of SQLite.
+// Validates statements passed to the libsql client and converts their arguments to SQLite values.
 
 import { isDate } from "node:util/types";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -23,7 +23,10 @@ const inValue = schema.is(
 );
 const list = schema.is("an array", Array.isArray);
 
-/** Returns a statement with copies of its values. Throws `QUORATE_ARGUMENT_INVALID`. */
+/**
+ * Builds a statement, copying its arguments. Throws `QUORATE_ARGUMENT_INVALID` if the statement or
+ * its arguments are invalid.
+ */
 export function statementOf(statement: InStatement, separateArgs?: InArgs): Statement {
   checkArgument(inStatement, "statement", statement);
   const sql = typeof statement === "string" ? statement : statement.sql;
@@ -59,7 +62,10 @@ function checked(arg: unknown, key: number | string): Value {
   return value ?? null;
 }
 
-/** Unlike `db.sql`, libsql binds a whole number as a REAL. Programs rely on that in `n / ?`. */
+/**
+ * Unlike `db.sql`, libsql binds whole numbers as REAL. We do the same, because applications rely on
+ * `n / ?` being a floating-point division.
+ */
 function toLibsqlValue(arg: unknown): Value | undefined {
   if (arg === Infinity || arg === -Infinity) return undefined;
   return toValue(isDate(arg) ? arg.getTime() : arg);

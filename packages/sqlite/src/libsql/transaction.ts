@@ -1,4 +1,5 @@
-// A transaction of the libsql client: a session that ends with its transaction.
+// Implements libsql transactions. Each one has its own session, which closes when the transaction
+// ends.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Session } from "../sessions/session.ts";
@@ -47,7 +48,10 @@ export class LibsqlTransaction implements Transaction {
     await this.#end("commit");
   }
 
-  /** Tools roll back after a failed commit. An error here would hide the outcome of that commit. */
+  /**
+   * Does nothing if the transaction is already closed. Tools roll back after a failed commit, and
+   * throwing here would mask the commit's outcome.
+   */
   async rollback(): Promise<void> {
     if (!this.closed) await this.#end("rollback");
   }

@@ -1,22 +1,31 @@
-// The types of `@libsql/client`, declared again so that this package does not depend on it.
-// test/libsql/client.test.ts checks that they fit the originals.
+// Copies of the `@libsql/client` types, so that this package doesn't have to depend on it.
+// test/libsql/client.test.ts checks that they're compatible with the originals.
 
-/** The type of an INTEGER in a row. With `number`, one above 2^53 is a `RangeError`. */
+/**
+ * The JavaScript type used for INTEGER values in results. With `number`, reading a value above 2^53
+ * throws a `RangeError`.
+ */
 export type IntMode = "number" | "bigint" | "string";
 
-/** `write` takes the write lock at its first statement, and `deferred` at its first write. */
+/**
+ * A `write` transaction takes the write lock at its first statement, whereas a `deferred` one waits
+ * until its first write.
+ */
 export type TransactionMode = "write" | "read" | "deferred";
 
 export type Value = null | string | number | bigint | ArrayBuffer;
 
-/** A number is bound as a REAL, and a `Date` as its milliseconds. */
+/**
+ * A value that can be bound to a parameter. Numbers are bound as REAL, and dates as milliseconds
+ * since the epoch.
+ */
 export type InValue = Value | boolean | ArrayBufferView | Date;
 
 export type InArgs = readonly InValue[] | Readonly<Record<string, InValue>>;
 
 export type InStatement = string | { readonly sql: string; readonly args?: InArgs };
 
-/** Has each value under its position and under the name of its column. */
+/** A result row. Values can be accessed by position or by column name. */
 export type Row = {
   length: number;
   [index: number]: Value;
@@ -25,55 +34,69 @@ export type Row = {
 
 export type ResultSet = {
   columns: string[];
-  /** The declared type of each column. It is empty for an expression. */
+  /** The declared type of each column, or an empty string if the column is an expression. */
   columnTypes: string[];
   rows: Row[];
   rowsAffected: number;
-  /** Undefined unless the statement has inserted a row. */
+  /** Undefined unless the statement inserted a row. */
   lastInsertRowid: bigint | undefined;
-  /** Returns the result with rows as arrays, `bigint` as a string, and bytes in Base64. */
+  /**
+   * Returns a JSON-friendly result, with rows as arrays, bigints as strings and blobs in Base64.
+   */
   toJSON(): unknown;
 };
 
-/** The `Client` of `@libsql/client`. */
+/** Equivalent to `Client` in `@libsql/client`. */
 export type Client = {
-  /** Runs a statement as a transaction of its own. */
+  /** Runs a statement in its own transaction. */
   execute(statement: InStatement, args?: InArgs): Promise<ResultSet>;
-  /** Runs statements as one transaction, in one round trip. The mode `read` rejects writes. */
+  /**
+   * Runs several statements in one transaction, using a single round trip. Writes are rejected in
+   * `read` mode.
+   */
   batch(
     statements: readonly (InStatement | readonly [string, InArgs?])[],
     mode?: TransactionMode,
   ): Promise<ResultSet[]>;
-  /** Like `batch`, but foreign keys have no actions, and are checked only at the end. */
+  /**
+   * Like `batch`, but foreign key actions are disabled and the constraints are only checked at the
+   * end.
+   */
   migrate(statements: readonly InStatement[]): Promise<ResultSet[]>;
-  /** Opens a transaction. Unless its mode is `read`, all other writes wait for it. */
+  /** Starts an interactive transaction. Unless the mode is `read`, it blocks all other writes. */
   transaction(mode?: TransactionMode): Promise<Transaction>;
-  /** Runs a script until a statement fails. A transaction that it leaves open is rolled back. */
+  /**
+   * Runs a script, stopping at the first error. If the script leaves a transaction open, it's
+   * rolled back.
+   */
   executeMultiple(sql: string): Promise<void>;
-  /** Resolves when this node has every write that ended before the call. */
+  /** Resolves once this node has applied every write that completed before the call. */
   sync(): Promise<undefined>;
-  /** Rolls back the open transactions of this client. The database stays open. */
+  /** Closes the client and rolls back its open transactions. The database stays open. */
   close(): void;
-  /** Like `close`, but the client can be used afterwards. */
+  /** Like `close`, but leaves the client usable. */
   reconnect(): void;
   readonly closed: boolean;
   /** Always `file`. */
   readonly protocol: string;
 };
 
-/** The `Transaction` of `@libsql/client`. It is rolled back after 5 s without a statement. */
+/**
+ * Equivalent to `Transaction` in `@libsql/client`. The transaction is rolled back if it's idle for
+ * 5 seconds.
+ */
 export type Transaction = {
-  /** Runs a statement. The transaction can continue after an error of SQLite. */
+  /** Runs a statement. The transaction can still be used after a SQLite error. */
   execute(statement: InStatement, args?: InArgs): Promise<ResultSet>;
-  /** Runs statements in one round trip, until one fails. */
+  /** Runs several statements in a single round trip, stopping at the first error. */
   batch(statements: readonly (InStatement | readonly [string, InArgs?])[]): Promise<ResultSet[]>;
-  /** Runs a script until a statement fails. */
+  /** Runs a script, stopping at the first error. */
   executeMultiple(sql: string): Promise<void>;
-  /** Resolves when a majority has the writes on disk. */
+  /** Commits the transaction. Resolves once a majority of nodes have persisted its writes. */
   commit(): Promise<void>;
-  /** Rejects if the rows that the transaction has read may never have been committed. */
+  /** Rolls back the transaction. Rejects if it read rows that may never have been committed. */
   rollback(): Promise<void>;
-  /** Rolls back without waiting, unless the transaction has ended. */
+  /** Starts a rollback if the transaction is still open, but doesn't wait for it to finish. */
   close(): void;
   readonly closed: boolean;
 };

@@ -1,4 +1,4 @@
-// Reads a database without a node, for the command line. These files must load on Node 22.13.
+// Lets the CLI read a database without starting a node. These modules must load on Node.js 22.13.
 
 export { type DatabaseReport, inspectDatabase } from "./inspect-database.ts";
 export { PageFile } from "./page-file.ts";

@@ -1,4 +1,4 @@
-// Verifies the files of a stopped node's database, without changing them.
+// Verifies a stopped node's database files without modifying them.
 
 import { createReadStream, existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -12,19 +12,22 @@ import { exportStep } from "../pages/remedies.ts";
 import { journalPath, type Paths, pathsOf } from "../store/directory.ts";
 import { decodeManifest } from "../store/manifest.ts";
 
-/** The database as of a snapshot. */
+/** The state of the database at the time of a snapshot. */
 export type DatabaseReport = {
   readonly sizeBytes: number;
   /**
-   * The files that the snapshot needs: pages, checksums and any journal. Empty if the snapshot
-   * itself contains the pages, as after a restore.
+   * The files that the snapshot depends on: the pages, the checksums and the journal, if there is
+   * one. Empty if the pages are stored in the snapshot itself, as they are after a restore.
    */
   readonly files: readonly string[];
-  /** The first corruption, if there is any. */
+  /** The first corruption found, if any. */
   readonly corruption: Corruption | undefined;
 };
 
-/** `start` has the first bytes of a snapshot with a database. */
+/**
+ * Verifies the database that a snapshot refers to. `start` must hold the first bytes of a snapshot
+ * that includes a database.
+ */
 export async function inspectDatabase(
   data: string,
   snapshot: { readonly index: number; readonly start: Uint8Array },
@@ -42,7 +45,7 @@ export async function inspectDatabase(
   const place = { fileSystem: nodeFileSystem, directory: new DatabaseFolder(data).path };
   const paths = pathsOf(place, generation);
   const path = journalPath(place, snapshot.index);
-  // A journal exists only if the node has stopped during a checkpoint.
+  // There's only a journal if the node stopped in the middle of a checkpoint.
   const recordCount = existsSync(path) ? manifest.journal.recordCount : 0;
   const journal = await readJournal(path, recordCount);
   const corruption =
@@ -68,7 +71,10 @@ async function readJournal(path: string, recordCount: number) {
   return { pageNumbers, checksum };
 }
 
-/** The next start overwrites the `skipped` pages with those of the journal. */
+/**
+ * Checks each page against its checksum. Mismatches in `skipped` pages are ignored, because those
+ * pages will be overwritten from the journal at the next startup.
+ */
 async function verifyPages(
   paths: Paths,
   { pageCount, skipped }: { readonly pageCount: number; readonly skipped: ReadonlySet<number> },
@@ -103,7 +109,10 @@ async function verifyPages(
   return corruptionOf({ ...details, offset: (first - 1) * PAGE_BYTES, found });
 }
 
-/** Yields the first `count` pieces of a file, or fewer if it is short or missing. */
+/**
+ * Yields the first `count` fixed-size blocks of a file, or fewer if the file is truncated or
+ * missing.
+ */
 async function* piecesOf(
   path: string,
   { sizeBytes, count }: { readonly sizeBytes: number; readonly count: number },

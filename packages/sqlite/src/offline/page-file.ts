@@ -1,5 +1,5 @@
-// An ordinary SQLite file that receives pages and their changes. Every page must match the checksum
-// that the leader has computed.
+// Builds a regular SQLite file from snapshot pages and the changes that follow them. Every page is
+// verified against the checksum computed by the leader.
 
 import { closeSync, fsyncSync, ftruncateSync, openSync, readSync, writeSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
@@ -10,14 +10,19 @@ import type { PageRecord } from "../pages/page-stream.ts";
 import { decodePart, type Part } from "../replication/effects.ts";
 
 export class PageFile implements Disposable {
-  /** A descriptor, because the file handles of Yarn's Plug'n'Play cannot sync. */
+  /**
+   * We use a raw file descriptor because file handles don't support fsync under Yarn Plug'n'Play.
+   */
   readonly #file: number;
   readonly #path: string;
   readonly #signal: AbortSignal | undefined;
   readonly #page = new Uint8Array(PAGE_BYTES);
   #pageCount = 1;
 
-  /** `path` must be in a scratch directory, because further files appear beside it. */
+  /**
+   * Creates an empty database at `path`, which must be in a scratch directory because temporary
+   * files are written next to it.
+   */
   static async create(path: string, signal: AbortSignal | undefined): Promise<PageFile> {
     await writeFile(path, emptyDatabase(), { mode: 0o600 });
     return new PageFile(openSync(path, "r+"), path, signal);
@@ -29,18 +34,24 @@ export class PageFile implements Disposable {
     this.#signal = signal;
   }
 
-  /** Adds the next page of a snapshot. */
+  /** Appends the next page from a snapshot. */
   addRecord(record: PageRecord): void {
     this.#write(record);
     this.#pageCount = record.pageNumber;
   }
 
-  /** The parts before the last wait in files, because a transaction may exceed the memory. */
+  /**
+   * Saves part of a transaction until its final part arrives. Parts are kept on disk because the
+   * whole transaction may not fit in memory.
+   */
   keepPart({ position }: Part, encoded: Uint8Array): Promise<void> {
     return writeFile(`${this.#path}.part-${position}`, encoded);
   }
 
-  /** Applies a transaction when its last part arrives, which may never happen. */
+  /**
+   * Applies a transaction, given its final part. Transactions whose final part never arrives are
+   * never applied.
+   */
   async commit(part: Part, pageCount: number): Promise<void> {
     for (let position = 0; position < part.position; position += 1) {
       this.#signal?.throwIfAborted();
@@ -51,11 +62,12 @@ export class PageFile implements Disposable {
     this.#pageCount = pageCount;
   }
 
-  /** Makes the file durable, and returns its size in bytes. */
+  /** Flushes the file to disk and returns its size in bytes. */
   finish(): number {
     const page = this.#page;
     readSync(this.#file, page, 0, PAGE_BYTES, 0);
-    // A database in WAL mode cannot be opened in a read-only directory.
+    // Switch to a rollback journal, because a database in WAL mode can't be opened from a read-only
+    // directory.
     setJournalMode(page, "rollback");
     writeSync(this.#file, page, 0, PAGE_BYTES, 0);
     fsyncSync(this.#file);
@@ -68,7 +80,7 @@ export class PageFile implements Disposable {
 
   #patch({ pages }: Part): void {
     for (const { pageNumber, checksum, difference } of pages) {
-      // The previous version of a page beyond the end of the file consists of zeros.
+      // Clear the buffer first, because pages past the end of the file are diffed against zeros.
       const page = this.#page.fill(0);
       readSync(this.#file, page, 0, PAGE_BYTES, (pageNumber - 1) * PAGE_BYTES);
       applyDifference(page, difference);
@@ -82,7 +94,7 @@ export class PageFile implements Disposable {
       throw snapshotCorrupt({ file: "The restored database", expected, found: "other bytes" });
     }
     const position = (pageNumber - 1) * PAGE_BYTES;
-    // A disk that is nearly full accepts only a part of a write.
+    // Loop to handle short writes, which can happen when the disk is nearly full.
     for (let done = 0; done < PAGE_BYTES; ) {
       done += writeSync(this.#file, page, done, PAGE_BYTES - done, position + done);
     }

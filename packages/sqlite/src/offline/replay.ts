@@ -1,5 +1,5 @@
-// Follows the database through a snapshot and the entries after it. Both carry the bytes of pages,
-// so no node, no SQL and no code of the application runs.
+// Rebuilds the database from a snapshot and the log entries that follow it. Both contain raw page
+// data, so there's no need to start a node or to run any SQL or application code.
 
 import { QuorateError } from "@quorate/contracts";
 import { replayDatabase } from "@quorate/node/internal";
@@ -10,10 +10,12 @@ import { emptySummary, readSummary, summaryOfSnapshot } from "../replication/sum
 import type { PageFile } from "./page-file.ts";
 
 /**
- * Resolves with true if the data has a database, and writes its pages to any `file`.
+ * Resolves to true if the cluster data contains a database, and writes its pages to `file` if one
+ * is given.
  *
- * Rejects with `QUORATE_NOT_RESTORABLE/outside` if the data ends inside the import of a file. A
- * cluster would continue from there with an empty database, although its restore had succeeded.
+ * Rejects with `QUORATE_NOT_RESTORABLE/outside` if the data ends partway through importing a SQLite
+ * file. Otherwise the restore would appear to succeed, but the cluster would start with an empty
+ * database.
  */
 export async function replay({ source, entries }: ClusterData, file?: PageFile): Promise<boolean> {
   const database = { hasBegun: false, summary: emptySummary() };
@@ -38,7 +40,7 @@ export async function replay({ source, entries }: ClusterData, file?: PageFile):
   return isCreated;
 }
 
-/** Passes the pages at the start of a snapshot to `file`, and yields the bytes after them. */
+/** Writes the pages at the start of a snapshot to `file`, then yields the rest of the snapshot. */
 async function* afterPages(chunks: AsyncIterable<Uint8Array>, file: PageFile | undefined) {
   let unread = Buffer.alloc(0);
   let missingPages: number | undefined;

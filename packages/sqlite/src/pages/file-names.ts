@@ -1,19 +1,25 @@
-// The names of the files that the engine and the store share.
+// File names shared by the engine and the store.
 //
-// A node that receives the database from its leader gets a new generation of these files. The
-// generation is the log index of that snapshot, and 0 for the files of a new node.
+// Whenever a node receives the database from the leader, it creates a new *generation* of these
+// files. The generation number is the snapshot's log index, or 0 for a new node.
 
 import { join } from "node:path";
 
-/** The directory of the database, and the generation of its files. */
+/** Identifies a set of database files by directory and generation. */
 export type FilesName = { readonly directory: string; readonly generation: number };
 
-/** An ordinary SQLite file, as of the last checkpoint. */
+/**
+ * Returns the path of the database, which is a regular SQLite file that's current as of the last
+ * checkpoint.
+ */
 export function databasePath({ directory, generation }: FilesName): string {
   return join(directory, `database-${generation}.sqlite`);
 }
 
-/** The checksum of each page of that file, little-endian. Bytes beyond its end count as zeros. */
+/**
+ * Returns the path of the file that holds a little-endian checksum for each database page. Anything
+ * past the end of the file is treated as zero.
+ */
 export function checksumsPath({ directory, generation }: FilesName): string {
   return join(directory, `database-${generation}.checksums`);
 }

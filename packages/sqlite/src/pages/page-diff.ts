@@ -1,4 +1,4 @@
-// The difference between two versions of a page, as ranges of changed bytes.
+// Encodes the difference between two versions of a page as a list of changed byte ranges.
 //
 //   difference   ranges
 //   range        offset (2 bytes) · length (2 bytes) · the new bytes
@@ -8,10 +8,15 @@ import { PAGE_BYTES } from "./page.ts";
 const WORD_BYTES = 4;
 const PAGE_WORDS = PAGE_BYTES / WORD_BYTES;
 const RANGE_HEADER_BYTES = 4;
-/** A range continues across fewer equal words than this, because a new range needs a header. */
+/**
+ * Ranges separated by fewer unchanged words than this are merged, because starting a new range
+ * costs a header.
+ */
 const GAP_WORDS = 2;
 
-/** The memory of one page, as bytes and as the words in which pages are compared. */
+/**
+ * A page-sized buffer with both a byte view and a 32-bit word view, which is used to compare pages.
+ */
 export class PageBuffer {
   readonly bytes: Uint8Array = new Uint8Array(PAGE_BYTES);
   readonly words: Int32Array = new Int32Array(this.bytes.buffer);
@@ -19,7 +24,10 @@ export class PageBuffer {
 
 const difference = Buffer.alloc(PAGE_BYTES + RANGE_HEADER_BYTES);
 
-/** Returns the ranges in which the pages differ. The bytes are valid until the next call. */
+/**
+ * Returns the encoded ranges that differ between two pages. The result is only valid until the next
+ * call, because the buffer is reused.
+ */
 export function differenceOf(pages: { before: PageBuffer; after: PageBuffer }): Uint8Array {
   const before = pages.before.words;
   const after = pages.after.words;
@@ -40,7 +48,7 @@ export function differenceOf(pages: { before: PageBuffer; after: PageBuffer }): 
   return difference.subarray(0, length);
 }
 
-/** Overwrites the ranges of `page` that the result of `differenceOf` contains. */
+/** Applies a diff produced by `differenceOf` to `page`, in place. */
 export function applyDifference(page: Uint8Array, ranges: Uint8Array): void {
   const view = new DataView(ranges.buffer, ranges.byteOffset, ranges.byteLength);
   for (let at = 0; at < ranges.length; ) {

@@ -1,4 +1,5 @@
-// A hash of a whole database that is updated page by page: the XOR of one value for each page.
+// An incremental hash of the whole database. It's the XOR of a hash of each page, so it can be
+// updated one page at a time.
 
 import { Hash } from "@quorate/state/internal";
 
@@ -6,16 +7,20 @@ export class PageHash {
   #high: number;
   #low: number;
 
-  /** Continues from the result of `toString`. */
+  /** Restores a hash from the output of `toString`. */
   constructor(digits = "0000000000000000") {
     this.#high = Number.parseInt(digits.slice(0, 8), 16);
     this.#low = Number.parseInt(digits.slice(8), 16);
   }
 
-  /** Adds a version of a page, or removes it again. A page of zeros changes nothing. */
+  /**
+   * Adds a page version to the hash, or removes it if it was already added. All-zero pages don't
+   * affect the hash.
+   */
   toggle(pageNumber: number, checksum: number): void {
     if (checksum === 0) return;
-    // Without the hash, equal changes of two pages would cancel each other.
+    // Hash the page number together with the checksum. Otherwise identical changes to two pages
+    // would cancel each other out.
     const hash = new Hash();
     hash.add(pageNumber);
     hash.add(checksum);
@@ -24,7 +29,7 @@ export class PageHash {
     this.#low ^= low;
   }
 
-  /** Returns 16 hexadecimal digits. */
+  /** Returns the hash as 16 hexadecimal digits. */
   toString(): string {
     return hexOf(this.#high) + hexOf(this.#low);
   }

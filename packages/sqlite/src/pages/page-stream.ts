@@ -1,25 +1,27 @@
-// The bytes of a snapshot that includes a database. Numbers are little-endian.
+// The binary format of a snapshot that includes a database. All numbers are little-endian.
 //
-//   snapshot   header · records · the snapshot of the call layer and the tables
+//   snapshot   header · records · snapshot of the call layer and tables
 //   header     "QSQLITE1" · kind (4) · page count (4) · record count (4) · generation (8)
 //   record     page number (4) · checksum (4) · page
 //
-// The engine writes the kind `changes` to its own store. The store returns the kind `whole`, which
-// is also what a node receives from its leader.
+// The engine writes `changes` snapshots to its local store. Reading from the store returns a
+// `whole` snapshot, which is also the kind that the leader sends to other nodes.
 
 import { QuorateError } from "@quorate/contracts";
 import { PAGE_BYTES } from "./page.ts";
 
 export type StreamHeader = {
   /**
-   * - `changes`: the pages that have changed since the last checkpoint, in ascending order.
+   * - `changes`: only the pages that changed since the last checkpoint, in ascending order.
    * - `whole`: every page, in ascending order.
    */
   readonly kind: "changes" | "whole";
-  /** The size of the database. */
+  /** The size of the database in pages. */
   readonly pageCount: number;
   readonly recordCount: number;
-  /** The files that the changes belong to, or from which the whole database is read. */
+  /**
+   * The generation of files that the changes apply to, or that the whole database was read from.
+   */
   readonly generation: number;
 };
 
@@ -46,8 +48,8 @@ export function encodeHeader(header: StreamHeader): Uint8Array {
 }
 
 /**
- * Returns undefined for the snapshot of a node that has no database. Throws
- * `QUORATE_SNAPSHOT_CORRUPT` for a header that contradicts itself.
+ * Decodes the header, or returns undefined if the snapshot doesn't include a database. Throws
+ * `QUORATE_SNAPSHOT_CORRUPT` if the header is inconsistent.
  */
 export function decodeHeader(start: Uint8Array): StreamHeader | undefined {
   const bytes = bufferOf(start);
@@ -64,7 +66,7 @@ export function decodeHeader(start: Uint8Array): StreamHeader | undefined {
   return { kind, pageCount, recordCount, generation };
 }
 
-/** Returns the offset of the bytes that follow the last record. */
+/** Returns the offset of the first byte after the last record. */
 export function endOfRecords({ recordCount }: StreamHeader): number {
   return HEADER_BYTES + recordCount * RECORD_BYTES;
 }
@@ -77,7 +79,7 @@ export function encodeRecord({ pageNumber, checksum, page }: PageRecord): Uint8A
   return bytes;
 }
 
-/** The page of the result shares the memory of `record`. */
+/** Decodes a record without copying it, so the returned page shares memory with `record`. */
 export function decodeRecord(record: Uint8Array): PageRecord {
   const bytes = bufferOf(record);
   const page = record.subarray(8, RECORD_BYTES);

@@ -1,4 +1,5 @@
-// The ways back from a corrupted database file, for the hints of the engine and of the store.
+// Instructions for recovering from a corrupted database file, shared by error hints in the engine
+// and the store.
 
 const ANY_FILE = "sqlite/database-*.sqlite";
 

@@ -1,7 +1,8 @@
-// The corrupted pages of one node's committed version: finds, lists and overwrites them.
+// Finds, tracks and overwrites corrupted pages in this node's committed version.
 //
-// The expected checksum of a page stays right while its bytes are wrong, because a follower stores
-// the leader's checksum with each change. So the node can always tell when a page is whole again.
+// A page's expected checksum stays correct even while its contents are wrong, because followers
+// store the leader's checksum with each change. This means that the node can always tell when a
+// page has been repaired.
 
 import { type Clock, codeOf } from "@quorate/contracts";
 import { checksumsPath } from "../pages/file-names.ts";
@@ -14,32 +15,44 @@ import { checksumsCorrupted } from "./errors.ts";
 import { OutsideWrites } from "./outside-writes.ts";
 import { PageSet } from "./page-set.ts";
 
-/** The pages that `checkAll` reads before it lets other work run. */
+/** How many pages `checkAll` reads before yielding to the event loop. */
 const PAGES_PER_TURN = 1024;
 
 const page = new Uint8Array(PAGE_BYTES);
 
 export class Corruption {
   pages: PageSet = new PageSet();
-  /** The pages that were found since the file was last in use, including the repaired ones. */
+  /**
+   * The number of corrupted pages found since SQL was suspended, including those that have been
+   * repaired.
+   */
   foundCount = 0;
-  /** The pages for which a peer is being asked. */
+  /** The pages currently being requested from a peer. */
   requested: readonly number[] = [];
-  /** True from a write of another program until all pages are checked and repaired. */
+  /**
+   * Set when another program writes to the file, and cleared once every page has been checked and
+   * repaired.
+   */
   isSuspected = false;
   readonly outsideWrites: OutsideWrites;
   readonly #replicated: ReplicatedPages;
   readonly #onFirst: (pageNumber?: number) => void;
   #isDiscarded = false;
 
-  /** `onFirst` is called for the first corrupted page, and without a page for a suspicion. */
+  /**
+   * `onFirst` is called with the first corrupted page found, or with no argument if corruption is
+   * only suspected.
+   */
   constructor(replicated: ReplicatedPages, onFirst: (pageNumber?: number) => void) {
     this.#replicated = replicated;
     this.#onFirst = onFirst;
     this.outsideWrites = new OutsideWrites(replicated.versions.files);
   }
 
-  /** True from a suspicion or a corrupted page until `resume`. No SQL may run. */
+  /**
+   * True from when corruption is found or suspected until `resume` is called. SQL must not run
+   * during that time.
+   */
   get isSuspended(): boolean {
     return this.foundCount > 0 || this.isSuspected;
   }
@@ -48,13 +61,13 @@ export class Corruption {
     return this.#replicated.versions.committed.summary.pageCount;
   }
 
-  /** Suspends SQL, because any page may be corrupted. */
+  /** Marks every page as potentially corrupted, which suspends SQL. */
   suspect(): void {
     this.isSuspected = true;
     this.#onFirst();
   }
 
-  /** Lets SQL run again. */
+  /** Allows SQL to run again. */
   resume(): void {
     this.foundCount = 0;
     this.isSuspected = false;
@@ -68,8 +81,8 @@ export class Corruption {
   }
 
   /**
-   * Compares a page with its checksum, and updates `pages`. Returns the page if it exists and is
-   * intact. Its bytes are valid until the next call.
+   * Verifies a page against its checksum and updates `pages` accordingly. Returns the page if it
+   * exists and is intact. The returned bytes are only valid until the next call.
    */
   check(pageNumber: number): PageRecord | undefined {
     const { versions } = this.#replicated;
@@ -97,8 +110,9 @@ export class Corruption {
   }
 
   /**
-   * True if a change must wait for the response of a peer. Otherwise this node could pass the
-   * version in that response, and a page that changes all the time would never be repaired.
+   * Returns true if a change has to wait until a peer responds to our page request. Otherwise this
+   * node could move past the version in the response, and a frequently updated page would never be
+   * repaired.
    */
   delays({ position, pages }: Part): boolean {
     const { requested } = this;
@@ -107,11 +121,12 @@ export class Corruption {
   }
 
   /**
-   * Replaces a corrupted page by a peer's copy, even if that copy is of a later version. Applying
-   * the differences up to that version again gives exactly that version.
+   * Replaces a corrupted page with a peer's copy. It's fine if the copy is newer, because
+   * reapplying the diffs up to its version produces exactly the same bytes.
    *
-   * Returns false if a checkpoint is in the way. It may have read the corrupted frame already, and
-   * would copy those bytes to the file after the frame was repaired.
+   * Returns false if a checkpoint prevents the repair. The checkpoint may already have read the
+   * corrupted frame, in which case it would write the bad bytes to the database file after the
+   * frame had been repaired.
    */
   overwrite({ pageNumber, page: copy }: PageRecord): boolean {
     if (!this.pages.has(pageNumber)) return true;
@@ -123,7 +138,8 @@ export class Corruption {
     this.outsideWrites.beginOwnWrite();
     using _ = { [Symbol.dispose]: () => this.outsideWrites.endOwnWrite() };
     versions.files.overwrite(version, copy);
-    // The frame is dropped soon, and no later checkpoint copies it.
+    // If the frame has already been checkpointed, repair the database file too. The frame will be
+    // dropped soon, and no later checkpoint will copy it.
     if (frame !== undefined && checkpoints.hasStored(frame)) {
       versions.files.overwrite({ pageNumber, frame: undefined }, copy);
     }
@@ -131,17 +147,18 @@ export class Corruption {
     return true;
   }
 
-  /** Returns the file that has the committed version of a page. */
+  /** Returns the path of the file that holds the committed version of a page. */
   pathOf(pageNumber: number): string {
     const { versions } = this.#replicated;
     return versions.files.pathOf(versions.committed.pages.get(pageNumber)?.frame);
   }
 
-  /** Throws `QUORATE_STATE_CORRUPT` if the expected checksums are corrupted themselves. */
+  /** Throws `QUORATE_STATE_CORRUPT` if the expected checksums are themselves corrupted. */
   verifyChecksums(): void {
     const { files, committed } = this.#replicated.versions;
     const hash = new PageHash(committed.summary.hash);
-    // A checkpoint in progress changes only the stored checksums of pages that are in the WAL.
+    // This is safe during a checkpoint, which only changes the stored checksums of pages that are
+    // in the WAL.
     files.forEachChecksum(this.pageCount, (pageNumber, stored) => {
       hash.toggle(pageNumber, committed.pages.get(pageNumber)?.checksum ?? stored);
     });
@@ -150,7 +167,10 @@ export class Corruption {
     }
   }
 
-  /** Ends the repair of replaced files. The disk may have no space yet to open the next files. */
+  /**
+   * Abandons the repair because the files have been replaced. This object may stay in use for a
+   * while if there isn't enough disk space to open the new files.
+   */
   discard(): void {
     this.#isDiscarded = true;
     this.pages = new PageSet();
@@ -158,7 +178,10 @@ export class Corruption {
   }
 }
 
-/** Returns false for a bad sector. A write to that sector usually makes the disk replace it. */
+/**
+ * Runs `read`, and returns false if it hits a bad sector. The page can still be repaired, because
+ * writing to a bad sector usually makes the disk remap it.
+ */
 function unlessUnreadable(read: () => void): boolean {
   try {
     read();

@@ -1,9 +1,9 @@
-// The condition, the incident and the errors of a repair.
+// The conditions, incidents and errors reported during page repair.
 
 import { type Condition, type Incident, messageOf, QuorateError } from "@quorate/contracts";
 import { exportStep, rebuildOrExport } from "../pages/remedies.ts";
 
-/** A page, and the file in which it is corrupted. */
+/** A corrupted page and the file that contains it. */
 export type CorruptedPage = { readonly pageNumber: number; readonly path: string };
 
 export function corruptionFound(page: CorruptedPage): Condition {
@@ -24,7 +24,7 @@ export function corruptionRepaired(count: number, directory: string): Incident {
 
 export function corruptedAlone(page: CorruptedPage, salvaged: string): QuorateError {
   const restore = exportStep(salvaged);
-  // A start deletes the WAL, and applies the log again.
+  // A restart can fix a corrupted WAL, because startup deletes the WAL and replays the Raft log.
   const remedy = page.path.endsWith("-wal") ? `start again. If that fails, ${restore}` : restore;
   return corrupt(`${describe(page)}, and this node runs alone`, `check the disk, and ${remedy}`);
 }
@@ -38,7 +38,7 @@ export function checksumsCorrupted(path: string): QuorateError {
   return corrupt(`the checksums in ${path} are corrupted or outdated`, rebuildOrExport());
 }
 
-/** The error of a call that has waited for a repair until its timeout. */
+/** Returns the error for a call that timed out while waiting for a repair. */
 export function notRepairedYet(directory: string, timeoutMs: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_STATE_CORRUPT",

@@ -1,13 +1,14 @@
-// One round of a repair: asks the peers in turn for some corrupted pages, and writes their copies.
+// Runs one round of repair, which asks each peer in turn for a batch of corrupted pages and writes
+// the copies it returns.
 
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { askForPages } from "./page-request.ts";
 
 /**
- * - `repaired`: at least one of the pages is intact now.
- * - `obstructed`: a peer or the leader did not respond, or a checkpoint was in the way.
- * - `fruitless`: all peers have responded, and all pages are still corrupted.
+ * - `repaired`: at least one of the pages is now intact.
+ * - `obstructed`: a peer or the leader didn't respond, or a checkpoint prevented the repair.
+ * - `fruitless`: every peer responded, but all of the pages are still corrupted.
  */
 export type Fetched = "repaired" | "obstructed" | "fruitless";
 
@@ -20,7 +21,8 @@ export async function fetchPages(parts: Parts, pageNumbers: readonly number[]): 
   let wanted = pageNumbers;
   let isObstructed = false;
   const dropIntact = (): void => {
-    // A received snapshot has replaced all pages.
+    // If a snapshot was installed in the meantime, it replaced every page and there's nothing left
+    // to repair.
     if (parts.engine.corruption !== corruption) wanted = [];
     for (const pageNumber of wanted) corruption.check(pageNumber);
     wanted = wanted.filter((pageNumber) => corruption.pages.has(pageNumber));
@@ -31,14 +33,18 @@ export async function fetchPages(parts: Parts, pageNumbers: readonly number[]): 
     const result = await fetchFrom(parts, peer, wanted);
     if (result !== "done") isObstructed = true;
     dropIntact();
-    // The copies of the next peer could be older than those that wait for their differences.
+    // Don't ask the next peer yet. Its copies could be older than the ones we just wrote, which
+    // only become valid once this node catches up.
     if (result === "behind") break;
   }
   if (wanted.length < pageNumbers.length) return "repaired";
   return isObstructed ? "obstructed" : "fruitless";
 }
 
-/** Returns the other nodes. The leader is first, because no node has a later version. */
+/**
+ * Returns the IDs of the other nodes. The leader comes first because it always has the newest
+ * version.
+ */
 export function peersOf(node: DatabaseNode): string[] {
   const { configuration, leaderId } = node.raft.currentStatus();
   const others = [...configuration.voters, ...configuration.learners].filter(
@@ -47,7 +53,10 @@ export function peersOf(node: DatabaseNode): string[] {
   return others.toSorted((one, other) => Number(other === leaderId) - Number(one === leaderId));
 }
 
-/** `behind`: this node has written copies, but may not have reached their version yet. */
+/**
+ * Fetches pages from one peer. A result of `behind` means that the copies were written, but this
+ * node may not have caught up to their version yet.
+ */
 async function fetchFrom(
   { node, engine }: Parts,
   peer: string,
@@ -63,7 +72,8 @@ async function fetchFrom(
   if (copies === undefined || blocked?.length !== 0) return "obstructed";
   if (!copies.some(({ pageNumber }) => corruption.pages.has(pageNumber))) return "done";
   try {
-    // Each copy was committed before this call. So afterwards, this node has passed its version.
+    // The peer's copies were committed before this call, so catching up guarantees that this node
+    // has reached their version.
     await node.catchUp({ timeoutMs: CATCH_UP_MS });
     return "done";
   } catch {

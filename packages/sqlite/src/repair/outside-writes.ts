@@ -1,21 +1,24 @@
-// Notices that another program has written the database file, as `cp` does when an operator puts an
-// edited copy back. The scrub would find those pages only after reads have returned them, and after
-// writes have replicated their values.
+// Detects when another program writes to the database file, for example when an operator uses `cp`
+// to replace it with an edited copy. The scrub would find the changed pages eventually, but by then
+// reads could have returned them and writes could have replicated their values.
 //
-// The evidence is the file's modification time. `touch` and a crash during a checkpoint change that
-// time too, so it is only a reason to check the pages.
+// Detection is based on the file's modification time. Since `touch` or a crash during a checkpoint
+// also changes that time, a mismatch only triggers a check of the pages.
 
 import { closeSync, constants, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import type { DatabaseFiles } from "../wal/database-files.ts";
 
-/** Every time has this length, so that it overwrites the previous time without needing space. */
+/**
+ * Timestamps are padded to a fixed length so that they can be overwritten in place without
+ * allocating disk space.
+ */
 const TIME_LENGTH = 24;
 
 export class OutsideWrites {
   readonly #files: DatabaseFiles;
   readonly #path: string;
-  /** The modification time after the last write that is accounted for. */
+  /** The file's modification time after the last write we know about. */
   #knownMs: number;
   #ownWriters = 0;
   #isNoticed = false;
@@ -30,7 +33,10 @@ export class OutsideWrites {
     return this.#knownMs;
   }
 
-  /** True if the file has the time that `save` has stored, usually in an earlier process. */
+  /**
+   * True if the file's modification time matches the one recorded by `save`, usually before the
+   * last restart.
+   */
   get isAsSaved(): boolean {
     try {
       return Number(readFileSync(this.#path, "latin1")) === this.#knownMs;
@@ -39,7 +45,7 @@ export class OutsideWrites {
     }
   }
 
-  /** Returns true if another program has written since the previous call. */
+  /** Returns true if another program has written to the file since the last call. */
   take(): boolean {
     this.#compare();
     const isNoticed = this.#isNoticed;
@@ -47,7 +53,7 @@ export class OutsideWrites {
     return isNoticed;
   }
 
-  /** Attributes all writes to this node, until `endOwnWrite`. */
+  /** Attributes all writes to this node until `endOwnWrite` is called. */
   beginOwnWrite(): void {
     this.#compare();
     this.#ownWriters += 1;
@@ -58,7 +64,10 @@ export class OutsideWrites {
     this.#knownMs = this.#files.modifiedMs;
   }
 
-  /** Spares the next start the check of all pages. Call it only while no corruption is known. */
+  /**
+   * Records the modification time so that the next startup doesn't have to check every page. Only
+   * call this when there's no known corruption.
+   */
   save(): void {
     if (this.#isNoticed) return;
     try {
@@ -66,7 +75,7 @@ export class OutsideWrites {
       using _ = { [Symbol.dispose]: () => closeSync(descriptor) };
       writeSync(descriptor, String(this.#knownMs).padEnd(TIME_LENGTH));
     } catch {
-      // The next start checks all pages.
+      // It's safe to ignore the error, because the next startup will just check every page.
     }
   }
 

@@ -1,7 +1,7 @@
-// The request with which a node asks a peer for intact copies of pages.
+// The request that a node sends to a peer to fetch intact copies of pages.
 //
 //   request    type · page numbers (4 bytes each)
-//   response   the records of page-stream.ts, for those pages that the peer has intact
+//   response   a record (see page-stream.ts) for each page that's intact on the peer
 
 import { concatBytes } from "@quorate/contracts/adapter-kit";
 import { callTypes } from "../call-types.ts";
@@ -10,18 +10,20 @@ import { checksumOf } from "../pages/page.ts";
 import { decodeRecord, encodeRecord, type PageRecord, RECORD_BYTES } from "../pages/page-stream.ts";
 import type { Corruption } from "./corruption.ts";
 
-/** About 512 KiB. A larger response would delay the messages of Raft behind it. */
+/**
+ * Limits responses to about 512 KiB, so that they don't delay the Raft messages queued behind them.
+ */
 const MAX_PAGES = 128;
 const NUMBER_BYTES = 4;
 const TIMEOUT_MS = 2000;
 
-/** Returns the most pages whose records fit one message. */
+/** Returns the maximum number of pages that fit in one response. */
 export function pagesPerRequest(node: DatabaseNode): number {
   const fitting = Math.floor(node.raft.limits.maxCommandBytes / RECORD_BYTES);
   return Math.max(1, Math.min(MAX_PAGES, fitting));
 }
 
-/** Resolves with the peer's copies, or with undefined if the peer does not respond. */
+/** Resolves with the peer's copies of the pages, or undefined if the peer doesn't respond. */
 export async function askForPages(
   node: DatabaseNode,
   peer: string,
@@ -42,7 +44,10 @@ export async function askForPages(
   );
 }
 
-/** Returns this node's response. A page that it finds corrupted begins its own repair. */
+/**
+ * Builds the response to a peer's page request. If one of the pages turns out to be corrupted here
+ * too, this node starts its own repair.
+ */
 export function servePages(corruption: Corruption, request: Uint8Array): Uint8Array {
   const numbers = Buffer.from(request.subarray(1, 1 + NUMBER_BYTES * MAX_PAGES));
   const records: Uint8Array[] = [];

@@ -1,4 +1,5 @@
-// A set of page numbers with one bit for each page. Every page of a large file may be corrupted.
+// A set of page numbers. It's stored as a bitmap because, in the worst case, every page of a large
+// file is corrupted.
 
 export class PageSet {
   size = 0;
@@ -26,7 +27,7 @@ export class PageSet {
     this.size -= 1;
   }
 
-  /** Returns up to `count` pages that follow `pageNumber`. The first page follows the last. */
+  /** Returns up to `count` pages that come after `pageNumber`, wrapping around at the end. */
   after(pageNumber: number, count: number): number[] {
     const found: number[] = [];
     const end = 8 * this.#bits.length;

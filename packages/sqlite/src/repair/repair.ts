@@ -1,13 +1,13 @@
-// Repairs corrupted pages with copies from other nodes. Start reading here.
+// Repairs corrupted pages using copies from other nodes. This is the entry point for the directory.
 //
-//   corruption.ts          which pages are corrupted, and how they are overwritten
-//   scrub.ts           looks for corruption in the background
-//   outside-writes.ts  notices the writes of other programs
-//   salvage.ts         exports the intact data if no repair is possible
-//   fetch.ts           one round of requests to the peers
-//   page-request.ts    the bytes of such a request
+//   corruption.ts       tracks corrupted pages and overwrites them
+//   scrub.ts            scans for corruption in the background
+//   outside-writes.ts   detects writes by other programs
+//   salvage.ts          exports the intact data if repair is impossible
+//   fetch.ts            runs one round of requests to peers
+//   page-request.ts     defines the wire format for those requests
 //
-// A node with a corrupted page runs no SQL, but it continues to vote and to apply its log.
+// A node with a corrupted page stops running SQL, but it still votes and applies log entries.
 
 import { type Clock, codeOf, isQuorateError, type Random } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
@@ -37,27 +37,32 @@ type Parts = {
   readonly clock: Clock;
   readonly random: Random;
   /**
-   * Requests a checkpoint. The file may still have an old, corrupted version of a repaired page.
+   * Requests a checkpoint. This is needed because the database file may still hold an old,
+   * corrupted version of a repaired page.
    */
   readonly checkpoint: () => void;
 };
 
 const PAUSE_MS = 200;
-/** SQL waits this long for the fast pass to find a second corrupted page. */
+/** How long SQL stays suspended to give the fast scrub a chance to find a second corrupted page. */
 const SAMPLE_MS = 400;
-/** A leader transfers its leadership after this time, and tries again at the longer interval. */
+/**
+ * How long a leader with corrupted pages waits before transferring leadership. It then retries
+ * every `TRANSFER_EVERY_MS`.
+ */
 const TRANSFER_AFTER_MS = 1000;
 const TRANSFER_EVERY_MS = 5000;
-/** The node stops if all peers respond for this long without a usable copy. */
+/** The node shuts down if, for this long, every peer responds but none has a usable copy. */
 const GIVE_UP_MS = 60_000;
 /**
- * After a fast pass without a finding, errors of SQLite begin no pass for this long. A database can
- * be malformed with intact pages, for example if it was imported that way.
+ * After a fast scrub finds nothing, SQLite errors won't trigger another one for this long. A
+ * database can be malformed even though its checksums all match, for example if it was already
+ * malformed when it was imported.
  */
 const TRUST_MS = 60_000;
 
 export class Repair {
-  /** The number of pages that this process has repaired. */
+  /** The number of pages repaired since the process started. */
   repairedPages = 0;
   readonly #parts: Parts;
   readonly #scrub: Scrub;
@@ -67,7 +72,7 @@ export class Repair {
   #trustedUntilMs = -Infinity;
   #cancelTransfer = (): void => {};
 
-  /** Starts the scrub. All work ends when the node stops. */
+  /** Starts the background scrub, which runs until the node stops. */
   constructor(parts: Parts) {
     const { node, engine, clock } = parts;
     this.#parts = parts;
@@ -84,9 +89,9 @@ export class Repair {
   }
 
   /**
-   * Runs a read or a backup when no corruption is known. If that work meets corruption, it runs
-   * once more after a check of all pages. Rejects with `QUORATE_STATE_CORRUPT` after `timeoutMs` of
-   * waiting.
+   * Runs a read or a backup once there's no known corruption. If the work runs into corruption,
+   * it's retried once after every page has been checked. Rejects with `QUORATE_STATE_CORRUPT` if it
+   * has to wait longer than `timeoutMs`.
    */
   async whenIntact<Value>(work: () => Value | Promise<Value>, bounds: CallOptions): Promise<Value> {
     const { clock } = this.#parts;
@@ -104,9 +109,7 @@ export class Repair {
     }
   }
 
-  /**
-   * Checks all pages if an error with this code is a sign of corruption. Returns true if it does.
-   */
+  /** If the error code suggests corruption, starts checking every page and returns true. */
   suspect(code: unknown): boolean {
     const { node, clock } = this.#parts;
     const isOfSqlite = isCorruptionReport(code) && clock.now() >= this.#trustedUntilMs;
@@ -115,15 +118,21 @@ export class Repair {
     return true;
   }
 
-  /** Resolves when the check of `suspect` and its repairs have ended. Rejects if the node stops. */
+  /**
+   * Resolves once the check started by `suspect` and any resulting repairs have finished. Rejects
+   * if the node stops.
+   */
   async untilChecked(): Promise<void> {
     while (this.#mustWait("forPass")) await this.#wait(Infinity, {});
   }
 
-  /** Call it when the engine has suspended its SQL. Without a page, all pages are suspected. */
+  /**
+   * Starts a repair after the engine has suspended SQL. If `pageNumber` is undefined, every page is
+   * treated as suspect.
+   */
   onCorruption(pageNumber: number | undefined): void {
     const { node, engine } = this.#parts;
-    // A received database may have replaced the corrupted files since the finding.
+    // A snapshot from the leader may have replaced the files since the corruption was found.
     if (node.signal.aborted || !engine.isSuspended) return;
     if (pageNumber === undefined) {
       this.#scrub.restart();
@@ -131,7 +140,7 @@ export class Repair {
       node.reportCondition(
         corruptionFound({ pageNumber, path: engine.corruption.pathOf(pageNumber) }),
       );
-      // Corruption is rarely limited to one page.
+      // Check the rest of the file too, since corruption is rarely limited to one page.
       this.#scrub.hurry();
     }
     this.#hasPassFoundCorruption = true;
@@ -141,7 +150,8 @@ export class Repair {
   async #run(): Promise<void> {
     const { node, engine, clock } = this.#parts;
     this.#isRepairing = true;
-    // With a wrong checksum, an intact page would be overwritten and could never match.
+    // Verify the checksums first. If one were wrong, we'd overwrite an intact page and it would
+    // still never match.
     engine.corruption.verifyChecksums();
     this.#transferLeadershipAfter(TRANSFER_AFTER_MS);
     const beganMs = clock.now();
@@ -160,15 +170,16 @@ export class Repair {
   }
 
   /**
-   * True while SQL must wait for the fast pass. After an old copy of the file was put back, reads
-   * would see thousands of old pages. But one bad page must not stop a large database for minutes.
+   * Returns true if SQL should stay suspended while the fast scrub runs. If someone has restored an
+   * old copy of the file, reads could otherwise return thousands of stale pages. On the other hand,
+   * a single bad page shouldn't take a large database offline for minutes.
    */
   #expectsMoreCorruption(repairingMs: number): boolean {
     const { foundCount, isSuspected } = this.#parts.engine.corruption;
     return this.#scrub.isFast && (isSuspected || foundCount > 1 || repairingMs < SAMPLE_MS);
   }
 
-  /** Lets SQL run again. */
+  /** Completes the repair and resumes SQL. */
   #finish(): void {
     const { node, engine, directory, checkpoint } = this.#parts;
     const count = engine.corruption.foundCount;
@@ -197,19 +208,23 @@ export class Repair {
     const isAlone = peersOf(node).length === 0;
     if (!isAlone && fruitlessMs < GIVE_UP_MS) return;
     const page = { pageNumber, path: engine.corruption.pathOf(pageNumber) };
-    // A node that has just started has not applied its log yet. On a full disk, it cannot.
+    // Try to apply the log before salvaging, since a node that has just started won't have done so
+    // yet. Errors are ignored because catching up is impossible on a full disk.
     if (isAlone) await node.catchUp({ timeoutMs: GIVE_UP_MS }).catch(() => {});
     const salvaged = salvage(engine.pages);
     throw isAlone ? corruptedAlone(page, salvaged) : noCopy(page, GIVE_UP_MS, salvaged);
   }
 
-  /** A corrupted leader blocks the SQL of the whole cluster. */
+  /**
+   * Schedules a leadership transfer, because a leader with corrupted pages blocks SQL for the whole
+   * cluster.
+   */
   #transferLeadershipAfter(waitMs: number): void {
     const { node, clock } = this.#parts;
     this.#cancelTransfer = clock.schedule(clock.now() + waitMs, () => {
       this.#transferLeadershipAfter(TRANSFER_EVERY_MS);
       if (node.raft.currentStatus().role !== "leader") return;
-      // After a failure, the next timer tries again.
+      // If the transfer fails, the next timer will retry it.
       node.raft.transferLeadership().catch(() => {});
     });
   }

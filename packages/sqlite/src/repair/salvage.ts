@@ -1,9 +1,9 @@
-// Leaves an ordinary SQLite file with all intact data, before a node stops with corruption that
-// no peer can repair. After a crash, the latest writes are only in the log, which no other tool
-// reads.
+// Saves all intact data to a regular SQLite file before a node shuts down with corruption that no
+// peer can repair. This matters because, after a crash, the most recent writes are only in the Raft
+// log, which other tools can't read.
 //
-// A checkpoint would add those writes too. But the operator may still have the intact file, and
-// could no longer put it back.
+// A checkpoint would also capture those writes, but it would modify the database file. An operator
+// who still had an intact copy of that file could then no longer put it back.
 
 import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +15,10 @@ import type { Versions } from "../replication/versions.ts";
 import { checkFits } from "../space/disk.ts";
 import { OpenFile } from "../wal/open-file.ts";
 
-/** Returns the path of the most complete file, for a hint. Never changes the node's own files. */
+/**
+ * Returns the path of the most complete copy of the database, for use in an error hint. The node's
+ * own files are never modified.
+ */
 export function salvage({ versions, checkpoints }: ReplicatedPages): string {
   const { name } = versions.files;
   if (checkpoints.unstoredFrames === 0) return databasePath(name);

@@ -1,5 +1,5 @@
-// Compares every page with its checksum, in the background. SQLite checks no page that it reads, so
-// only the scrub finds corruption in a page that is never written.
+// Verifies every page against its checksum in the background. SQLite doesn't verify pages when it
+// reads them, so this is the only way to find corruption in a page that's never written.
 
 import type { Clock, Random } from "@quorate/contracts";
 import type { Corruption } from "./corruption.ts";
@@ -7,25 +7,31 @@ import type { Corruption } from "./corruption.ts";
 type Parts = {
   readonly clock: Clock;
   readonly random: Random;
-  /** Returns the corruption of the present files. */
+  /** Returns the corruption tracker for the current database files. */
   readonly corruption: () => Corruption;
   readonly onFastPassEnded: () => void;
   readonly onError: (error: unknown) => void;
 };
 
-/** 512 KiB, which blocks the thread for about a millisecond if the pages are cached. */
+/**
+ * Each step checks 512 KiB, which blocks the thread for about a millisecond if the pages are
+ * cached.
+ */
 const STEP_PAGES = 128;
-/** The pauses between two steps: 1 MiB per second, and at most 100 MiB per second. */
+/** The pauses between steps limit a normal pass to 1 MiB/s and a fast pass to 100 MiB/s. */
 const SLOW_PAUSE_MS = 500;
 const FAST_PAUSE_MS = 5;
-/** The pause between two passes. Otherwise a small database would keep its process busy. */
+/**
+ * The pause between passes. Without it, the process would be rescanning a small database
+ * constantly.
+ */
 const REST_MS = 600_000;
 
 export class Scrub {
-  /** True during a pass that was requested because corruption is likely. */
+  /** True during a fast pass, which is requested when corruption is likely. */
   isFast = false;
   readonly #parts: Parts;
-  /** The last page that was checked. */
+  /** The most recently checked page. */
   #pageNumber: number | undefined;
   #passedPages = 0;
   #cancelTimer = (): void => {};
@@ -38,12 +44,14 @@ export class Scrub {
     if (!this.isFast) this.#stepAfter(SLOW_PAUSE_MS);
   }
 
-  /** Begins a fast pass over all pages, unless one is in progress. */
+  /** Starts a fast pass over all pages, unless one is already running. */
   hurry(): void {
     if (!this.isFast) this.restart();
   }
 
-  /** Begins a fast pass over all pages, including those that a pass in progress has checked. */
+  /**
+   * Starts a new fast pass over all pages, including any that the current pass has already checked.
+   */
   restart(): void {
     this.isFast = true;
     this.#passedPages = 0;
@@ -69,7 +77,8 @@ export class Scrub {
   #step(): void {
     const corruption = this.#parts.corruption();
     const { pageCount } = corruption;
-    // A node that restarts often would otherwise never reach its last pages.
+    // Start at a random page. Otherwise a node that restarts frequently would never reach the end
+    // of the file.
     this.#pageNumber ??= Math.floor(this.#parts.random() * pageCount);
     for (let count = 0; count < STEP_PAGES && this.#passedPages < pageCount; count += 1) {
       this.#pageNumber = this.#pageNumber >= pageCount ? 1 : this.#pageNumber + 1;

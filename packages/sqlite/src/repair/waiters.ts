@@ -1,4 +1,4 @@
-// The calls that wait for the progress of a repair.
+// Tracks calls that are waiting for a repair to make progress.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 
@@ -10,7 +10,10 @@ export class Waiters {
     this.#clock = clock;
   }
 
-  /** Resolves at the next `wake`, or at the deadline. Rejects with `QUORATE_ABORTED`. */
+  /**
+   * Resolves when `wake` is next called or the deadline passes. Rejects with `QUORATE_ABORTED` if
+   * the signal is aborted.
+   */
   async next(deadlineMs: number, signal?: AbortSignal): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     const end = (): void => resolve();

@@ -1,5 +1,6 @@
-// The leader's half of replication: turns the frames that SQLite has added to the WAL into effects.
-// It takes the last frame of each page, and compares it with the previous version of that page.
+// The leader's side of replication, which turns the frames that SQLite appended to the WAL into
+// effects. It does this by diffing the last frame of each page against that page's previous
+// version.
 
 import { Encoder } from "@quorate/state/internal";
 import { checksumOf } from "../pages/page.ts";
@@ -9,31 +10,31 @@ import { writeChangedPage, writePartHeader } from "./effects.ts";
 import { writeSummary } from "./summary.ts";
 import type { FrameVersion, Pending, Versions } from "./versions.ts";
 
-/** The next part, or the page whose previous version does not match its checksum. */
+/** Either the next encoded part, or a page whose previous version failed its checksum. */
 export type Captured =
   | { readonly type: "part"; readonly effects: Uint8Array; readonly isLast: boolean }
   | { readonly type: "corrupted"; readonly pageNumber: number };
 
-/** The frames after the first `afterFrames`, up to the version `end`. */
+/** The WAL frames that come after frame `afterFrames`, up to and including version `end`. */
 type Range = { readonly afterFrames: number; readonly end: Pending };
 
 const writer = new Encoder();
 const before = new PageBuffer();
 const after = new PageBuffer();
 
-/** The change from the latest sealed version to a pending version. */
+/** Encodes the changes between the latest sealed version and a pending version. */
 export class Capture {
   readonly #versions: Versions;
   readonly #end: Pending;
   readonly #partPages: number;
-  /** The last frame of each changed page. */
+  /** Maps each changed page to its most recent WAL frame. */
   readonly #frames = new Map<number, number>();
   readonly #pageNumbers: Uint32Array;
   readonly #pages = new Map<number, FrameVersion>();
   #hash: PageHash | undefined;
   #position = 0;
 
-  /** A part has at most `partPages` pages. */
+  /** `partPages` is the maximum number of pages in each part. */
   constructor(versions: Versions, { afterFrames, end }: Range, partPages: number = Infinity) {
     const { frameCount, pageCount } = end.header;
     let frame = afterFrames;
@@ -47,12 +48,12 @@ export class Capture {
     this.#pageNumbers = Uint32Array.from(this.#frames.keys()).toSorted();
   }
 
-  /** True if the next part is the last. */
+  /** True if the next part is the final one. */
   get isAtLastPart(): boolean {
     return this.#pageNumbers.length - this.#pages.size <= this.#partPages;
   }
 
-  /** Encodes the next part. With the last part, the version becomes a sealed version. */
+  /** Encodes the next part. Encoding the final part also seals the version. */
   next(): Captured {
     const isLast = this.isAtLastPart;
     const done = this.#pages.size;
@@ -71,8 +72,9 @@ export class Capture {
   }
 
   /**
-   * Returns false if the previous version of the page is corrupted. SQLite has built the new
-   * version on those bytes, so its checksum would make every follower reject its own intact page.
+   * Encodes one page's diff, or returns false if the page's previous version is corrupted. SQLite
+   * built the new version on top of the bad bytes, so replicating its checksum would make every
+   * follower reject its own intact page.
    */
   #writePage(pageNumber: number, hash: PageHash): boolean {
     const { files } = this.#versions;
@@ -94,8 +96,8 @@ export class Capture {
   }
 
   /**
-   * Checks the pages that this change cuts off. A corrupted checksum of such a page would get into
-   * the hash of the database, and that hash would stop every follower.
+   * Verifies the pages that this change truncates. If one had a corrupted checksum, it would end up
+   * in the database hash, and the mismatch would stop every follower.
    */
   #findCorruptedRemoved(): number | undefined {
     const { files, latest } = this.#versions;

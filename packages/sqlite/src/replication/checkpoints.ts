@@ -1,50 +1,57 @@
-// The engine's half of a checkpoint. It passes the committed pages of the WAL to the store, which
-// copies them to the database file. Writes continue meanwhile. Afterwards, the engine drops those
-// frames from the front of the WAL.
+// The engine's side of a checkpoint. The engine passes committed WAL pages to the store, which
+// copies them to the database file while writes continue. It then drops the copied frames from the
+// front of the WAL.
 
 import { checksumOf, PAGE_BYTES } from "../pages/page.ts";
 import { encodeHeader, encodeRecord } from "../pages/page-stream.ts";
 import type { Versions } from "./versions.ts";
 
 export type Checkpoint = {
-  /** The header and the records of a snapshot. The pages are read on demand. */
+  /** The snapshot's header and page records. Pages are read lazily. */
   readonly chunks: Iterable<Uint8Array>;
-  /** Call it once, when the store has committed the snapshot or has failed. */
+  /** Must be called exactly once, after the store has either committed the snapshot or failed. */
   readonly end: (isStored: boolean) => void;
 };
 
-/** Writes wait for a checkpoint in progress if the WAL has this many times its usual size. */
+/**
+ * If the WAL grows to this multiple of its normal size during a checkpoint, writes block until the
+ * checkpoint finishes.
+ */
 const OVERLOAD_FACTOR = 4;
-/** From this factor on, the leader slows its writes. */
+/** The leader starts throttling writes when the WAL reaches this multiple of its normal size. */
 const BEHIND_FACTOR = 3;
 
 export class Checkpoints {
-  /** The number of checkpoints that have begun. Each of them may change the database file. */
+  /** The number of checkpoints started so far. Any of them may have modified the database file. */
   begun = 0;
   readonly #versions: Versions;
   readonly #dueFrames: () => number;
-  /** The first frames of the WAL, whose pages are in the database file too. */
+  /**
+   * The number of frames at the start of the WAL that have already been copied to the database
+   * file.
+   */
   #storedFrames = 0;
-  /** The size of the database file. */
+  /** The size of the database file in pages. */
   #storedPages: number;
   #isInProgress = false;
-  /** True if the WAL still had stored frames when the latest checkpoint began. */
+  /** True if the WAL still held frames from an earlier checkpoint when the latest one started. */
   #hasMissedTrim = false;
 
-  /** A checkpoint is due when it would store `dueFrames()` frames, or free as many pages. */
+  /** A checkpoint is due once it would copy `dueFrames()` frames or free that many pages. */
   constructor(versions: Versions, dueFrames: () => number) {
     this.#versions = versions;
     this.#dueFrames = dueFrames;
     this.#storedPages = versions.committed.header.pageCount;
   }
 
-  /** The committed frames whose pages are only in the WAL. */
+  /** The number of committed frames that haven't been copied to the database file yet. */
   get unstoredFrames(): number {
     return this.#versions.committed.header.frameCount - this.#storedFrames;
   }
 
   get isDue(): boolean {
-    // Only a checkpoint shrinks the file, and on a full disk no further write may cause one.
+    // Count freed pages too. Only a checkpoint can shrink the file, and on a full disk there may be
+    // no more writes to trigger one.
     const freedPages = this.#storedPages - this.#versions.committed.header.pageCount;
     return !this.#isInProgress && Math.max(this.unstoredFrames, freedPages) >= this.#dueFrames();
   }
@@ -53,44 +60,47 @@ export class Checkpoints {
     return this.#isInProgress;
   }
 
-  /** True if a checkpoint has copied this frame, and `trim` has not dropped it yet. */
+  /** Returns true if this frame has been checkpointed but not yet dropped by `trim`. */
   hasStored(frame: number): boolean {
     return frame <= this.#storedFrames;
   }
 
-  /** True if a checkpoint would store twice the usual number of frames. */
+  /** True if the next checkpoint would copy at least twice the usual number of frames. */
   get isOverdue(): boolean {
     return this.isDue && this.unstoredFrames >= 2 * this.#dueFrames();
   }
 
-  /** True if `trim` would drop the frames of more than one checkpoint. */
+  /** True if frames from more than one checkpoint are waiting to be dropped by `trim`. */
   get isTrimOverdue(): boolean {
     return this.#hasMissedTrim && this.#canTrim;
   }
 
   get #canTrim(): boolean {
     if (this.#storedFrames === 0 || this.#isInProgress) return false;
-    // Moving the frames of a large transaction would block the thread. The next checkpoint is
-    // already due, and it leaves fewer frames.
+    // Don't trim if that means moving a large transaction's frames, which would block the thread.
+    // The next checkpoint is already due and will leave fewer frames to move.
     const kept = this.#versions.pending.header.frameCount - this.#storedFrames;
     return kept <= OVERLOAD_FACTOR * this.#dueFrames();
   }
 
-  /** True if the WAL nears its limit before the checkpoint in progress has ended. */
+  /** True if the WAL is approaching its size limit while a checkpoint is still running. */
   get isBehind(): boolean {
     const { frameCount } = this.#versions.pending.header;
     return this.#isInProgress && frameCount >= BEHIND_FACTOR * this.#dueFrames();
   }
 
-  /** True if writes must wait. Otherwise the WAL on a slow disk would grow without limit. */
+  /**
+   * True if writes have to wait for the current checkpoint. Without this backpressure, the WAL
+   * could grow without bound on a slow disk.
+   */
   get isOverloaded(): boolean {
     const { frameCount } = this.#versions.pending.header;
     return this.#isInProgress && frameCount >= OVERLOAD_FACTOR * this.#dueFrames();
   }
 
   /**
-   * Begins a checkpoint of the committed version. A corrupted frame is reported, and is stored with
-   * its expected checksum, so that the page can still be repaired in the file.
+   * Starts a checkpoint of the committed version. Corrupted frames are reported, but are still
+   * stored with their expected checksums so that they can be repaired later in the database file.
    */
   begin(onCorruption?: (pageNumber: number) => void): Checkpoint {
     const { files, committed } = this.#versions;
@@ -121,8 +131,8 @@ export class Checkpoints {
   }
 
   /**
-   * Drops the stored frames from the WAL, if there are any. This renumbers the other frames, so no
-   * transaction, capture or patch may be in progress.
+   * Drops any checkpointed frames from the WAL. This renumbers the remaining frames, so it must not
+   * be called during a transaction, capture or patch.
    */
   trim(): void {
     if (!this.#canTrim) return;
@@ -131,7 +141,8 @@ export class Checkpoints {
     const kept = pending.header.frameCount - dropped;
     this.#versions.dropFrames(dropped);
     this.#storedFrames = 0;
-    // A WAL of the usual size keeps its space, because overwriting is faster than appending.
+    // Only shrink the WAL file if it's unusually large, because overwriting is faster than
+    // appending.
     if (dropped > OVERLOAD_FACTOR * this.#dueFrames()) files.shrinkWal(kept);
   }
 }

@@ -1,8 +1,9 @@
-// Joins the chunks of several sources of a snapshot.
+// Concatenates snapshot chunks from several sources.
 
 /**
- * Yields the chunks of all sources in order. When the iteration ends, it ends all sources and calls
- * `onEnd` once. A generator could not do that, because it runs no `finally` unless it has started.
+ * Yields the chunks from each source in order. When iteration ends, it closes every source and
+ * calls `onEnd` exactly once. This can't be a generator, because a generator that's closed before
+ * it starts never runs its `finally` block.
  */
 export function concatenated(
   sources: readonly Iterable<Uint8Array>[],

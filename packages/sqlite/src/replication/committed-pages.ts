@@ -1,5 +1,6 @@
-// Reads the whole committed version through the open files, without a checkpoint. This still works
-// after those files were deleted, and is then the only way to save the database.
+// Reads the entire committed version through the open file descriptors, without a checkpoint. This
+// works even if the files have been deleted, in which case it's the only way to rescue the
+// database.
 
 import { QuorateError } from "@quorate/contracts";
 import { checksumOf, PAGE_BYTES } from "../pages/page.ts";
@@ -8,7 +9,10 @@ import type { Versions } from "./versions.ts";
 
 const PAGES_PER_BATCH = 256;
 
-/** Yields the records of all pages, in batches. Throws `QUORATE_BUSY` if the version changes. */
+/**
+ * Yields a record for every page, in batches. Throws `QUORATE_BUSY` if the committed version
+ * changes partway through.
+ */
 export function* committedRecords(versions: Versions): Generator<Uint8Array> {
   const { pageCount, hash } = versions.committed.summary;
   for (let done = 0; done < pageCount; done += PAGES_PER_BATCH) {

@@ -1,9 +1,9 @@
-// The bytes that the log carries for a database. The changes of an effect batch are one part. The
-// changes of a large transaction are several parts, one in each batch, and only the last publishes
-// them.
+// The format of database changes in the Raft log. Each effect batch normally carries its changes as
+// a single *part*. A large transaction is split into several parts, one per batch, and only becomes
+// visible once the final part is applied.
 //
 //   part     format · position · is last · count · pages · [summary, in the last part]
-//   page     page number · checksum of the new version · difference from the previous version
+//   page     page number · checksum of the new version · diff from the previous version
 
 import { QuorateError } from "@quorate/contracts";
 import { Decoder, type Encoder } from "@quorate/state/internal";
@@ -11,7 +11,7 @@ import { Decoder, type Encoder } from "@quorate/state/internal";
 const FORMAT = 1;
 
 export type PartHeader = {
-  /** The position among the parts of one change, from 0. */
+  /** The zero-based index of this part within its change. */
   readonly position: number;
   readonly isLast: boolean;
 };
@@ -19,13 +19,13 @@ export type PartHeader = {
 export type ChangedPage = {
   readonly pageNumber: number;
   readonly checksum: number;
-  /** The result of `differenceOf`. */
+  /** The page diff, as encoded by `differenceOf`. */
   readonly difference: Uint8Array;
 };
 
 export type Part = PartHeader & {
   readonly pages: readonly ChangedPage[];
-  /** The reader of the summary. */
+  /** A decoder positioned just after the pages, where the final part has its summary. */
   readonly rest: Decoder;
 };
 
@@ -34,12 +34,12 @@ export function writePartHeader(writer: Encoder, header: PartHeader, pageCount: 
 }
 
 export function writeChangedPage(writer: Encoder, page: ChangedPage): void {
-  // A signed number needs fewer bytes.
+  // Convert the checksum to a signed integer, which takes fewer bytes to encode.
   writer.values(page.pageNumber, page.checksum | 0);
   writer.block(page.difference);
 }
 
-/** The differences of the result share the memory of `effects`. */
+/** Decodes a part without copying it, so the returned diffs share memory with `effects`. */
 export function decodePart(effects: Uint8Array): Part {
   const reader = new Decoder(effects);
   checkFormat(reader);
@@ -59,7 +59,9 @@ export function writeFormat(writer: Encoder): void {
   writer.value(FORMAT);
 }
 
-/** Throws `QUORATE_VERSION_MISMATCH/log` for the bytes of a later version of this package. */
+/**
+ * Throws `QUORATE_VERSION_MISMATCH/log` if the data was written by a newer version of this package.
+ */
 export function checkFormat(reader: Decoder): void {
   const format = reader.wholeNumber(0);
   if (format === FORMAT) return;

@@ -1,5 +1,6 @@
-// The follower's half of replication: applies the differences of a change to the committed pages,
-// and appends the results to the WAL. Readers see none of them until the last part is added.
+// The follower's side of replication, which applies a change's diffs to the committed pages and
+// appends the results to the WAL. Readers don't see any of the new pages until the final part has
+// been added.
 
 import { QuorateError } from "@quorate/contracts";
 import { checksumOf } from "../pages/page.ts";
@@ -11,21 +12,24 @@ import { readSummary, type Summary } from "./summary.ts";
 import type { FrameVersion, Versions } from "./versions.ts";
 
 export class Patch {
-  /** The pages whose result does not match the leader's checksum. */
+  /** Pages that didn't match the leader's checksum after patching. */
   readonly corrupted: number[] = [];
   readonly #versions: Versions;
   readonly #hash: PageHash;
   readonly #pages = new Map<number, FrameVersion>();
   #frameCount: number;
 
-  /** There must be no pending writes. */
+  /** The caller must ensure that there are no pending writes. */
   constructor(versions: Versions) {
     this.#versions = versions;
     this.#hash = new PageHash(versions.committed.summary.hash);
     this.#frameCount = versions.committed.header.frameCount;
   }
 
-  /** If this throws, the committed version is unchanged, and a new `Patch` can begin again. */
+  /**
+   * Applies one part. If this throws, the committed version is unchanged, so it's safe to start
+   * over with a new `Patch`.
+   */
   add({ pages, isLast, rest }: Part): void {
     const frames = new NewFrames(Uint32Array.from(pages, ({ pageNumber }) => pageNumber));
     const afterFrames = this.#frameCount;
@@ -34,7 +38,7 @@ export class Patch {
     if (isLast) this.#publish(readSummary(rest, this.#versions.committed.summary));
   }
 
-  /** `target` contains zeros, which are the previous version of a new page. */
+  /** `target` must be zero-filled, because new pages are diffed against zeros. */
   #patch({ pageNumber, checksum, difference }: ChangedPage, target: Uint8Array): void {
     const previous = this.#versions.findCommitted(pageNumber);
     if (previous !== undefined) {

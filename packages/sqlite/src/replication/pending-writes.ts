@@ -1,6 +1,6 @@
-// Divides the leader's transactions into effect batches. Usually, a batch has all transactions
-// since the previous batch. A large transaction gets batches of its own, so that it is never whole
-// in memory.
+// Groups the leader's transactions into effect batches. A batch normally contains every transaction
+// since the previous batch, but a large transaction is spread over its own batches so that it never
+// has to be held in memory all at once.
 
 import { PAGE_BYTES } from "../pages/page.ts";
 import type { TransactionSize } from "../space/admission.ts";
@@ -9,19 +9,25 @@ import { Capture, type Captured } from "./capture.ts";
 import type { Pending, Versions } from "./versions.ts";
 
 export type BatchLimits = {
-  /** A transaction that adds more frames than this to the WAL is large. */
+  /** A transaction counts as large if it appends more than this many frames to the WAL. */
   readonly largeFrames: number;
-  /** The pages in each part of a large transaction. */
+  /** The number of pages in each part of a large transaction. */
   readonly partPages: number;
 };
 
-/** The estimated size of the effects of one frame. Most frames change a few bytes of their page. */
+/**
+ * The estimated size of one frame once it's encoded as a diff. Most frames only change a few bytes
+ * of their page.
+ */
 const BYTES_PER_FRAME = 256;
 
 export class PendingWrites {
   readonly #versions: Versions;
   readonly #limits: BatchLimits;
-  /** Empty, or the transactions before a large transaction, and then that transaction. */
+  /**
+   * Empty unless a large transaction is being sent. In that case it holds one capture for the
+   * preceding transactions, followed by one for the large transaction.
+   */
   #captures: readonly Capture[] = [];
 
   constructor(versions: Versions, limits: BatchLimits) {
@@ -29,7 +35,10 @@ export class PendingWrites {
     this.#limits = limits;
   }
 
-  /** True until the last part of a large transaction is sealed. No transaction may run so long. */
+  /**
+   * True until the final part of a large transaction has been sealed. No other transaction may run
+   * in the meantime.
+   */
   get isSpreading(): boolean {
     return this.#captures.length > 0;
   }
@@ -39,14 +48,17 @@ export class PendingWrites {
     return this.#captures.length > 1 || this.#captures[0]?.isAtLastPart === false;
   }
 
-  /** A large transaction counts as nothing, so that the calls of tables can share its batches. */
+  /**
+   * The estimated size of the unsealed writes. A large transaction counts as zero, so that table
+   * operations can still share its batches.
+   */
   get unsealedBytes(): number {
     if (this.isSpreading) return 0;
     const { pending, latest } = this.#versions;
     return (pending.header.frameCount - latest.header.frameCount) * BYTES_PER_FRAME;
   }
 
-  /** Describes the transaction that SQLite has committed on top of the pending version. */
+  /** Measures the transaction that SQLite has just committed on top of the pending version. */
   sizeOf({ frameCount, pageCount }: WalHeader): TransactionSize {
     const before = this.#versions.pending.header;
     const frames = frameCount - before.frameCount;
@@ -54,27 +66,30 @@ export class PendingWrites {
     return { sizeBytes: frames * PAGE_BYTES, isLarge, grows: pageCount > before.pageCount };
   }
 
-  /** Frees the space of a large transaction that was taken back. No transaction may be open. */
+  /**
+   * Frees the WAL space used by a large transaction that was discarded. Must not be called while a
+   * transaction is open.
+   */
   releaseFrames(): void {
     const { files, pending } = this.#versions;
     const { frameCount } = pending.header;
     if (files.allocatedFrames - frameCount > this.#limits.largeFrames) files.shrinkWal(frameCount);
   }
 
-  /** Makes the result of a transaction the pending version. */
+  /** Advances the pending version to include a completed transaction. */
   add(end: Pending): void {
     const versions = this.#versions;
     const start = versions.pending;
     const afterFrames = start.header.frameCount;
     versions.pending = end;
     if (end.header.frameCount - afterFrames <= this.#limits.largeFrames) return;
-    // The callers of the earlier transactions get their results with the next batch. So that batch
-    // must publish their writes.
+    // Capture the earlier transactions separately. Their callers will get results with the next
+    // batch, so that batch has to make their writes visible.
     const large = new Capture(versions, { afterFrames, end }, this.#limits.partPages);
     this.#captures = [this.#captureUpTo(start), large];
   }
 
-  /** Returns the effects of the next batch, or undefined if nothing was written. */
+  /** Returns the effects for the next batch, or undefined if nothing was written. */
   seal(): Captured | undefined {
     const { pending, latest } = this.#versions;
     const [capture, ...later] = this.#captures;

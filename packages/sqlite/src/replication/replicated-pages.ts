@@ -1,11 +1,12 @@
-// The pages of one node's database, with the steps of the port `Engine`. No SQL runs here.
+// Manages a node's database pages and implements the replication steps of the `Engine` interface.
+// This layer doesn't run any SQL.
 //
-//   versions.ts         where each version of each page is
-//   pending-writes.ts   on the leader: which transactions form an effect batch
-//   capture.ts          on the leader: from frames to effects
-//   patch.ts            on a follower: from effects to frames
-//   spool.ts            the parts of a large transaction that is not complete yet
-//   checkpoints.ts      from frames to the database file
+//   versions.ts         tracks where each version of each page is stored
+//   pending-writes.ts   on the leader: groups transactions into effect batches
+//   capture.ts          on the leader: turns WAL frames into effects
+//   patch.ts            on a follower: turns effects into WAL frames
+//   spool.ts            buffers the parts of an incomplete large transaction
+//   checkpoints.ts      copies WAL frames to the database file
 
 import { Encoder } from "@quorate/state/internal";
 import type { DatabaseFiles } from "../wal/database-files.ts";
@@ -19,14 +20,14 @@ import { type Summary, writeSummary } from "./summary.ts";
 import { Versions } from "./versions.ts";
 
 export type PageLimits = BatchLimits & {
-  /** A checkpoint is due when the WAL has this many frames. The value may change. */
+  /** The number of WAL frames that triggers a checkpoint. This can change at run time. */
   readonly checkpointFrames: number;
 };
 
 type Parts = {
   readonly files: DatabaseFiles;
   readonly limits: PageLimits;
-  /** Called for a page whose bytes do not match its checksum. */
+  /** Called when a page doesn't match its checksum. */
   readonly onCorruption: (pageNumber: number) => void;
 };
 
@@ -39,11 +40,11 @@ export class ReplicatedPages {
   readonly writes: PendingWrites;
   readonly checkpoints: Checkpoints;
   readonly #parts: Parts;
-  /** One element for each batch in flight, oldest first; undefined for a batch without effects. */
+  /** The batches in flight, oldest first. A batch without any effects is stored as undefined. */
   #inFlight: (Sealed | undefined)[] = [];
   #spool: Spool;
 
-  /** `summary` describes the database file. */
+  /** `summary` must describe the current contents of the database file. */
   constructor(parts: Parts, summary: Summary) {
     this.#parts = parts;
     this.versions = new Versions(parts.files, summary);
@@ -52,7 +53,7 @@ export class ReplicatedPages {
     this.#spool = new Spool(parts.files.name.directory);
   }
 
-  /** True until the creation or the import of the database has begun. */
+  /** True if the cluster hasn't started creating or importing the database yet. */
   get isUnused(): boolean {
     const { pageCount, catalog } = this.versions.committed.summary;
     return !catalog.isCreated && pageCount === 1 && this.#spool.count === 0;
@@ -76,7 +77,8 @@ export class ReplicatedPages {
       this.versions.confirm();
       this.#discardParts();
     } else {
-      // The leader needs the parts too: after an undo, it applies the last part like a follower.
+      // The leader has to keep the parts too, because after an undo it applies the final part the
+      // same way a follower does.
       this.keepPart(sealed.effects);
     }
   }
@@ -86,16 +88,17 @@ export class ReplicatedPages {
     this.writes.undo();
   }
 
-  /** Stores a committed part that is not the last part of its transaction. */
+  /** Stores a committed part until the final part of its transaction arrives. */
   keepPart(effects: Uint8Array): void {
-    // A first part ends an earlier transaction whose leader was lost.
+    // This is the start of a new transaction, so discard any parts left over from one that was
+    // interrupted by a leader change.
     if (decodePart(effects).position === 0) this.#discardParts();
     this.#spool.add(effects);
   }
 
   /**
-   * Applies the change that ends with `last`. Yields between its parts, so that the caller can let
-   * other work run. If it throws, the committed version is unchanged.
+   * Applies the change whose final part is `last`, yielding between parts so that the caller can
+   * run other work. If this throws, the committed version is unchanged.
    */
   *apply(last: Part): Generator<undefined, void> {
     const patch = new Patch(this.versions);
@@ -109,7 +112,10 @@ export class ReplicatedPages {
     for (const pageNumber of patch.corrupted) this.#parts.onCorruption(pageNumber);
   }
 
-  /** Returns the summary, and then the parts that wait. The pages themselves are in the file. */
+  /**
+   * Returns the summary, followed by any spooled parts. The pages aren't included because they're
+   * in the database file.
+   */
   snapshot(): Iterable<Uint8Array> {
     const spool = this.#spool;
     const writer = new Encoder();

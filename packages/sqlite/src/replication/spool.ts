@@ -1,5 +1,5 @@
-// The committed parts of a large transaction whose last part has not arrived. They wait in a
-// temporary file, so that the memory of a node does not grow with the size of a transaction.
+// Holds the committed parts of a large transaction until its final part arrives. They're kept in a
+// temporary file so that a node's memory usage doesn't grow with transaction size.
 
 import { rmSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,10 @@ type InFile = { readonly file: OpenFile; readonly position: number; readonly len
 
 export class Spool {
   readonly #path: string;
-  /** A part stays in memory if the disk is full. It is committed, so it cannot be rejected. */
+  /**
+   * If the disk is full, parts are kept in memory instead. They're already committed, so we can't
+   * reject them.
+   */
   readonly #parts: (InFile | Uint8Array)[] = [];
   #file: OpenFile | undefined;
   #sizeBytes = 0;
@@ -48,7 +51,10 @@ export class Spool {
     }
   }
 
-  /** Keeps the parts readable until one more call of `release`. A snapshot needs that. */
+  /**
+   * Keeps the parts readable until a matching call to `release`, so that a snapshot can finish
+   * reading them.
+   */
   retain(): void {
     this.#users += 1;
   }
@@ -58,7 +64,10 @@ export class Spool {
     if (this.#users === 0) this.#file?.close();
   }
 
-  /** The file loses its name at once, so that it disappears even if the process is killed. */
+  /**
+   * Unlinks the file right after creating it, so that it's cleaned up even if the process is
+   * killed.
+   */
   #createFile(): OpenFile {
     const file = new OpenFile(this.#path, "create");
     rmSync(this.#path);

@@ -1,5 +1,5 @@
-// The replicated facts about a database that are not in its pages. They stay out of the user's
-// file, because schema tools offer to drop a table that they do not know.
+// Replicated database metadata that isn't stored in the pages. We keep it out of the user's file
+// because schema tools offer to drop any table they don't recognize.
 
 import { Decoder, type Encoder } from "@quorate/state/internal";
 import { checksumOf, emptyDatabase } from "../pages/page.ts";
@@ -7,32 +7,32 @@ import { PageHash } from "../pages/page-hash.ts";
 import { checkFormat } from "./effects.ts";
 
 export type Catalog = {
-  /** False until a node has created or imported the database. No SQL runs before that. */
+  /** False until a node has created or imported the database. SQL can't run until then. */
   readonly isCreated: boolean;
-  /** The `hashOfFile` of the option `from`, if the database began with that file. */
+  /** The `hashOfFile` of the file in the `from` option, if the database was imported from one. */
   readonly importedHash?: string;
-  /** The checksum of each step of `migrate` that has run. */
+  /** A checksum for each `migrate` step that has been applied. */
   readonly steps: readonly number[];
-  /** The lowest fencing token that may write: see engine/fence.ts. */
+  /** The lowest fencing token that's allowed to write. See engine/fence.ts. */
   readonly fence?: number;
 };
 
-/** Describes one state of the database. */
+/** Metadata for one version of the database. */
 export type Summary = {
   readonly pageCount: number;
-  /** The digits of a `PageHash`. */
+  /** The database's `PageHash`, in hexadecimal. */
   readonly hash: string;
   readonly catalog: Catalog;
 };
 
-/** Returns the summary of `emptyDatabase`. */
+/** Returns the summary for `emptyDatabase`. */
 export function emptySummary(): Summary {
   const hash = new PageHash();
   hash.toggle(1, checksumOf(emptyDatabase()));
   return { pageCount: 1, hash: hash.toString(), catalog: { isCreated: false, steps: [] } };
 }
 
-/** Omits the catalog if it is that of `previous`. */
+/** Encodes a summary, omitting the catalog if it hasn't changed since `previous`. */
 export function writeSummary(writer: Encoder, summary: Summary, previous?: Summary): void {
   const { pageCount, hash, catalog } = summary;
   writer.values(pageCount, hash, catalog === previous?.catalog ? undefined : catalog);
@@ -42,12 +42,12 @@ export function readSummary(reader: Decoder, previous: Summary): Summary {
   return {
     pageCount: reader.wholeNumber(1),
     hash: reader.string(),
-    // `writeSummary` has written this value.
+    // The cast is safe because `writeSummary` encoded this value.
     catalog: (reader.value() as Catalog | undefined) ?? previous.catalog,
   };
 }
 
-/** Reads the first chunk of `ReplicatedPages.snapshot`. */
+/** Decodes the summary from the first chunk returned by `ReplicatedPages.snapshot`. */
 export function summaryOfSnapshot(chunk: Uint8Array): Summary {
   const reader = new Decoder(chunk);
   checkFormat(reader);

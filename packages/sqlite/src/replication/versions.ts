@@ -1,10 +1,12 @@
-// The versions of a database. Each version is the database file and a prefix of the WAL:
+// Tracks the versions of a database. Each version consists of the database file plus a prefix of
+// the WAL:
 //
 //   frames   | in the last checkpoint | committed | sealed batches | open batch |
 //                                                 ^                             ^
 //                                  readers see this                the writer sees this
 //
-// This file knows where each version of each page is, and which checksum it must have.
+// For every version of every page, this module records where it's stored and what its checksum
+// should be.
 
 import type { PageHash } from "../pages/page-hash.ts";
 import type { DatabaseFiles, PagePlace } from "../wal/database-files.ts";
@@ -14,26 +16,32 @@ import type { Catalog, Summary } from "./summary.ts";
 export type PageVersion = PagePlace & { readonly checksum: number };
 export type FrameVersion = PageVersion & { readonly frame: number };
 
-/** The database after a batch. */
+/** The state of the database after a batch. */
 export type Version = {
   readonly header: WalHeader;
   readonly summary: Summary;
-  /** The pages that differ from the previous version, or from the file for the committed one. */
+  /**
+   * The pages that changed since the previous version. For the committed version, these are the
+   * pages that differ from the database file.
+   */
   readonly pages: Map<number, FrameVersion>;
 };
 
-/** The database after the leader's latest transaction. Its checksums are not computed yet. */
+/**
+ * The state of the database after the leader's most recent transaction. Its checksums haven't been
+ * computed yet.
+ */
 export type Pending = { readonly header: WalHeader; readonly catalog: Catalog };
 
 export class Versions {
   readonly files: DatabaseFiles;
   committed: Version;
   pending: Pending;
-  /** Called after each commit, with the pages that it has changed. */
+  /** Called after each commit with the pages that changed. */
   onCommit: ((pages: Version["pages"]) => void) | undefined;
-  /** How often `dropFrames` has renumbered the frames. */
+  /** The number of times that `dropFrames` has renumbered the frames. */
   dropCount = 0;
-  /** Oldest first. */
+  /** Versions that are sealed but not yet committed, oldest first. */
   #sealed: readonly Version[] = [];
 
   constructor(files: DatabaseFiles, summary: Summary) {
@@ -43,12 +51,15 @@ export class Versions {
     this.pending = { header, catalog: summary.catalog };
   }
 
-  /** The version of the newest sealed batch, or else the committed version. */
+  /** The most recently sealed version, or the committed version if none are sealed. */
   get latest(): Version {
     return this.#sealed.at(-1) ?? this.committed;
   }
 
-  /** Returns a page of the committed version, or undefined if the database ends before it. */
+  /**
+   * Looks up a page in the committed version. Returns undefined if it's past the end of the
+   * database.
+   */
   findCommitted(pageNumber: number): PageVersion | undefined {
     if (pageNumber > this.committed.summary.pageCount) return undefined;
     const inWal = this.committed.pages.get(pageNumber);
@@ -56,7 +67,7 @@ export class Versions {
     return { pageNumber, frame: undefined, checksum: this.files.storedChecksum(pageNumber) };
   }
 
-  /** Like `findCommitted`, for the version `latest`. */
+  /** Like `findCommitted`, but looks in the `latest` version. */
   findLatest(pageNumber: number): PageVersion | undefined {
     for (const { summary, pages } of this.#sealed.toReversed()) {
       if (pageNumber > summary.pageCount) return undefined;
@@ -66,7 +77,7 @@ export class Versions {
     return this.findCommitted(pageNumber);
   }
 
-  /** Removes the pages of `latest` that are beyond `pageCount` from a hash. */
+  /** Updates `hash` to remove the pages that are lost when `latest` is truncated to `pageCount`. */
   truncateHash(hash: PageHash, pageCount: number): void {
     for (let removed = this.latest.summary.pageCount; removed > pageCount; removed -= 1) {
       hash.toggle(removed, this.findLatest(removed)?.checksum ?? 0);
@@ -89,19 +100,26 @@ export class Versions {
     this.onCommit?.(oldest.pages);
   }
 
-  /** Discards all versions after the committed one. New frames overwrite their frames. */
+  /**
+   * Discards all uncommitted versions. Their frames stay in the WAL until new ones overwrite them.
+   */
   undo(): void {
     const { header, summary } = this.committed;
     this.#sealed = [];
     this.rewindTo({ header, catalog: summary.catalog });
   }
 
-  /** Discards the transactions after an earlier value of `pending`, which must not be sealed. */
+  /**
+   * Rewinds `pending` to an earlier value. The discarded transactions must not have been sealed.
+   */
   rewindTo({ header, catalog }: Pending): void {
     this.pending = { header: this.files.index.newHeader(header), catalog };
   }
 
-  /** Removes the first frames of the WAL, whose pages a checkpoint has copied to the file. */
+  /**
+   * Removes frames from the front of the WAL once a checkpoint has copied them to the database
+   * file.
+   */
   dropFrames(dropped: number): void {
     const { files, pending } = this;
     this.dropCount += 1;

@@ -1,11 +1,12 @@
-// Lets the calls of one session take effect in their order, even if its caller does not await them.
-// Reads that follow each other run together, and so do writes: see calls/write-sequence.ts.
+// Ensures that a session's calls take effect in the order they were made, even if the caller
+// doesn't await them. Consecutive reads run concurrently, as do consecutive writes (see
+// calls/write-sequence.ts).
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 
 /**
- * A call of the kind `alone` runs with no other call. So does a `command`, such as a pragma or
- * `BEGIN`, which also changes the meaning of later calls.
+ * `alone` and `command` calls never run concurrently with other calls. A `command`, such as a
+ * pragma or `BEGIN`, can also change the meaning of the calls that follow it.
  */
 export type Kind = "read" | "write" | "alone" | "command";
 
@@ -15,13 +16,13 @@ export class CallOrder {
   readonly #clock: Clock;
   readonly #timeoutMs: number;
   readonly #isInTransaction: () => boolean;
-  /** In the order of the calls. */
+  /** Calls that haven't started yet, in the order they were made. */
   readonly #waiting = new Set<Waiter>();
   #running = 0;
   #runningKind: Kind = "alone";
-  /** The commands that wait or run. */
+  /** The number of commands that are queued or running. */
   #commandCount = 0;
-  /** When a call has last ended for a reason other than a failure of the cluster. */
+  /** The last time a call finished for any reason other than a cluster failure. */
   #progressMs = -Infinity;
 
   constructor(clock: Clock, timeoutMs: number, isInTransaction: () => boolean) {
@@ -38,7 +39,8 @@ export class CallOrder {
       this.#startNext();
     });
     try {
-      // Without a majority, the timeouts of all waiting calls would otherwise add up.
+      // Fail fast if the queue has been stalled for a full timeout. Otherwise, when there's no
+      // quorum, each queued call would wait out its own timeout in turn.
       const stalledMs = this.#clock.now() - Math.max(calledMs, this.#progressMs);
       if (stalledMs >= this.#timeoutMs) throw stalled(this.#timeoutMs);
       const value = await call();
@@ -54,11 +56,12 @@ export class CallOrder {
     }
   }
 
-  /** Starts a read before the earlier calls, unless one of them could change its meaning. */
+  /** Starts a read ahead of the queued calls, unless one of them could change its meaning. */
   overtake<Value>(read: () => Value | Promise<Value>): Promise<Value> {
     if (this.#commandCount > 0 || this.#isInTransaction()) return this.run("read", read);
     const result = new Promise<Value>((resolve) => resolve(read()));
-    // The read also keeps its place, or it could see a later write.
+    // Also reserve the read's place in the queue, so that it can't observe a write that was issued
+    // after it.
     this.run("read", () => result).catch(() => {});
     return result;
   }

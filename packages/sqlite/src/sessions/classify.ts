@@ -1,4 +1,5 @@
-// Decides from the text of statements which other calls of their session may run beside them.
+// Classifies statements by their SQL text, to decide which of a session's calls can run
+// concurrently.
 
 import { beginsLikeWrite, isQuery } from "../sql/categories.ts";
 import type { Statement } from "../sql/statement.ts";

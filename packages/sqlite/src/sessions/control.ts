@@ -1,6 +1,6 @@
-// Recognizes the statements that change the state of a connection. A session carries them out
-// itself. This is no check of access: SQLite's authorizer rejects every such statement that is not
-// recognized here.
+// Recognizes statements that change connection state, so that the session can handle them itself.
+// This isn't a security check: any that we fail to recognize here are rejected by SQLite's
+// authorizer.
 
 import { categoryOf, mayBeChange } from "../sql/categories.ts";
 import { flagPragmas, isOn, mayWrite, type Pragma, returnsRows } from "../sql/pragmas.ts";
@@ -14,16 +14,16 @@ export type Savepoint = {
   readonly name: string;
 };
 
-/** A statement that may change the state of its session. */
+/** A statement that can change the session's state. */
 export type Command =
   | { readonly type: Boundary }
   | ({ readonly type: "savepoint" } & Savepoint)
   | ({ readonly type: "pragma" } & Pragma);
 
 const forms: readonly (readonly [Boundary, RegExp])[] = [
-  // An extension of libsql.
+  // `BEGIN READONLY` is a libsql extension.
   ["beginRead", /^begin(?: transaction)? readonly(?: transaction)?$/],
-  // SQLite ignores the name of a transaction.
+  // SQLite accepts a transaction name but ignores it.
   ["begin", /^begin(?: deferred)?(?: transaction(?: \w+)?)?$/],
   ["beginWrite", /^begin (?:immediate|exclusive)(?: transaction(?: \w+)?)?$/],
   ["commit", /^(?:commit|end)(?: transaction(?: \w+)?)?$/],
@@ -33,7 +33,7 @@ const SAVEPOINT = /^(?:savepoint|(?:release|rollback(?: transaction)? to)(?: sav
 const PRAGMA = /^pragma (?:(\S+) \. )?(\S+)(?: (.+))?$/s;
 const ARGUMENT = /^(?:= ([+-] )?(\S+)|\( ([+-] )?(\S+) \))$/;
 
-/** Returns undefined for an ordinary statement. */
+/** Parses a statement as a command, or returns undefined if it's an ordinary statement. */
 export function commandOf(sql: string): Command | undefined {
   const category = categoryOf(sql);
   if (category === "pragma") return pragmaCommandOf(sql);
@@ -43,12 +43,15 @@ export function commandOf(sql: string): Command | undefined {
   if (type !== undefined) return { type };
   const name = SAVEPOINT.exec(words)?.[1];
   if (name === undefined) return undefined;
-  // The pattern allows no other first word.
+  // The cast is safe because the pattern only matches these three keywords.
   const verb = keywordOf(sql) as Savepoint["verb"];
   return { type: "savepoint", verb, name: unquoted(name) };
 }
 
-/** Returns the role of a statement in the frame that tools put around a batch or a migration. */
+/**
+ * Identifies the control statements that tools wrap around a batch or migration. Returns undefined
+ * for any other statement.
+ */
 export function controlOf(sql: string): Boundary | "foreignKeysOff" | undefined {
   const type = commandOf(sql)?.type;
   if (type === "pragma") return foreignKeysIn(sql) === false ? "foreignKeysOff" : undefined;
@@ -60,14 +63,17 @@ export function pragmaOf(sql: string): Pragma | undefined {
   return command?.type === "pragma" ? command : undefined;
 }
 
-/** Accepts every pragma, even one of another schema, for which `pragmaOf` returns undefined. */
+/**
+ * Reports whether a pragma returns rows and whether it's read-only. Unlike `pragmaOf`, this also
+ * handles pragmas on schemas other than `main`.
+ */
 export function traitsOfPragma(sql: string): { returnsRows: boolean; isReadonly: boolean } {
   const { name, rest } = splitPragma(sql);
   const hasArgument = rest !== undefined;
   return { returnsRows: returnsRows(name, hasArgument), isReadonly: !mayWrite(name, hasArgument) };
 }
 
-/** Returns the value that the statement gives to `PRAGMA foreign_keys`, if any. */
+/** Returns the value that the statement assigns to `PRAGMA foreign_keys`, if any. */
 export function foreignKeysIn(sql: string): boolean | undefined {
   const pragma = pragmaOf(sql);
   if (pragma?.name !== "foreign_keys" || pragma.argument === undefined) return undefined;
@@ -75,9 +81,9 @@ export function foreignKeysIn(sql: string): boolean | undefined {
 }
 
 /**
- * True for a script that switches foreign keys off and commits all its work, like a dump or the
- * rebuild of a table. It runs as one migration. Otherwise a rebuild would lose the rows that other
- * nodes write between its copy and its drop.
+ * Returns true if a script disables foreign keys and commits all of its work, as a dump or a table
+ * rebuild does. These scripts run atomically as one migration. Otherwise a rebuild would lose any
+ * rows that other nodes wrote between copying the old table and dropping it.
  */
 export function isMigrationScript(statements: readonly Statement[], areKeysOn: boolean): boolean {
   const controls = statements.map(({ sql }) => controlOf(sql));
@@ -91,7 +97,10 @@ export function isMigrationScript(statements: readonly Statement[], areKeysOn: b
   return !hasOtherFlag && pragmas.length < statements.length;
 }
 
-/** True if a statement changes rows while foreign keys are on. A migration would skip cascades. */
+/**
+ * Returns true if any statement changes rows while foreign keys are enabled. Running the script as
+ * a migration would then skip cascading actions.
+ */
 function mayCascade(statements: readonly Statement[], areKeysOnAtFirst: boolean): boolean {
   let areKeysOn = areKeysOnAtFirst;
   for (const { sql } of statements) {
@@ -125,7 +134,10 @@ function wordsIn(sql: string): string {
     .replace(/( ;)+$/, "");
 }
 
-/** A doubled quote has split the name into two tokens. */
+/**
+ * Strips the quotes from a name. The tokenizer splits a name in two at an escaped (doubled) quote,
+ * so the halves also have to be rejoined.
+ */
 function unquoted(word: string): string {
   const quote = /^["'`[]/.exec(word)?.[0];
   return quote === undefined ? word : word.slice(1, -1).replaceAll(`${quote} ${quote}`, quote);

@@ -1,8 +1,10 @@
-// A transaction that reads this node's file until its first write, which takes the write lock.
+// A transaction that reads from this node's local database until its first write, and only then
+// takes the write lock.
 //
-// Others may have written in between. SQLite then always fails with `SQLITE_BUSY_SNAPSHOT`, which
-// most programs never meet, because they have one connection. So the leader runs the earlier reads
-// again. If their rows are the same, the transaction might as well have begun now, and continues.
+// If anyone else has written in the meantime, plain SQLite fails with `SQLITE_BUSY_SNAPSHOT`. Most
+// applications never see that error, because they only have one connection. To avoid it where
+// possible, the leader repeats the transaction's earlier reads. If they return the same rows, the
+// transaction could just as well have started now, so it's allowed to continue.
 
 import { hash } from "node:crypto";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
@@ -16,20 +18,32 @@ import type { WriteTransaction } from "./write-transaction.ts";
 
 type Begin = { readonly read: () => ReadTransaction; readonly write: () => WriteTransaction };
 
-/** After more queries, the transaction can write only if nobody else has written. */
+/**
+ * The maximum number of queries to repeat. A transaction that has run more can only write if nobody
+ * else has written since it began.
+ */
 const MAX_REPEATED = 1000;
-/** Each of these needs a round trip under the write lock. */
+/**
+ * The limit for failed statements is much lower, because repeating each one takes a round trip
+ * while holding the write lock.
+ */
 const MAX_REPEATED_FAILURES = 10;
 const SQLITE_BUSY_SNAPSHOT = 517;
 
-/** Await each call of a method before the next one. */
+/** Not safe for concurrent use: await each method call before making the next. */
 export class DeferredTransaction {
   readonly #begin: Begin;
   #reading: ReadTransaction | undefined;
   #writing: WriteTransaction | undefined;
-  /** The statements before the first write, including savepoints, with a hash of their rows. */
+  /**
+   * The statements run before the first write, including savepoints, each with a hash of the rows
+   * it returned.
+   */
   readonly #reads: { readonly statement: Statement; readonly rowsHash: string }[] = [];
-  /** A program may learn from an error, for example that a table does not exist. */
+  /**
+   * Failed statements count as reads too, because an error can tell the application something, such
+   * as that a table doesn't exist.
+   */
   readonly #failures: { readonly statement: Statement; readonly message: string }[] = [];
   #hasAllReads = true;
 
@@ -62,7 +76,10 @@ export class DeferredTransaction {
     await (this.#writing ?? this.#reading)?.rollback();
   }
 
-  /** Returns undefined if a statement writes, or if a checkpoint has ended the view. */
+  /**
+   * Tries to run the statements locally. Returns undefined if one of them writes, or if a
+   * checkpoint has invalidated the read view.
+   */
   async #tryToRead(statements: readonly Statement[]): Promise<readonly Result[] | undefined> {
     this.#reading ??= this.#begin.read();
     try {
@@ -79,7 +96,8 @@ export class DeferredTransaction {
 
   #remember(statements: readonly Statement[], results: readonly Result[]): void {
     for (const [at, statement] of statements.entries()) {
-      // A flag is not a part of the database, and the transaction may still change it.
+      // Skip flag pragmas. They aren't part of the database, and the transaction may still change
+      // them.
       if (flagPragmas.has(pragmaOf(statement.sql)?.name ?? "")) continue;
       const category = categoryOf(statement.sql);
       const isQuery = mayBeQuery(category) || category === "explain";
@@ -90,13 +108,17 @@ export class DeferredTransaction {
 
   #rememberFailure(statements: readonly Statement[], error: unknown): void {
     const statement = statements[Object(error).details?.statementIndex ?? 0];
-    // A `RELEASE` that has failed could succeed later, and must not.
+    // Don't repeat transaction control statements, because a `RELEASE` that failed the first time
+    // could wrongly succeed later.
     if (statement === undefined || categoryOf(statement.sql) === "transaction") return;
     if (this.#failures.length >= MAX_REPEATED_FAILURES) this.#hasAllReads = false;
     else this.#failures.push({ statement, message: messageOf(error) });
   }
 
-  /** After a failure, the transaction can still read, and its next write tries again. */
+  /**
+   * Takes the write lock and validates the earlier reads. If that fails, the transaction can still
+   * read, and its next write will try again.
+   */
   async #takeLock(session: Statement["session"]): Promise<WriteTransaction> {
     const writing = this.#begin.write();
     try {
@@ -104,7 +126,8 @@ export class DeferredTransaction {
       const isValid = !hasRead || (await this.#areReadsValid(writing, session));
       if (!isValid) throw outdated();
     } catch (error) {
-      // The caller has seen none of its rows, so nothing depends on this rollback.
+      // There's no need to wait for this rollback, because the caller hasn't seen any rows from the
+      // write transaction.
       writing.rollback().catch(() => {});
       throw error;
     }
@@ -118,12 +141,14 @@ export class DeferredTransaction {
     const statements = this.#reads.map(({ statement }) => statement);
     try {
       const [, ...results] = await writing.execute([first, ...statements]);
-      // Rows that depend on chance or on the time differ even in the same version.
+      // If the database hasn't changed, don't compare rows. Queries that use random values or the
+      // current time would differ even at the same version.
       if (writing.version !== undefined && writing.version === this.#reading?.version) return true;
       const areSame = this.#reads.every(({ rowsHash }, at) => rowsHash === hashOf(results[at]));
       return areSame && this.#hasAllReads && (await this.#areFailuresSame(writing));
     } catch (error) {
-      // Another connection has dropped a table, for example.
+      // A read that used to succeed now fails, for example because another connection dropped a
+      // table.
       if (codeOf(error) === "SQLITE_ERROR") return false;
       throw error;
     }
@@ -132,7 +157,7 @@ export class DeferredTransaction {
   async #areFailuresSame(writing: WriteTransaction): Promise<boolean> {
     for (const { statement, message } of this.#failures) {
       try {
-        // A statement that has become valid may write. The rollback of the caller takes that back.
+        // If the statement succeeds this time it may write, but `#takeLock` will then roll it back.
         await writing.execute([statement]);
         return false;
       } catch (error) {

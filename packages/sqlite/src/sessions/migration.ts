@@ -1,10 +1,11 @@
-// Runs the statements of a tool's migration, and makes Drizzle's migrator safe on several nodes.
+// Runs migrations for third-party tools, and makes Drizzle's migrator safe to run on several nodes
+// at once.
 //
-// That migrator reads its table of applied migrations outside of any transaction. It then sends all
-// missing migrations at once, each followed by the insert of its record. Nodes that start
-// together would send the same migrations. The later nodes would fail with "table already
-// exists", or would change the data a second time. So the leader checks the record again, under the
-// write lock.
+// Drizzle reads its table of applied migrations outside a transaction. It then sends all the
+// missing migrations in one batch, each followed by an insert that records it. Nodes that start at
+// the same time would send the same migrations, and all but the first would either fail with "table
+// already exists" or change the data a second time. To prevent that, the leader checks for each
+// record again while holding the write lock.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Work } from "../engine/requests.ts";
@@ -13,7 +14,7 @@ import { noResult, type Result, type Statement } from "../sql/statement.ts";
 
 const RECORD = /^INSERT INTO ("[^"]+") \("hash", "created_at"[^)]*\) VALUES ?\(\?, \?/i;
 
-/** A statement of a migration that was already applied has an empty result. */
+/** Runs the migrations that haven't been applied yet. Skipped statements return empty results. */
 export async function runMigration(
   run: (work: Work) => Promise<readonly Result[]>,
   statements: readonly Statement[],
@@ -40,7 +41,10 @@ export async function runMigration(
   }
 }
 
-/** If the statement inserts the record of a migration, returns the query that finds that record. */
+/**
+ * If the statement records a migration as applied, returns a query that checks whether that record
+ * already exists.
+ */
 function queryForRecord({ sql, args }: Statement): Statement | undefined {
   const table = RECORD.exec(sql)?.[1];
   if (table === undefined || !Array.isArray(args)) return undefined;
@@ -50,7 +54,7 @@ function queryForRecord({ sql, args }: Statement): Statement | undefined {
   };
 }
 
-/** Makes the position in an error count the skipped statements too. */
+/** Adjusts an error's statement index to account for the statements that were skipped. */
 function withOffset(error: unknown, offset: number): unknown {
   if (offset === 0 || !(error instanceof QuorateError)) return error;
   const { statementIndex } = error.details;

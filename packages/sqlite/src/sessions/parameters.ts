@@ -1,5 +1,6 @@
-// Binds values in the way of libsql, where `node:sqlite` is stricter. A list of values may fill
-// named parameters such as `$1`, and an object may have values that the statement does not use.
+// Binds parameters using libsql's rules, which are more lenient than those of `node:sqlite`. An
+// array can supply named parameters such as `$1`, and an object can contain values that the
+// statement doesn't use.
 
 import { noValue, parametersOf } from "../parameter-check.ts";
 import type { Statement, Value } from "../sql/statement.ts";
@@ -7,8 +8,8 @@ import type { Statement, Value } from "../sql/statement.ts";
 type Args = NonNullable<Statement["args"]>;
 
 /**
- * Returns the statement with values that `node:sqlite` accepts. Throws `QUORATE_ARGUMENT_INVALID`
- * for a parameter without a value.
+ * Returns the statement with its values in a form that `node:sqlite` accepts. Throws
+ * `QUORATE_ARGUMENT_INVALID` if a parameter has no value.
  */
 export function bind(sql: string, args: Args): Statement {
   const names = parametersOf(sql).all;
@@ -25,7 +26,7 @@ export function bind(sql: string, args: Args): Statement {
   return { sql, args: named };
 }
 
-/** The key may have any prefix, or none. */
+/** Looks up a parameter's value, accepting keys with any prefix or none. */
 function lookUp(args: Readonly<Record<string, Value>>, name: string): Value | undefined {
   const bare = name.slice(1);
   const keys = [name, bare, `:${bare}`, `@${bare}`, `$${bare}`];

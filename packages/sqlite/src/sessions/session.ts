@@ -1,11 +1,12 @@
-// What tools expect of a connection of their own. The libsql client, a stream of Hrana and a
-// connection of the better-sqlite3 driver are sessions. Start reading here.
+// A session gives a tool the behaviour it expects from a dedicated SQLite connection. Sessions back
+// the libsql client, Hrana streams and better-sqlite3 connections. This is the entry point for the
+// directory.
 //
-//   call-order.ts    runs the calls in their order; see also classify.ts
-//   settings.ts      pragmas, last rowid and changes
-//   transaction.ts   the statements from BEGIN to COMMIT; see also deferred-transaction.ts
+//   call-order.ts    runs calls in order (see also classify.ts)
+//   settings.ts      tracks pragmas, the last rowid and change counts
+//   transaction.ts   handles BEGIN through COMMIT (see also deferred-transaction.ts)
 //   control.ts, script.ts, parameters.ts   recognize, split and bind statements
-//   migration.ts     the migrations of tools
+//   migration.ts     runs migrations for third-party tools
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
@@ -35,14 +36,14 @@ export type AtomicMode = "read" | "write" | "migration";
 type SessionOptions = Pick<ReadOptions, "signal" | "isKillable" | "consistency"> & {
   readonly mayWrite?: boolean;
   readonly client?: string;
-  /** Continues another session, of which this is the result of `save`. */
+  /** Settings to carry over from another session, as returned by its `save` method. */
   readonly saved?: SavedSettings | undefined;
 };
 
-/** The state from which another node can continue a session. */
+/** The state that another node needs in order to resume a session. */
 export type SavedSession = {
   readonly settings: SavedSettings;
-  /** Present while a transaction is open. */
+  /** Only set while a transaction is open. */
   readonly transaction: { readonly savepoints: string[] | undefined } | undefined;
 };
 
@@ -50,7 +51,10 @@ const modes = { begin: "deferred", beginWrite: "write", beginRead: "read" } as c
 
 export class Session {
   readonly #router: StatementRouter;
-  /** If false, all statements run on read-only connections, and the write lock is never taken. */
+  /**
+   * If false, every statement runs on a read-only connection and the session never takes the write
+   * lock.
+   */
   readonly #hasWriteAccess: boolean;
   readonly #bounds: CallOptions;
   readonly #client: string;
@@ -58,15 +62,18 @@ export class Session {
   readonly #writes: WriteSequence;
   readonly #settings: Settings;
   /**
-   * A lost transaction stays here until its caller ends it. Otherwise the caller's next statement
-   * would commit by itself.
+   * The open transaction. A lost transaction stays here until the caller ends it, because the
+   * caller's next statement would otherwise be autocommitted.
    */
   #transaction: SessionTransaction | undefined;
-  /** The transaction that the previous statement has ended with a failed commit. */
+  /**
+   * Set if the previous statement was a failed commit, so that a following rollback can still find
+   * the transaction.
+   */
   #failedTransaction: SessionTransaction | undefined;
-  /** For the result of `fork`: the session that has returned it. */
+  /** The session that this one was forked from, if any. */
   #parent: Session | undefined;
-  /** The results of `fork` whose transactions are open. */
+  /** Sessions forked from this one whose transactions are still open. */
   readonly #forks = new Set<Session>();
   #isClosed = false;
 
@@ -84,7 +91,10 @@ export class Session {
     this.#writes = router.newWriteSequence();
   }
 
-  /** Continues a session whose node has ended. Its transaction is lost, but stays open. */
+  /**
+   * Resumes a session whose node has stopped. Any transaction it had is lost, but stays open until
+   * the caller ends it.
+   */
   static resume(router: StatementRouter, saved: SavedSession, options: SessionOptions): Session {
     const session = new Session(router, { ...options, saved: saved.settings });
     if (saved.transaction !== undefined) session.#begin("lost", saved.transaction.savepoints);
@@ -104,7 +114,7 @@ export class Session {
     return this.#isClosed;
   }
 
-  /** As `sqlite3_last_insert_rowid` reports it. */
+  /** Equivalent to `sqlite3_last_insert_rowid`. */
   get lastInsertRowid(): bigint {
     return this.#settings.lastInsertRowid;
   }
@@ -124,9 +134,9 @@ export class Session {
   }
 
   /**
-   * Runs the statements of a script until one fails, and discards their rows. The error has the
-   * outcome `unknown` if earlier statements may have committed, because a retry would repeat them.
-   * `end` decides about a transaction that the script has begun and not ended.
+   * Runs a script, discarding any rows and stopping at the first error. If earlier statements may
+   * have committed, the error's outcome is `unknown`, because a retry would repeat them. `end`
+   * controls what happens if the script starts a transaction and leaves it open.
    */
   executeScript(script: string, end: "keepOpen" | "rollBackOpen" = "keepOpen"): Promise<void> {
     const statements = splitScript(script).map((sql) => ({ sql, isScript: true }));
@@ -144,12 +154,12 @@ export class Session {
     });
   }
 
-  /** Runs statements in the open transaction. Without a transaction, they can only read. */
+  /** Runs statements in the open transaction. If there isn't one, they're only allowed to read. */
   run(statements: readonly Statement[]): Promise<readonly Result[]> {
     return this.#inOrder("read", () => this.#run(statements));
   }
 
-  /** Runs statements as a transaction of their own, in one round trip. */
+  /** Runs statements in their own transaction, using a single round trip. */
   runAtomically(statements: readonly Statement[], mode: AtomicMode): Promise<readonly Result[]> {
     const kinds = { read: "read", migration: "alone" } as const;
     const kind = mode === "write" ? kindOfBatch(statements) : kinds[mode];
@@ -162,7 +172,9 @@ export class Session {
     });
   }
 
-  /** Returns another session with these settings, which ends with its one transaction. */
+  /**
+   * Returns a new session with the same settings, which runs a single transaction and then ends.
+   */
   fork(mode: Mode): Promise<Session> {
     return this.#inOrder(mode === "read" ? "read" : "alone", () => {
       this.#checkNoTransaction();
@@ -176,7 +188,7 @@ export class Session {
     });
   }
 
-  /** Returns the pragmas, the last rowid and the changes. */
+  /** Returns the session's pragmas, last rowid and change counts. */
   save(): SavedSettings {
     return this.#settings.save();
   }
@@ -185,10 +197,13 @@ export class Session {
     return this.#inOrder("command", () => this.#end(type));
   }
 
-  /** Rejects later calls. After the earlier ones, it rolls back. It closes the forks too. */
+  /**
+   * Closes the session and its forks. New calls are rejected, and any open transaction is rolled
+   * back once the queued calls have finished.
+   */
   close(): void {
     if (this.#isClosed) return;
-    // Without an open transaction, the rollback fails.
+    // Ignore errors, since the rollback fails if no transaction is open.
     this.end("rollback").catch(() => {});
     this.#isClosed = true;
     for (const fork of this.#forks) fork.close();
@@ -196,7 +211,8 @@ export class Session {
 
   #inOrder<Value>(kind: Kind, call: (position: Position) => Value | Promise<Value>) {
     if (this.#isClosed) return Promise.reject(closed());
-    // A write that waits here may still belong to a transaction that is open now.
+    // Record the position before queueing, because a write that waits here may still belong to a
+    // transaction that's open now.
     const position = this.#router.strayWrites.positionOf(this.#client);
     const start = () => {
       if (this.#parent !== undefined && !this.isInTransaction) throw closed();
@@ -207,8 +223,9 @@ export class Session {
   }
 
   /**
-   * The function of a transaction may read through the client that it shares with other requests.
-   * That read must not wait for their writes, because they wait for the transaction.
+   * Returns true if the caller might be holding the write lock. A transaction callback can read
+   * through a client that it shares with other requests. If that read queued behind their writes it
+   * would deadlock, because those writes are waiting for the transaction.
    */
   #mayBeCalledByLockHolder(): boolean {
     if (this.#router.isInCallback) return true;
@@ -216,7 +233,8 @@ export class Session {
   }
 
   async #execute({ statement, command, kind }: Classified, position: Position): Promise<Result> {
-    // Tools roll back after any failed commit. An error would hide the outcome of that commit.
+    // Tools roll back after any failed commit. Let that rollback succeed, because an error would
+    // mask the commit's outcome.
     if (this.#failedTransaction?.isUndoneBy(command)) this.#transaction = this.#failedTransaction;
     this.#failedTransaction = undefined;
     const ofCommand = command && (await this.#runCommand(command, statement));
@@ -226,7 +244,10 @@ export class Session {
     return only(await this.#runAlone({ place: "alone", statements }, kind, position));
   }
 
-  /** Returns undefined if SQLite must run the statement, or reject it. */
+  /**
+   * Handles a command within the session, or returns undefined if it should be passed to SQLite to
+   * run or reject.
+   */
   async #runCommand(command: Command, statement: Statement): Promise<Result | undefined> {
     switch (command.type) {
       case "pragma":
@@ -254,14 +275,18 @@ export class Session {
     const isInTransaction = transaction !== undefined && argument !== undefined;
     if (isInTransaction && name === "query_only") return undefined;
     if (!isInTransaction || name !== "foreign_keys") return this.#settings.runPragma(pragma);
-    // SQLite ignores this pragma in a transaction, so a rebuild would delete the rows of child
-    // tables. Before the first write it can still take effect. Later, `OFF` is rejected.
+    // SQLite ignores `PRAGMA foreign_keys` inside a transaction, so rebuilding a table would delete
+    // rows from its child tables. We can still honour the pragma before the first write, but after
+    // that we reject `OFF`.
     if (transaction.hasBegun) return isOn(argument) ? noResult : undefined;
     transaction.suspendsForeignKeys = !isOn(argument) && !this.#settings.hasForeignKeysOff;
     return noResult;
   }
 
-  /** Outside of a transaction, `SAVEPOINT` begins one, and its `RELEASE` commits. */
+  /**
+   * Runs a savepoint command. Outside a transaction, `SAVEPOINT` starts one and the matching
+   * `RELEASE` commits it.
+   */
   async #runSavepoint(savepoint: Savepoint, statement: Statement): Promise<void> {
     const begins = !this.isInTransaction && savepoint.verb === "savepoint";
     if (begins) this.#begin("deferred", []);
@@ -274,7 +299,8 @@ export class Session {
       await this.#run([statement]);
     } catch (error) {
       const isLost = codeOf(error) === "QUORATE_TRANSACTION_LOST";
-      // A program that has begun with a savepoint never sends a plain ROLLBACK.
+      // An application that started the transaction with a savepoint will never send a plain
+      // ROLLBACK, so in that case we have to end the transaction ourselves.
       if (!begins && !(isLost && isOutermost)) throw error;
       await this.#end("rollback");
       if (savepoint.verb !== "rollback") throw error;
@@ -299,7 +325,7 @@ export class Session {
   async #runScript(statements: readonly Statement[], position: Position): Promise<void> {
     let hasCommitted = false;
     try {
-      // The statements within a transaction share one round trip.
+      // Batch the statements inside a transaction so that they only take one round trip.
       const collected: Statement[] = [];
       for (const statement of statements) {
         const classified = classify(statement);
@@ -325,7 +351,8 @@ export class Session {
       reached = statements.slice(0, Object(error).details?.statementIndex);
       throw error;
     } finally {
-      // The program may catch the error, and continue its rebuild with single statements.
+      // Apply the last `foreign_keys` pragma that the script reached, even on failure. The
+      // application may catch the error and continue its rebuild one statement at a time.
       const last = reached.findLast(({ sql }) => foreignKeysIn(sql) !== undefined);
       if (last !== undefined) await this.#execute(classify(last), position);
     }
@@ -345,7 +372,8 @@ export class Session {
   }
 
   #runMigration(statements: readonly Statement[], position: Position) {
-    // A migration that has already run has no results, so it would look like a skipped write.
+    // Run this outside the write sequence. A migration that was already applied returns no results,
+    // so it would be mistaken for a skipped write.
     return runMigration((work) => this.#runAlone(work, "alone", position), statements);
   }
 
@@ -383,7 +411,10 @@ export class Session {
   }
 }
 
-/** As with libsql, the statement after a `ROLLBACK` fails, and the batch has no effect. */
+/**
+ * Rejects a batch that contains `ROLLBACK`. To match libsql, the error is reported for the
+ * following statement and the batch has no effect.
+ */
 function checkNoRollback(statements: readonly Statement[]): void {
   const rollback = statements.findIndex(({ sql }) => commandOf(sql)?.type === "rollback");
   if (rollback < 0) return;
@@ -396,7 +427,10 @@ function checkNoRollback(statements: readonly Statement[]): void {
   });
 }
 
-/** For a statement after which no transaction is open. */
+/**
+ * Returns true if the statement may have committed something, given that no transaction is open
+ * after it.
+ */
 function mayCommit({ statement: { sql }, command }: Classified): boolean {
   if (command?.type === "pragma") return foreignKeysIn(sql) !== false;
   return command?.type !== "rollback" && keywordOf(sql) !== "select";

@@ -1,4 +1,5 @@
-// What a connection of SQLite remembers between its statements: pragmas, last rowid and changes.
+// The state that a SQLite connection keeps between statements: pragmas, the last inserted rowid and
+// change counts.
 
 import { beginsLikeWrite, categoryOf } from "../sql/categories.ts";
 import {
@@ -13,7 +14,7 @@ import {
 } from "../sql/pragmas.ts";
 import { noResult, type Result, type SessionState, type Statement } from "../sql/statement.ts";
 
-/** The state of `Settings` as plain data. */
+/** A serializable copy of `Settings`. */
 export type SavedSettings = {
   readonly pragmas: Readonly<Record<string, string>>;
   readonly lastInsertRowid: bigint;
@@ -26,20 +27,24 @@ export type SavedSettings = {
 export class Settings {
   lastInsertRowid = 0n;
   #changes = 0;
-  /** Null once it is uncertain. `total_changes()` is then rejected. */
+  /** Null if the total is no longer known, in which case `total_changes()` is rejected. */
   #totalChanges: number | null = 0;
-  /** The part of the total that `restore` has taken from another session. */
+  /** How much of the total `restore` inherited from another session. */
   #restoredChanges = 0;
-  /** The arguments of the pragmas that this session has set. */
+  /** The values of the pragmas that this session has set, by name. */
   #arguments = new Map([["query_only", "0"]]);
-  /** If false, `last_insert_rowid()` is rejected. A wrong id would give a row a wrong parent. */
+  /**
+   * If false, `last_insert_rowid()` is rejected, since returning the wrong ID could link a row to
+   * the wrong parent.
+   */
   #knowsRowid: boolean;
   #knowsChanges: boolean;
   #hasWritten = false;
 
   /**
-   * Remote clients open a new session for each call. Such a session must not report the rowid 0 for
-   * an insert of the previous call, so it begins `isBlank`.
+   * Set `isBlank` to start with an unknown rowid and change count. Remote clients open a new
+   * session for each call, and that session must not report rowid 0 for an insert made by the
+   * previous call.
    */
   constructor(isBlank: boolean) {
     this.#knowsRowid = !isBlank;
@@ -54,7 +59,7 @@ export class Settings {
     return this.#arguments.get("foreign_keys") === "0";
   }
 
-  /** `saved` may come from a client. */
+  /** Creates settings from saved state. `saved` may come from a client, so it isn't trusted. */
   static restore(saved: SavedSettings): Settings {
     const settings = new Settings(false);
     for (const [name, argument] of Object.entries(saved.pragmas)) {
@@ -77,14 +82,14 @@ export class Settings {
     };
   }
 
-  /** Takes over the last rowid and the changes of a fork whose transaction has ended. */
+  /** Adopts a fork's last rowid and change counts once its transaction has ended. */
   onEndOfFork(fork: Settings): void {
     if (fork.#hasWritten) this.#setPreviousWrite(fork.save());
     if (fork.#totalChanges === null) this.#totalChanges = null;
     else this.#addToTotal(fork.#totalChanges - fork.#restoredChanges);
   }
 
-  /** Sets or reads a pragma. Returns undefined if only SQLite knows its result. */
+  /** Sets or reads a pragma. Returns undefined if it has to be passed on to SQLite. */
   runPragma({ name, argument }: Pragma): Result | undefined {
     if (argument === undefined) {
       const known = this.#arguments.get(name);
@@ -94,21 +99,25 @@ export class Settings {
       this.#arguments.set(name, isOn(argument) ? "1" : "0");
       return noResult;
     }
-    // Only the number is kept, because the argument may have any length.
+    // Only store the numeric value, because the raw argument could be arbitrarily long.
     if (isRemembered(name)) this.#arguments.set(name, String(numberOf(argument)));
     return isIgnored(name) ? resultOfIgnored({ name, argument }) : undefined;
   }
 
-  /** Adds this state to the first statement, from which the connection that runs them takes it. */
+  /**
+   * Attaches the session state to the first statement, so that whichever connection runs the
+   * statements can restore it.
+   */
   attachTo(statements: readonly Statement[]): Statement[] {
     const [first, ...others] = statements;
     if (first === undefined) return [];
     return [{ ...first, session: this.stateFor(statements) }, ...others];
   }
 
-  /** Returns as much of this state as these statements need. */
+  /** Returns the session state that these statements need. */
   stateFor(statements: readonly Statement[]): SessionState {
-    // The writer has to change as many rows to restore this count.
+    // Only send the change count when it's needed, because the writer has to modify that many rows
+    // to restore it.
     const changes = statements.some(asksForPreviousWrite) ? this.#changes : 0;
     const { lastInsertRowid } = this;
     const asksForRowid = statements.some(({ sql }) => /\blast_insert_rowid\W*\(/i.test(sql));
@@ -117,7 +126,10 @@ export class Settings {
     return { flags: this.#flags(), lastInsertRowid, changes, totalChanges, isBlank };
   }
 
-  /** `statements` is the result of `attachTo`. */
+  /**
+   * Updates the last rowid and change counts from the results. `statements` must be the array
+   * returned by `attachTo`.
+   */
   record(statements: readonly Statement[], results: readonly Result[]): void {
     let previousRowid = statements[0]?.session?.lastInsertRowid;
     for (const [at, { changes, indirectChanges = 0, lastInsertRowid }] of results.entries()) {
@@ -128,8 +140,9 @@ export class Settings {
       this.#knowsChanges = true;
       if (lastInsertRowid === null) continue;
       if (lastInsertRowid === previousRowid) {
-        // An upsert that updates reports the rowid that it was sent with. If a concurrent write has
-        // replaced that rowid, such an upsert cannot be told from an insert with the same id.
+        // An upsert that updates an existing row reports the rowid that was sent with it. If a
+        // concurrent write has since changed our last rowid, we can't tell that upsert apart from
+        // an insert that happened to get the same ID.
         this.#knowsRowid &&= lastInsertRowid === this.lastInsertRowid;
         continue;
       }
@@ -139,7 +152,10 @@ export class Settings {
     }
   }
 
-  /** The statements before a failure stay in their transaction, but have no results. */
+  /**
+   * Marks the rowid and change counts as unknown if a batch fails after a write. The earlier
+   * statements remain part of the transaction, but we never get their results.
+   */
   recordFailure(statements: readonly Statement[]): void {
     if (!statements.slice(0, -1).some(beginsLikeWrite)) return;
     this.#hasWritten = true;

@@ -1,4 +1,4 @@
-// The open transaction of a session, in any mode.
+// Wraps a session's open transaction, whether it's a read, write or deferred one.
 
 import { codeOf, type QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
@@ -22,22 +22,23 @@ type Parts = {
 
 const VIOLATION = { sql: "select * from pragma_foreign_key_check limit 1" };
 
-/** Stands for a transaction that was open when the node of its session ended. */
+/** A placeholder for a transaction that was open when the session's node stopped. */
 const lost = { execute: rejectAsLost, commit: rejectAsLost, rollback: async () => {} };
 
 export class SessionTransaction {
-  /** True if foreign keys are off in this transaction, but on outside of it. */
+  /** True if foreign keys are enabled for the session but disabled for this transaction. */
   suspendsForeignKeys = false;
   /**
-   * True after a commit that has violated a foreign key. SQLite keeps such a transaction open, so
-   * its program may correct the rows. The leader has rolled it back, so they would commit alone.
+   * True after a commit fails with a foreign key violation. SQLite would leave the transaction
+   * open, so the application may try to fix the rows. However, the leader has already rolled it
+   * back, so we require a rollback to stop those fixes from being committed on their own.
    */
   needsRollback = false;
   #hasFailedCommit = false;
-  /** True after a failed commit and a `ROLLBACK TO` the outermost savepoint. */
+  /** True once a failed commit has been followed by a `ROLLBACK TO` the outermost savepoint. */
   #awaitsRelease = false;
   readonly #inner: ReadTransaction | WriteTransaction | DeferredTransaction | typeof lost;
-  /** The open savepoints, if the first of them has begun this transaction. */
+  /** The stack of open savepoints. Only tracked if the transaction was started by a savepoint. */
   readonly savepoints: string[] | undefined;
 
   constructor({ router, bounds, client }: Parts, mode: Mode | "lost", savepoints?: string[]) {
@@ -48,12 +49,15 @@ export class SessionTransaction {
     this.savepoints = savepoints;
   }
 
-  /** True once the leader's connection is in this transaction, and so keeps its foreign keys. */
+  /**
+   * True once the transaction has started on the leader's connection, after which its
+   * `foreign_keys` setting can't change.
+   */
   get hasBegun(): boolean {
     return "hasBegun" in this.#inner && this.#inner.hasBegun;
   }
 
-  /** True while other writes wait for this transaction. */
+  /** True while this transaction is blocking other writes. */
   get blocksWrites(): boolean {
     return "blocksWrites" in this.#inner && this.#inner.blocksWrites;
   }
@@ -68,20 +72,24 @@ export class SessionTransaction {
     return this.#inner.execute([{ ...first, session: { ...first.session, flags } }, ...others]);
   }
 
-  /** True if the statement releases, or rolls back to, the savepoint that has begun this. */
+  /**
+   * Returns true if the statement releases or rolls back to the savepoint that started this
+   * transaction.
+   */
   isOutermost({ verb, name }: Savepoint): boolean {
     return verb !== "savepoint" && this.savepoints?.lastIndexOf(name) === 0;
   }
 
-  /** True if the command rolls the whole transaction back. */
+  /** Returns true if the command rolls back the entire transaction. */
   isUndoneBy(command: Command | undefined): boolean {
     if (command?.type !== "savepoint") return command?.type === "rollback";
     return command.verb === "rollback" && this.isOutermost(command);
   }
 
   /**
-   * Returns true for the `ROLLBACK TO` and the `RELEASE` that follow a failed commit. They must not
-   * run, because they would fail without a leader, and their error would hide that of the commit.
+   * Returns true if this is the `ROLLBACK TO` or `RELEASE` that follows a failed commit. The caller
+   * must skip those statements, because they'd fail if there's no leader, and their error would
+   * mask the commit's.
    */
   absorb(savepoint: Savepoint): boolean {
     if (!this.#hasFailedCommit || !this.isOutermost(savepoint)) return false;
@@ -89,17 +97,20 @@ export class SessionTransaction {
     return this.#awaitsRelease;
   }
 
-  /** Call it after such a statement has run, unless it ends the transaction. */
+  /**
+   * Updates the savepoint stack. Call this after running a savepoint statement, unless it ended the
+   * transaction.
+   */
   onSavepoint({ verb, name }: Savepoint): void {
     const open = this.savepoints;
     if (open === undefined) return;
     if (verb === "savepoint") open.push(name);
     const at = open.lastIndexOf(name);
-    // `ROLLBACK TO` keeps its savepoint.
+    // Unlike `RELEASE`, `ROLLBACK TO` leaves its savepoint on the stack.
     if (at >= 0) open.length = verb === "release" ? at : at + 1;
   }
 
-  /** After an error, only `rollback` succeeds. */
+  /** Commits the transaction. If the commit fails, every later call except `rollback` fails too. */
   async commit(): Promise<void> {
     if (this.#hasFailedCommit) throw lostByCommit();
     try {
@@ -116,7 +127,10 @@ export class SessionTransaction {
     if (!this.#hasFailedCommit) await this.#inner.rollback();
   }
 
-  /** SQLite would have ignored the pragma, so the program may rely on the keys after all. */
+  /**
+   * Checks for foreign key violations before committing. Plain SQLite would have ignored the pragma
+   * that disabled the constraints, so the application may still be relying on them.
+   */
   async #checkForeignKeys(): Promise<void> {
     try {
       const [result] = await this.#inner.execute([VIOLATION]);

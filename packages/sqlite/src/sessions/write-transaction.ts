@@ -1,4 +1,5 @@
-// A session's transaction on the leader. It tells stray-writes.ts when it waits for its caller.
+// A session's write transaction, which runs on the leader. It notifies stray-writes.ts whenever
+// it's idle and waiting for its caller.
 
 import { codeOf } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
@@ -7,9 +8,9 @@ import type { OpenTransaction } from "../calls/open-transaction.ts";
 import type { StrayWrites } from "../calls/stray-writes.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 
-/** Await each call of a method before the next one. */
+/** Not safe for concurrent use: await each method call before making the next. */
 export class WriteTransaction {
-  /** True once a statement was sent. */
+  /** True once a statement has been sent to the leader. */
   hasBegun = false;
   readonly #open: OpenTransaction;
   readonly #strayWrites: StrayWrites;
@@ -20,7 +21,8 @@ export class WriteTransaction {
     this.#open = router.begin(bounds, client);
     this.#strayWrites = router.strayWrites;
     this.#client = client;
-    // A stray write may come before the first statement, which takes the lock.
+    // Register the transaction now, because a stray write could arrive before the first statement
+    // takes the lock.
     this.#strayWrites.onActive(this.#open, client);
     this.#strayWrites.onIdle(this.#open);
   }
@@ -30,7 +32,10 @@ export class WriteTransaction {
     return this.#open.version;
   }
 
-  /** True while other writes wait for this transaction. It ends if the caller forgets it. */
+  /**
+   * True while this transaction is blocking other writes. This also becomes false if the caller
+   * abandons the transaction.
+   */
   get blocksWrites(): boolean {
     return this.#strayWrites.positionOfOpen(this.#open) !== undefined;
   }
@@ -58,7 +63,8 @@ export class WriteTransaction {
     try {
       await this.#open.rollback();
     } catch (error) {
-      // Tools roll back after an error. A second report of the loss would replace the first.
+      // Don't report a lost transaction twice. Tools roll back after an error, and throwing here
+      // would replace the original error.
       if (!this.#isLossReported) throw error;
     }
   }

@@ -1,46 +1,49 @@
-// Rejects a transaction that the disks of the voters cannot finish. SQLite has run it by then, so
-// its size is known, but no part of it is in the log yet.
+// Rejects transactions that the voters don't have enough disk space for. The check runs after
+// SQLite has executed the transaction, so its size is known, but before any of it is appended to
+// the log.
 //
-// A committed transaction cannot be rejected. If its checkpoint did not fit, neither the WAL nor
-// the log could ever shrink, and nodes with equal disks would all stop writing together.
+// Once a transaction has committed, it's too late to reject it. If there were no room to checkpoint
+// it, neither the WAL nor the log could ever shrink, and nodes with equally sized disks would all
+// stop accepting writes at the same time.
 
 import { QuorateError } from "@quorate/contracts";
 import { describeShortage, type Shortage, type Space } from "./disk.ts";
 
 export type TransactionSize = {
-  /** The size of the pages that it has changed. */
+  /** The total size of the pages that the transaction changed. */
   readonly sizeBytes: number;
   /** See `BatchLimits.largeFrames`. */
   readonly isLarge: boolean;
-  /** True if it makes the database file longer. */
+  /** True if the transaction grows the database file. */
   readonly grows: boolean;
 };
 
-/** The space of each voter before the transaction. Undefined for a voter that does not respond. */
+/** Each voter's disk space before the transaction, or undefined if the voter isn't responding. */
 export type VoterSpaces = ReadonlyMap<string, Space | undefined>;
 
 /**
- * A changed page is in the WAL, in the log, in the spool or later in the checkpoint, and in a
- * snapshot that is taken between the parts of its transaction.
+ * A changed page can be on disk up to four times: in the WAL, in the log, in the spool (or later
+ * the checkpoint), and in a snapshot taken partway through its transaction.
  */
 const COPIES = 4;
 
-/** Throws `SQLITE_FULL`. */
+/** Throws `SQLITE_FULL` if the voters don't have enough space for the transaction. */
 export function checkTransaction(transaction: TransactionSize, voters: VoterSpaces): void {
   let fitting = 0;
   let shortage: Shortage | undefined;
   for (const [place, space] of voters) {
     if (space === undefined) continue;
     const { freeBytes, reserveBytes } = space;
-    // Only growth must leave the reserve, so that rows can still be deleted from a full database.
+    // Only transactions that grow the file have to leave the reserve untouched, so that rows can
+    // still be deleted from a full database.
     const sizeBytes = COPIES * transaction.sizeBytes + (transaction.grows ? reserveBytes : 0);
     if (sizeBytes <= freeBytes) {
       fitting += 1;
       continue;
     }
     shortage = { work: "the transaction", place, sizeBytes, freeBytes };
-    // One transaction must not cost a healthy voter. But a voter whose disk is full already must
-    // not stop the others.
+    // Don't let one large transaction fill up a healthy voter's disk. A voter that's already full
+    // is ignored here, because it shouldn't block the others.
     if (transaction.isLarge && freeBytes >= reserveBytes) throw rejected(shortage);
   }
   if (shortage !== undefined && fitting <= voters.size / 2) throw rejected(shortage);

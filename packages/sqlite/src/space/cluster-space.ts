@@ -1,5 +1,5 @@
-// Tracks the free space of this node, and on the leader that of the other voters. admission.ts
-// must decide at once, so the leader asks in advance.
+// Tracks this node's free disk space and, on the leader, that of the other voters. The leader polls
+// them in advance because admission.ts has to decide synchronously.
 //
 //   request    type
 //   response   free bytes (8) · reserve (8)
@@ -13,25 +13,28 @@ import { type Space, spaceIn } from "./disk.ts";
 type Parts = {
   readonly directory: string;
   readonly clock: Clock;
-  /** Returns the bytes that the next checkpoint will write. */
+  /** Returns the number of bytes that the next checkpoint will write. */
   readonly owedBytes: () => number;
   /** Returns true while the parts of a large transaction are being sent. */
   readonly isSpreading: () => boolean;
 };
 
 const REFRESH_EVERY_MS = 1000;
-/** A bulk load could use up the reserve within that time. */
+/**
+ * Also refresh after this many bytes have been written, because a bulk load could use up the
+ * reserve before the timer fires.
+ */
 const REFRESH_EVERY_BYTES = 4 * 2 ** 20;
 const WHILE_SPREADING_MS = 50;
 const TIMEOUT_MS = 2000;
 const RESPONSE_BYTES = 16;
 
 export class ClusterSpace {
-  /** The free bytes of this node's disk at the last measurement. */
+  /** The free space on this node's disk when it was last measured. */
   freeBytes: number = Infinity;
   readonly #parts: Parts;
   readonly #reports = new Map<string, Space | undefined>();
-  /** The peers whose response is outstanding. */
+  /** Peers that we're still waiting for a response from. */
   readonly #asked = new Set<string>();
   #node: DatabaseNode | undefined;
   #voters: readonly string[] = [];
@@ -48,9 +51,10 @@ export class ClusterSpace {
     this.refresh();
   }
 
-  /** Throws `SQLITE_FULL` if the leader must take this transaction back. */
+  /** Throws `SQLITE_FULL` if the transaction doesn't fit, in which case the leader must undo it. */
   admit(transaction: TransactionSize): void {
-    // Early checkpoints keep such writes within the reserve.
+    // Small writes that don't grow the file are always admitted, because early checkpoints keep
+    // them within the reserve.
     if (!transaction.isLarge && !transaction.grows) return;
     this.#bytesSinceRefresh += transaction.sizeBytes;
     if (this.#bytesSinceRefresh >= REFRESH_EVERY_BYTES) this.#refreshAfter(0);
@@ -58,7 +62,7 @@ export class ClusterSpace {
     if (transaction.isLarge) this.#deduct(transaction);
   }
 
-  /** Returns this node's response. */
+  /** Builds the response to a peer's request for this node's free space. */
   respond(): Uint8Array {
     const { freeBytes, reserveBytes } = this.#measure();
     const response = Buffer.alloc(RESPONSE_BYTES);
@@ -70,7 +74,8 @@ export class ClusterSpace {
   refresh(): void {
     const node = this.#node;
     if (node === undefined || node.signal.aborted) return;
-    // A response would not include the large transaction that is on its way.
+    // Wait until the large transaction has been sent, because the peers' responses wouldn't account
+    // for it yet.
     if (this.#parts.isSpreading()) {
       this.#refreshAfter(WHILE_SPREADING_MS);
       return;
@@ -80,7 +85,8 @@ export class ClusterSpace {
     this.#measure();
     const { role, configuration } = node.raft.currentStatus();
     this.#voters = configuration.voters;
-    // After a long statement, the status names no leader until the next report of the worker.
+    // Check `leadingTerm` as well as the role. After a long statement, the status shows no leader
+    // until the worker sends its next update.
     if (role !== "leader" && node.machine.layer.leadingTerm === undefined) {
       this.#reports.clear();
       return;
@@ -90,7 +96,10 @@ export class ClusterSpace {
     }
   }
 
-  /** The next transaction may run before the peers report the copies in their log and WAL. */
+  /**
+   * Subtracts a transaction's log and WAL copies from each peer's reported free space, because the
+   * next transaction may run before the peers report again.
+   */
   #deduct({ sizeBytes }: TransactionSize): void {
     for (const [peer, space] of this.#reports) {
       this.#reports.set(peer, space && { ...space, freeBytes: space.freeBytes - 2 * sizeBytes });
@@ -107,7 +116,8 @@ export class ClusterSpace {
     this.#asked.add(peer);
     const space = await askForSpace(node, peer);
     this.#asked.delete(peer);
-    // A peer whose application is busy still stores every entry, so its last response stays valid.
+    // Keep the previous report unless the peer has also gone silent in Raft. A peer whose
+    // application thread is busy can't answer us, but it still stores every entry.
     if (space !== undefined || isSilent(node, peer)) this.#reports.set(peer, space);
   }
 
@@ -120,7 +130,7 @@ export class ClusterSpace {
   #spacesBefore({ sizeBytes }: TransactionSize): VoterSpaces {
     const spaces = new Map(this.#voters.map((voter) => [voter, this.#reports.get(voter)]));
     const { freeBytes, reserveBytes } = this.#measure();
-    // The leader's WAL has its copy already.
+    // Add back one copy, because the transaction is already in the leader's WAL.
     const own = { freeBytes: freeBytes + sizeBytes, reserveBytes };
     return spaces.set(this.#node?.id ?? "the leader", own);
   }
@@ -131,7 +141,10 @@ function isSilent({ raft }: DatabaseNode, peer: string): boolean {
   return peers.some(({ id, silentMs }) => id === peer && silentMs >= TIMEOUT_MS / 2);
 }
 
-/** Resolves with undefined if the peer does not respond, or has no database. */
+/**
+ * Asks a peer for its free space. Resolves to undefined if the peer doesn't respond or doesn't have
+ * a database.
+ */
 export async function askForSpace(node: DatabaseNode, peer: string): Promise<Space | undefined> {
   const request = Uint8Array.of(callTypes.databaseSpace);
   const asked = node.raft.peerCalls.call(peer, request, { timeoutMs: TIMEOUT_MS });

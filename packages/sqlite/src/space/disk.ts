@@ -1,16 +1,17 @@
-// Measures a disk, so that work which cannot fit is rejected before it fills that disk.
+// Measures free disk space, so that operations that won't fit can be rejected before they fill the
+// disk.
 
 import { statfsSync } from "node:fs";
 import { QuorateError } from "@quorate/contracts";
 
 export type Space = {
   readonly freeBytes: number;
-  /** The part of the free space that is kept for the log, for checkpoints and for deleting rows. */
+  /** How much of the free space is reserved for the log, checkpoints and deleting rows. */
   readonly reserveBytes: number;
 };
 
 type Need = {
-  /** The subject of the error's sentence. */
+  /** Describes the operation in the error message, for example "the backup". */
   readonly work: string;
   readonly directory: string;
   readonly sizeBytes: number;
@@ -21,7 +22,10 @@ const MAX_RESERVE_BYTES = 128 * MiB;
 const RESERVE_SHARE = 1 / 8;
 const unknown: Space = { freeBytes: Infinity, reserveBytes: 0 };
 
-/** A file system that reports no size counts as unlimited. Its writes still report a full disk. */
+/**
+ * Returns the space available in a directory. A file system that doesn't report its size is treated
+ * as unlimited, although writes will still fail if it fills up.
+ */
 export function spaceIn(directory: string): Space {
   try {
     const { bavail, blocks, bsize } = statfsSync(directory);
@@ -33,7 +37,7 @@ export function spaceIn(directory: string): Space {
   }
 }
 
-/** Throws `QUORATE_STORAGE_FULL` unless the disk of the directory has this many free bytes. */
+/** Throws `QUORATE_STORAGE_FULL` unless the directory's disk has at least `sizeBytes` free. */
 export function checkFits({ work, directory, sizeBytes }: Need): void {
   const { freeBytes } = spaceIn(directory);
   if (sizeBytes <= freeBytes) return;
@@ -41,7 +45,7 @@ export function checkFits({ work, directory, sizeBytes }: Need): void {
 }
 
 export type Shortage = Omit<Need, "directory"> & {
-  /** A directory or a node. */
+  /** A directory path or a node ID. */
   readonly place: string;
   readonly freeBytes: number;
 };

@@ -1,8 +1,9 @@
-// Tells the node while the disk is too full for the database. A leader then rejects writes and
-// hands over, as it does when its log is short of space.
+// Notifies the node when the disk is too full for the database. A leader responds by rejecting
+// writes and transferring leadership, just as it does when its log runs out of space.
 //
-// The log cannot notice this by itself: it allocates its files in advance, and a rejected write
-// hardly uses them. So a leader with a full WAL would reject the writes of its cluster for ever.
+// The log can't detect this by itself, because it preallocates its files and rejected writes barely
+// use them. Without this check, a leader with no room for its WAL would reject the cluster's writes
+// indefinitely.
 
 import { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";
@@ -18,12 +19,12 @@ type Parts = {
 };
 
 const CHECK_EVERY_MS = 1000;
-/** The disk counts as full while it cannot take this many bytes. */
+/** The disk is considered full until a write of this size succeeds. */
 const PROBE_BYTES = 256 * 1024;
 
 export class FullDisk {
   readonly #parts: Parts;
-  /** Defined while the disk is full. */
+  /** Only set while the disk is full. */
   #cancelCheck: (() => void) | undefined;
 
   constructor(parts: Parts) {
@@ -31,8 +32,9 @@ export class FullDisk {
   }
 
   /**
-   * Call it after a failed write. SQLite reports the same errors for other causes, such as its
-   * limit `max_page_count` or a full directory of temporary files.
+   * Call this after a failed write to check whether the disk is really full. SQLite reports the
+   * same errors for other causes, such as reaching `max_page_count` or filling up the temporary
+   * directory.
    */
   onWriteFailed(): void {
     if (this.#cancelCheck !== undefined || !this.#isDiskLow()) return;
@@ -65,13 +67,16 @@ export class FullDisk {
       probe(join(this.#parts.directory, "scratch-space"));
       return false;
     } catch (error) {
-      // The next write of the engine reports any other error of the disk.
+      // Ignore other disk errors here, since the engine's next write will report them.
       return isShortage(error);
     }
   }
 }
 
-/** Writes a file, because `statfs` does not show a quota. Random bytes cannot be compressed. */
+/**
+ * Tests for free space by writing a file, because `statfs` doesn't reflect quotas. The data is
+ * random so that the file system can't compress it.
+ */
 function probe(path: string): void {
   const file = new OpenFile(path, "create");
   try {

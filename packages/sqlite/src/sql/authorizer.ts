@@ -1,7 +1,8 @@
-// Decides which statements may run. SQLite calls the authorizer while it compiles a statement.
+// Decides which statements are allowed to run. SQLite calls the authorizer while compiling each
+// statement.
 //
-// A statement runs on one of several connections, on one of several nodes. So it must not change
-// the state of its connection, and must not touch files other than the database.
+// A statement could run on any of several connections on any node, so it must not change connection
+// state or access any file other than the database.
 
 import type { QuorateError } from "@quorate/contracts";
 import { rejected } from "./errors.ts";
@@ -16,42 +17,49 @@ import {
   runsWithArgument,
 } from "./pragmas.ts";
 
-/** The properties of a compiled statement that decide where it may run. */
+/** Properties of a compiled statement that determine where it can run. */
 export type Traits = {
-  /** The reason for which the statement may run nowhere. */
+  /** Set if the statement isn't allowed to run at all. */
   rejection?: QuorateError;
-  /** `BEGIN`, `COMMIT` or `ROLLBACK`. It was compiled to nothing. */
+  /** Set if the statement is `BEGIN`, `COMMIT` or `ROLLBACK`. These are compiled to a no-op. */
   controlsTransaction?: string;
-  /** One of `flagPragmas`, with a value. It was compiled to nothing. */
+  /**
+   * Set if the statement assigns a value to one of the `flagPragmas`. These are compiled to a
+   * no-op.
+   */
   setsFlag?: { readonly name: string; readonly isOn: boolean };
-  /** A pragma that is accepted without an effect. It was compiled to nothing. */
+  /** Set if the statement is a pragma that we accept but ignore. These are compiled to a no-op. */
   ignoredPragma?: Pragma;
-  /** The argument of `PRAGMA user_version = …`. */
+  /** The value assigned by `PRAGMA user_version = …`. */
   setsUserVersion?: string;
   usesSavepoint?: true;
   usesTemporaryObject?: true;
-  /** The functions that report on the previous write of the connection, even in triggers. */
+  /**
+   * The functions used by the statement or its triggers that report on the connection's previous
+   * write, such as `changes()`.
+   */
   reportsOnWrite?: readonly string[];
-  /** The statement itself inserts, and not only its triggers. */
+  /** Set if the statement inserts rows directly, rather than only through triggers. */
   inserts?: true;
-  /** The tables whose rows or keys the statement or its triggers may change. */
+  /** The tables whose rows or keys may be changed by the statement or its triggers. */
   changedTables?: Set<string>;
   isPragma?: true;
-  /** `ANALYZE` or `PRAGMA optimize`. */
+  /** Set if the statement is `ANALYZE` or `PRAGMA optimize`. */
   analyzes?: true;
 };
 
 const functionsOnWrite = new Set(["changes", "last_insert_rowid", "total_changes"]);
 /**
- * With a bound value, this function reveals an address, or makes SQLite call any address. It works
- * on a read-only connection and in defensive mode, so any reader could take over the process.
+ * When called with a bound value, `fts3_tokenizer` can leak a memory address or make SQLite call an
+ * arbitrary one. This works even on a read-only connection in defensive mode, so any reader could
+ * use it to take over the process.
  */
 export const POINTER_FUNCTION = "fts3_tokenizer";
 
-/** The temporary table with which the writer resets `last_insert_rowid`. */
+/** The temporary table that the writer uses to reset `last_insert_rowid`. */
 export const RESET_TABLE = "quorate_reset";
 
-/** The constants of sqlite3.h. They are repeated here, because `node:sqlite` is loaded lazily. */
+/** Constants from sqlite3.h. They're duplicated here because `node:sqlite` is loaded lazily. */
 const SQLITE_OK = 0;
 const SQLITE_DENY = 1;
 const SQLITE_IGNORE = 2;
@@ -79,20 +87,28 @@ type Action = {
 };
 
 export class Authorizer {
-  /** False between calls. A statement is then from code that has kept the argument of `setup`. */
+  /**
+   * False between calls. Any statement compiled at that point must come from user code that held on
+   * to the connection passed to `setup`.
+   */
   isInCall = false;
-  /** Undefined while a statement runs. SQLite then compiles statements of its own. */
+  /**
+   * The traits of the statement being compiled. Undefined while a statement is running, which is
+   * when SQLite compiles its own internal statements.
+   */
   #traits: Traits | undefined;
   #isInSetup = false;
   #rejectionWhileRunning: QuorateError | undefined;
 
-  /** The argument of `setAuthorizer`. */
+  /** The callback to pass to `setAuthorizer`. */
   readonly callback = (code: number, ...names: (string | null)[]): number => {
     const [first = null, second = null, database = null, inside = null] = names;
     const traits = this.#traits;
-    // Its writes would bypass the log, or join the open transaction of another caller.
+    // Deny statements from code that held on to the connection. Their writes would bypass the Raft
+    // log or end up in another caller's open transaction.
     if (!this.isInCall) return SQLITE_DENY;
-    // An extension may need this function to register its tokenizer.
+    // Allow `fts3_tokenizer` during `setup`, because an extension may need it to register a
+    // tokenizer.
     if (code === SQLITE_FUNCTION && second === POINTER_FUNCTION && !this.#isInSetup) {
       if (traits === undefined) this.#rejectionWhileRunning = pointerRejected();
       else traits.rejection = pointerRejected();
@@ -101,7 +117,8 @@ export class Authorizer {
     if (traits !== undefined) {
       return this.#decide({ code, first, second, database, inside }, traits);
     }
-    // `VACUUM` attaches a temporary database without a name. `VACUUM INTO` would write any file.
+    // Plain `VACUUM` attaches an unnamed temporary database, which is safe. A named one means
+    // `VACUUM INTO`, which could write to an arbitrary path.
     if (code !== SQLITE_ATTACH || first === "") return SQLITE_OK;
     this.#rejectionWhileRunning = rejected(
       "VACUUM INTO is not supported, because it would write a file on whichever node leads",
@@ -110,14 +127,17 @@ export class Authorizer {
     return SQLITE_DENY;
   };
 
-  /** Returns the reason for which a running statement was denied, once. SQLite gives none. */
+  /**
+   * Returns and clears the reason that a running statement was denied, since SQLite's own error
+   * doesn't include one.
+   */
   takeRejection(): QuorateError | undefined {
     const rejection = this.#rejectionWhileRunning;
     this.#rejectionWhileRunning = undefined;
     return rejection;
   }
 
-  /** Returns the result of `compile`, and the traits of the statement that it has compiled. */
+  /** Calls `compile`, and returns its result along with the traits of the statement it compiled. */
   inspect<Compiled>(compile: () => Compiled): { compiled: Compiled; traits: Traits } {
     const traits: Traits = {};
     this.#traits = traits;
@@ -130,7 +150,10 @@ export class Authorizer {
     }
   }
 
-  /** Runs the user's `setup`. It runs on every connection, so it may change their state. */
+  /**
+   * Runs the user's `setup` callback. It's allowed to change connection state because it runs on
+   * every connection.
+   */
   duringSetup(setup: () => void): void {
     this.#isInSetup = true;
     try {

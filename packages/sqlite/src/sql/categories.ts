@@ -1,4 +1,5 @@
-// What the first word of a statement tells about it. Only the authorizer checks access.
+// Classifies SQL statements by their first keyword. This isn't an access check; only the authorizer
+// decides what a statement is allowed to do.
 
 import { keywordOf, type Statement } from "./statement.ts";
 import { tokensOf } from "./tokens.ts";
@@ -18,11 +19,13 @@ export type Category = keyof typeof keywords;
 
 const categories = new Map<string, Category>();
 for (const [category, words] of Object.entries(keywords)) {
-  // `Object.entries` loses the type of the keys.
+  // The cast is needed because `Object.entries` widens the keys to `string`.
   for (const word of words) categories.set(word, category as Category);
 }
 
-/** Returns undefined if SQLite has no statement that begins with this word. */
+/**
+ * Returns the statement's category, or undefined if no SQLite statement starts with its first word.
+ */
 export function categoryOf(sql: string): Category | undefined {
   return categories.get(keywordOf(sql));
 }
@@ -38,11 +41,15 @@ export function mayBeChange(category: Category | undefined): boolean {
 export function isQuery(sql: string): boolean {
   const category = categoryOf(sql);
   if (category !== "queryOrChange") return category === "query";
-  // `replace` alone may be the function. These words are reserved.
+  // Look for `into` rather than `replace`, which is also the name of a function. All three words
+  // are reserved, so they can't appear as unquoted identifiers.
   return ![...tokensOf(sql)].some(({ text }) => /^(?:into|update|delete)$/.test(text));
 }
 
-/** True if the first word shows that an attempt on a read-only connection would be in vain. */
+/**
+ * Returns true if the first keyword shows that the statement is a write, so there's no point in
+ * trying it on a read-only connection first.
+ */
 export function beginsLikeWrite({ sql }: Statement): boolean {
   const category = categoryOf(sql);
   if (category === "transaction") return keywordOf(sql) === "savepoint";

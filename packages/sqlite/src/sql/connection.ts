@@ -1,4 +1,4 @@
-// One connection to the database. It compiles, caches and runs the user's statements.
+// Wraps a single SQLite connection, and compiles, caches and runs the user's statements on it.
 
 import { constants } from "node:buffer";
 import type { DatabaseSync, SQLInputValue, StatementSync } from "node:sqlite";
@@ -26,16 +26,27 @@ import {
 import { TotalChanges } from "./total-changes.ts";
 import { withoutValues } from "./without-values.ts";
 
-/** Registers functions and extensions, and sets pragmas. It is called for every new connection. */
+/**
+ * Called for every new connection so that you can register functions, load extensions and set
+ * pragmas.
+ */
 export type Setup = (connection: DatabaseSync, role?: "reader" | "writer") => void;
 
 export type Hooks = {
   readonly setup: Setup | undefined;
-  /** If true, the functions of a read see the `AsyncLocalStorage` of that read's caller. */
+  /**
+   * If true, user-defined functions called during a read can see the caller's `AsyncLocalStorage`
+   * context.
+   */
   readonly keepsContext?: boolean | undefined;
-  /** Called before each of the user's statements runs, with its text without values. */
+  /**
+   * Called before each user statement runs, with the statement's SQL stripped of literal values.
+   */
   readonly onStatement?: (name: string) => void;
-  /** The most bytes for the rows of one call. Default: a share of the memory of this process. */
+  /**
+   * The memory limit, in bytes, for the rows returned by one call. Defaults to a fraction of the
+   * memory available to the process.
+   */
   readonly rowLimitBytes?: number;
 };
 
@@ -44,33 +55,39 @@ type Compiled = {
   readonly statement: StatementSync;
   readonly traits: Traits;
   readonly category: Category | undefined;
-  /** The result without rows and changes. */
+  /** A result template that has the statement's columns but no rows or changes. */
   readonly empty: Result;
 };
 
 const MAX_CACHED_STATEMENTS = 500;
 const MAX_CACHED_SQL_LENGTH = 20_000;
-/** A statement keeps a copy of its last values. The cache could so hold gigabytes. */
+/**
+ * A prepared statement holds on to a copy of its last bound values. Values larger than this are
+ * cleared after use, because the statement cache could otherwise retain gigabytes.
+ */
 const MAX_KEPT_VALUE_BYTES = 16 * 1024;
 const SCRIPT_WINDOW_LENGTH = 4096;
 const CACHE_KIB = 16 * 1024;
 
 export class Connection {
-  /** True if a statement has used a temporary object since this was last set to false. */
+  /** Set whenever a statement uses a temporary object. Stays true until the caller resets it. */
   hasUsedTemporaryObject = false;
   readonly #database: DatabaseSync;
   readonly #authorizer = new Authorizer();
   readonly #budget: RowBudget;
   readonly #cache = new Map<string, Compiled>();
   readonly #own = new Map<string, StatementSync>();
-  /** True if a rollback could still change the columns of a statement. */
+  /**
+   * True if the open transaction has changed the schema. Statements aren't cached in the meantime,
+   * because a rollback could change their columns.
+   */
   #hasUncommittedSchema = false;
-  /** True after an insert of the open transaction. */
+  /** True once the open transaction has run an insert. */
   #hasInserted = false;
   #stepCount = 0;
   readonly #flags = new Flags((sql) => this.runOwn(sql));
   readonly #totalChanges: TotalChanges;
-  /** The state of the present caller, if it has a session. */
+  /** The current caller's session state, if the caller has a session. */
   #session: SessionState | undefined;
   readonly #onStatement: Hooks["onStatement"];
   readonly #keepsContext: boolean;
@@ -84,7 +101,8 @@ export class Connection {
       readOnly,
       defensive: true,
       allowExtension: setup !== undefined,
-      // For a longer string, `node:sqlite` returns no rows and no error, or ends the process.
+      // If a string is too long for V8, `node:sqlite` either silently returns no rows or crashes
+      // the process, so have SQLite reject it first.
       limits: { length: constants.MAX_STRING_LENGTH },
     });
     this.#database = database;
@@ -92,7 +110,8 @@ export class Connection {
     this.#keepsContext = readOnly && hooks.keepsContext === true;
     this.#totalChanges = new TotalChanges(() => (readOnly ? 0 : this.#countAllChanges()));
     try {
-      // The log of Raft is the only synced write, and the engine makes the checkpoints.
+      // SQLite doesn't need to fsync because durability comes from the Raft log, and it must not
+      // checkpoint because the engine does that itself.
       database.exec("pragma synchronous = off; pragma wal_autocheckpoint = 0");
       database.exec(`pragma cache_size = -${CACHE_KIB}; pragma query_only = on`);
       database.setAuthorizer(this.#authorizer.callback);
@@ -104,7 +123,8 @@ export class Connection {
           `create temp table ${RESET_TABLE} (id integer primary key, one unique default 1)`,
         );
       }
-      // Later, a migration may have switched them off.
+      // Cache the default now, since a migration may have turned foreign keys off by the time it's
+      // first needed.
       this.#flags.isOn("foreign_keys");
     } catch (error) {
       if (database.isOpen) database.close();
@@ -117,9 +137,10 @@ export class Connection {
   }
 
   /**
-   * Prepares the writer for its next caller. Sets `last_insert_rowid` and `changes` to those of its
-   * session, or to 0. An insert that is ignored, or an upsert that updates, would otherwise report
-   * the row of the previous caller. Only a write can set these values.
+   * Prepares the writer for its next caller by setting `last_insert_rowid` and `changes` to the
+   * values from the caller's session, or to 0. Otherwise an ignored insert, or an upsert that ends
+   * up updating, would report the previous caller's row. SQLite has no setter for these values, so
+   * this uses dummy writes to a temporary table.
    */
   reset(stepCount: number, session: SessionState | undefined): void {
     const { lastInsertRowid = 0n, changes = 0 } = session ?? {};
@@ -133,7 +154,10 @@ export class Connection {
     this.runOwn(`delete from temp.${RESET_TABLE} where false`);
   }
 
-  /** Runs the user's statements in order. Throws a `QuorateError` for the first that fails. */
+  /**
+   * Runs the user's statements in order, stopping with a `QuorateError` at the first one that
+   * fails.
+   */
   runAll(statements: readonly Statement[], place: Place): Result[] {
     this.#budget.reset();
     return statements.map((statement, position) => {
@@ -154,19 +178,25 @@ export class Connection {
     });
   }
 
-  /** Runs a statement of this package, which the authorizer does not check. Returns its rows. */
+  /**
+   * Runs one of this package's internal statements, bypassing the authorizer, and returns its rows.
+   */
   runOwn(sql: string, args: readonly Value[] = []): Value[][] {
     this.#noteEndOfTransaction();
     const cached = this.#own.get(sql);
     const statement = cached ?? this.#inCall(() => this.#prepare(sql));
-    // SQLite runs a pragma while it compiles it.
+    // Don't cache pragmas, because SQLite executes them at compile time.
     if (cached === undefined && !sql.startsWith("pragma")) this.#own.set(sql, statement);
     const rows: unknown = this.#inCall(() => statement.all(...args));
-    // The statement returns arrays, which the types of Node do not express.
+    // The statement is configured to return rows as arrays, which the Node.js typings can't
+    // express.
     return rows as Value[][];
   }
 
-  /** Calls `run`, and reports each table whose rows or keys its statements may change. */
+  /**
+   * Calls `run`, passing `onChange` each table whose rows or keys might be changed by the
+   * statements it executes.
+   */
   observeChanges<Returned>(run: () => Returned, onChange: (table: string) => void): Returned {
     this.#onChange = onChange;
     try {
@@ -176,12 +206,15 @@ export class Connection {
     }
   }
 
-  /** Rolls an open transaction back. */
+  /** Closes the connection, rolling back any open transaction. */
   close(): void {
     this.#inCall(() => this.#database.close());
   }
 
-  /** Every use of the database passes here, because any statement may call the user's functions. */
+  /**
+   * All database access must go through this method, because any statement can call user-defined
+   * functions.
+   */
   #inCall<Returned>(use: () => Returned): Returned {
     if (this.#authorizer.isInCall) return use();
     this.#authorizer.isInCall = true;
@@ -194,11 +227,15 @@ export class Connection {
 
   #adopt(session: SessionState | undefined): void {
     this.#session = session;
-    // The traits of a statement depend on the flags, which switch cascades on and off.
+    // Flags such as `foreign_keys` turn cascades on and off, so changing one invalidates the traits
+    // of the cached statements.
     if (this.#flags.adopt(session?.flags, this.isInTransaction)) this.#cache.clear();
   }
 
-  /** A session sends its changes only on demand, which may be after the begin of a transaction. */
+  /**
+   * Restores the session's `changes()` count in the middle of a transaction. Sessions only send the
+   * count when it's needed, which may be after the transaction has begun.
+   */
   #restoreChanges(session: SessionState | undefined): void {
     if (session === undefined || session.isBlank || session.changes === 0) return;
     const [, changes, rowid = 0n] = this.runOwn(COUNTS)[0] ?? [];
@@ -210,18 +247,25 @@ export class Connection {
     return Number(this.runOwn("select total_changes()")[0]?.[0]);
   }
 
-  /** A call in a view or a trigger is not replaced, so `checkPlace` rejects it. */
+  /**
+   * Recompiles the statement with the caller's own count substituted for `total_changes()`. Calls
+   * inside views and triggers can't be substituted, so `checkPlace` rejects those.
+   */
   #withTotalOfCaller(compiled: Compiled): Compiled {
     const { statement, traits, category, name, empty } = compiled;
     if (traits.reportsOnWrite?.includes("total_changes") !== true) return compiled;
     const isKnown = this.#session?.isBlank === false && this.#totalChanges.ofCaller !== null;
-    // `create table … as` would store the replacement as the name of a column.
+    // Leave schema statements alone, because `create table … as` would use the substituted
+    // expression as a column name.
     if (!isKnown || category === "schema") return compiled;
     const sql = this.#totalChanges.replaceCallsIn(statement.sourceSQL);
     return { ...this.#compile(sql), name, empty };
   }
 
-  /** A reader has made no write, so SQLite's own functions would always return 0. */
+  /**
+   * Overrides `last_insert_rowid()` and `changes()` to return the session's values. A read-only
+   * connection never writes, so the built-in versions would always return 0.
+   */
   #reportWritesOfSession(): void {
     this.#database.function("last_insert_rowid", () => this.#session?.lastInsertRowid ?? 0n);
     this.#database.function("changes", () => BigInt(this.#session?.changes ?? 0));
@@ -235,7 +279,8 @@ export class Connection {
       throw setupFailed(cause);
     }
     this.#database.setAuthorizer(this.#authorizer.callback);
-    // Otherwise the function `load_extension` would let any statement run native code.
+    // Disable extension loading after setup. Otherwise any statement could run native code by
+    // calling `load_extension()`.
     this.#database.enableLoadExtension(false);
   }
 
@@ -276,27 +321,30 @@ export class Connection {
   }
 
   /**
-   * Compiles the first statement of a script. `node:sqlite` copies the whole string, so the time of
-   * a dump would grow with the square of its length if each statement got all the rest.
+   * Compiles the first statement of a script, trying a short prefix first. `node:sqlite` copies the
+   * whole string it's given, so passing the rest of the script every time would make loading a SQL
+   * dump take quadratic time.
    */
   #compileFirst(script: string): Compiled {
-    // A cut directly after a semicolon splits no name, so a pragma cannot run with half a value.
+    // Cut right after a semicolon so that no name is split in two. Otherwise a pragma could run
+    // with a truncated value.
     const start = script.slice(0, script.indexOf(";", SCRIPT_WINDOW_LENGTH) + 1);
     if (isBlank(start)) return this.#compile(script);
     try {
       const compiled = this.#compile(start);
       if (compiled.statement.sourceSQL.length < start.length) return compiled;
     } catch {
-      // The cut may be inside the first statement. Otherwise the error is thrown again below.
+      // The prefix may have ended in the middle of the first statement. If this is a real error,
+      // compiling the full script below will throw it again.
     }
     return this.#compile(script);
   }
 
-  /** Returns undefined if `sql` has no statement. */
+  /** Compiles a single statement. Returns undefined if `sql` doesn't contain one. */
   #compileSingle(sql: string): Compiled | undefined {
     if (isBlank(sql)) return undefined;
     const compiled = this.#compile(sql);
-    // `node:sqlite` would silently ignore the later statements.
+    // Reject multiple statements, because `node:sqlite` would silently ignore all but the first.
     if (!isBlank(sql.slice(compiled.statement.sourceSQL.length))) {
       throw rejected(
         "the string has more than one statement",
@@ -311,12 +359,13 @@ export class Connection {
   }
 
   #compile(sql: string): Compiled {
-    // SQLite would end the statement at this character, and could so lose its `where`.
+    // SQLite treats NUL as the end of the statement, which could silently drop a `where` clause.
     if (sql.includes("\0")) {
       throw rejected("the statement contains a NUL character", "pass such a string as a value");
     }
     const { compiled: statement, traits } = this.#authorizer.inspect(() => this.#prepare(sql));
-    // SQLite sets this flag while it compiles, and clears it only at the end of a transaction.
+    // SQLite sets `defer_foreign_keys` at compile time and only clears it when a transaction ends,
+    // so clear it here if no transaction is open.
     if (
       traits.isPragma &&
       !this.isInTransaction &&
@@ -355,7 +404,8 @@ export class Connection {
     if (this.#onChange && !addsPlainColumn(compiled)) traits.changedTables?.forEach(this.#onChange);
     if (traits.inserts && mayBeChange(category)) this.#hasInserted = true;
     if (traits.usesTemporaryObject) this.hasUsedTemporaryObject = true;
-    // A cached `select *` would keep its old columns.
+    // Clear the cache on a schema change, or a cached `select *` would keep reporting its old
+    // columns.
     if (category === "schema") {
       this.#cache.clear();
       this.#hasUncommittedSchema = true;
@@ -372,7 +422,8 @@ export class Connection {
     const before = this.#countAllChanges();
     const rows = this.#budget.collect(rowsOf(statement, args));
     const [after, ...counts] = this.runOwn(COUNTS)[0] ?? [];
-    // `with` may begin a query, after which SQLite still reports the previous write.
+    // A statement that starts with `with` may just be a query, in which case SQLite still reports
+    // the counts from the previous write. Only use them if the total has changed.
     return { ...empty, rows, ...(Number(after) !== before && changesOf(traits, counts)) };
   }
 }
@@ -381,13 +432,18 @@ function originsOf(statement: StatementSync): Origin[] {
   return statement.columns().map(({ database, table, column }) => ({ database, table, column }));
 }
 
-/** A script has no values, so SQLite would bind NULL. */
+/**
+ * Rejects parameters in a script. Scripts don't take values, so SQLite would silently bind NULL.
+ */
 function checkNoParameters({ sourceSQL }: StatementSync): void {
   const names = /[?:@$]/.test(sourceSQL) ? parameterNamesOf(sourceSQL) : [];
   if (names.length > 0) throw noValue(names[0]);
 }
 
-/** The most frequent migration takes no time, and changes no key. */
+/**
+ * Returns true if the statement just adds a column without a foreign key. This is the most common
+ * migration, and it runs instantly and doesn't affect any keys.
+ */
 function addsPlainColumn({ statement: { sourceSQL } }: Compiled): boolean {
   return keywordOf(sourceSQL) === "alter" && !/\b(?:rename|drop|references)\b/i.test(sourceSQL);
 }
@@ -395,19 +451,23 @@ function addsPlainColumn({ statement: { sourceSQL } }: Compiled): boolean {
 function callSetup(setup: Setup, database: DatabaseSync): void {
   const returned: unknown = setup(database);
   if (!isPromise(returned)) return;
-  // Its rest fails on the closed connection, and that rejection would end the process.
+  // The rest of the async function will fail once the connection is closed, and an unhandled
+  // rejection would crash the process.
   returned.catch(() => {});
   throw new Error("it has returned a promise, but statements cannot wait for it");
 }
 
 /**
- * Other connections load new statistics only with a new schema. Without this change, `ANALYZE`
- * would have no effect on reads. Defensive mode ignores `PRAGMA schema_version = …`.
+ * Bumps the schema version by creating and dropping a view. Other connections only reload
+ * statistics when the schema changes, so `ANALYZE` would otherwise have no effect on reads. Setting
+ * `PRAGMA schema_version` directly doesn't work because defensive mode ignores it.
  */
 const CHANGE_SCHEMA_NUMBER =
   "savepoint quorate; create view quorate_analyzed as select 1; " +
   "drop view quorate_analyzed; release quorate";
-/** Sets `changes` to the first value, and `last_insert_rowid` to the second. */
+/**
+ * A dummy write that sets `changes` to its first parameter and `last_insert_rowid` to its second.
+ */
 const REPLACE_REPEATEDLY =
   "with recursive counter (n) as (values (1) union all select n + 1 from counter where n < ?) " +
   `replace into temp.${RESET_TABLE} (id) select ? from counter`;
@@ -415,7 +475,8 @@ const COUNTS = "select total_changes(), changes(), last_insert_rowid()";
 
 function changesOf({ inserts }: Traits, [count, rowid]: readonly Value[]) {
   const changes = Number(count);
-  // Otherwise the rowid would be that of an earlier statement.
+  // Only report a rowid if this statement could have inserted a row. Otherwise it would be left
+  // over from an earlier statement.
   const mayHaveInserted = changes > 0 && inserts === true;
   const lastInsertRowid = mayHaveInserted && typeof rowid === "bigint" ? rowid : null;
   return { changes, lastInsertRowid };
@@ -426,11 +487,11 @@ function rowsOf(
   args: NonNullable<Statement["args"]>,
 ): IterableIterator<Value[]> {
   const rows: unknown = statement.iterate(...parametersOf(args));
-  // The statement returns arrays, which the types of Node do not express.
+  // The statement is configured to return rows as arrays, which the Node.js typings can't express.
   return rows as IterableIterator<Value[]>;
 }
 
-/** Counts a character as one byte. */
+/** Estimates the size of the bound values in bytes, counting each character as one byte. */
 function sizeOf(args: NonNullable<Statement["args"]>): number {
   let sizeBytes = 0;
   for (const value of Array.isArray(args) ? args : Object.values(args)) {
@@ -439,12 +500,15 @@ function sizeOf(args: NonNullable<Statement["args"]>): number {
   return sizeBytes;
 }
 
-/** `node:sqlite` has no method for this. `iterate` clears the values, and runs nothing yet. */
+/**
+ * Releases a statement's bound values. `node:sqlite` doesn't have a method for this, but `iterate`
+ * clears the bindings and doesn't run the statement until the first row is requested.
+ */
 function clearValues(statement: StatementSync): void {
   statement.iterate().return?.();
 }
 
-/** `node:sqlite` takes named parameters as an object in the first position. */
+/** `node:sqlite` expects named parameters to be passed as an object in the first argument. */
 function parametersOf(args: NonNullable<Statement["args"]>): SQLInputValue[] {
   const parameters: unknown = Array.isArray(args) ? args : [args];
   return parameters as SQLInputValue[];

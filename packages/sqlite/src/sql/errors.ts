@@ -1,11 +1,12 @@
-// The errors of statements. An error of SQLite keeps its extended result code, by name.
+// Builds the errors that SQL statements fail with. Errors from SQLite use the name of their
+// extended result code as the error code.
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { copyError, descriptorRemedy, lacksDescriptor } from "@quorate/contracts/internal";
 import { isShortage } from "../wal/open-file.ts";
 import { nameOfResultCode } from "./result-codes.ts";
 
-/** `SQLITE_IOERR_SHMSIZE`: the index of the WAL could not grow. */
+/** `SQLITE_IOERR_SHMSIZE`, which SQLite returns when it can't grow the WAL index. */
 const INDEX_CANNOT_GROW = 4874;
 
 const fullHint =
@@ -25,31 +26,40 @@ const hints: Readonly<Record<string, string>> = {
   SQLITE_NOTADB: corruptionHint,
 };
 
-/** Returns the error for a statement that cannot be replicated. `option` is named in the hint. */
+/**
+ * Returns the error for a statement that can't be replicated. If the hint refers to an option, pass
+ * its name as `option`.
+ */
 export function rejected(message: string, hint: string, option?: string): QuorateError {
   const details = option === undefined ? {} : { option };
   return new QuorateError({ code: "QUORATE_SQL_REJECTED", message, hint, details });
 }
 
-/** Returns the error for a transaction that has ended without its caller's request. */
+/** Returns the error for a transaction that was rolled back without the caller asking for it. */
 export function transactionLost(reason: string, cause?: unknown): QuorateError {
   const message = `the transaction was rolled back, because ${reason}`;
   return new QuorateError({ code: "QUORATE_TRANSACTION_LOST", message, cause });
 }
 
-/** Like `transactionLost`, if the transaction itself is the cause. A retry would end alike. */
+/**
+ * Like `transactionLost`, but for a rollback that the transaction brought on itself. The error
+ * isn't retryable, because a retry would fail the same way.
+ */
 export function lostByOwnFault(reason: string): QuorateError {
   const hint = "correct the transaction: do slow work before it, and end it after a rollback";
   return copyError(transactionLost(reason), { retryable: false, hint });
 }
 
-/** Returns the error for a call that follows a failed statement such as `INSERT OR ROLLBACK`. */
+/**
+ * Returns the error for a call made after a failed statement, such as `INSERT OR ROLLBACK`, has
+ * already rolled back the transaction.
+ */
 export function alreadyRolledBack(): QuorateError {
   const lost = lostByOwnFault("an earlier statement has failed with a rollback");
   return copyError(lost, { details: { wasRolledBack: true } });
 }
 
-/** Returns the error for a `setup` that has thrown `cause`. */
+/** Wraps an error thrown by the user's `setup` function. */
 export function setupFailed(cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
@@ -60,7 +70,9 @@ export function setupFailed(cause: unknown): QuorateError {
   });
 }
 
-/** Returns a coded error for anything that `node:sqlite` or a function of the user has thrown. */
+/**
+ * Converts anything thrown by `node:sqlite` or by a user-defined function into a `QuorateError`.
+ */
 export function sqlErrorOf(cause: unknown): QuorateError {
   if (cause instanceof QuorateError || isQuorateError(cause)) return cause;
   const { errcode = 1 }: { readonly errcode?: number } = Object(cause);
@@ -78,24 +90,27 @@ export function sqlErrorOf(cause: unknown): QuorateError {
   });
 }
 
-/** Adds the position of the failed statement in its batch to an error. */
+/** Returns a copy of the error that records which statement in the batch failed. */
 export function inBatch(error: QuorateError, statementIndex: number): QuorateError {
   const details = { ...error.details, statementIndex };
   return copyError(error, { details });
 }
 
-/** Returns `SQLITE_CONSTRAINT` for `SQLITE_CONSTRAINT_UNIQUE`. Other codes stay as they are. */
+/**
+ * Reduces an extended result code such as `SQLITE_CONSTRAINT_UNIQUE` to its primary code,
+ * `SQLITE_CONSTRAINT`. Any other code is returned unchanged.
+ */
 export function primaryCodeOf(code: string): string {
   return /^SQLITE_[A-Z]+/.exec(code)?.[0] ?? code;
 }
 
-/** Returns true for the codes with which SQLite reports a malformed file. */
+/** Returns true if `code` is one that SQLite uses to report a malformed database file. */
 export function isCorruptionReport(code: unknown): boolean {
   const primary = primaryCodeOf(String(code));
   return primary === "SQLITE_CORRUPT" || primary === "SQLITE_NOTADB";
 }
 
-/** Returns true for the codes that SQLite may report for a full disk. */
+/** Returns true if `code` is one that SQLite might report when the disk is full. */
 export function mayBeForLackOfSpace(code: string): boolean {
   return ["SQLITE_FULL", "SQLITE_IOERR", "SQLITE_CANTOPEN"].includes(primaryCodeOf(code));
 }
@@ -105,7 +120,10 @@ function hintOf(code: string, message: string): string {
   return hints[primaryCodeOf(code)] ?? "correct the statement or its values";
 }
 
-/** Gives every shortage the error that SQLite reports for a full WAL. */
+/**
+ * Reports running out of disk space or file descriptors as `SQLITE_FULL`, the same error that
+ * SQLite returns when it can't grow the WAL.
+ */
 function diskFull(cause: unknown): QuorateError {
   const code = "SQLITE_FULL";
   const { message, hint } = lacksDescriptor(cause)

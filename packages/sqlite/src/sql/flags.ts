@@ -1,5 +1,5 @@
-// The flag pragmas of one shared connection. Each call sets those of its session, and puts back
-// those of the previous caller.
+// Tracks the boolean pragmas on a shared connection. Each call applies the flags from its own
+// session and reverts any that the previous caller changed.
 
 import type { SessionState, Value } from "./statement.ts";
 
@@ -7,7 +7,7 @@ type RunOwn = (sql: string) => Value[][];
 
 export class Flags {
   readonly #runOwn: RunOwn;
-  /** The values after `setup`. */
+  /** Each flag's default value, as it was after `setup` ran. */
   readonly #usual = new Map<string, boolean>();
   readonly #changed = new Set<string>();
 
@@ -21,12 +21,12 @@ export class Flags {
     return usual !== this.#changed.has(name);
   }
 
-  /** Returns true if a flag has changed. */
+  /** Applies a session's flags to the connection. Returns true if any flag changed. */
   adopt(wanted: SessionState["flags"] | undefined, isInTransaction: boolean): boolean {
     if (wanted === undefined && this.#changed.size === 0) return false;
     let hasChanged = false;
     for (const name of new Set([...this.#changed, ...Object.keys(wanted ?? {})])) {
-      // SQLite would ignore the pragma.
+      // SQLite ignores changes to `foreign_keys` inside a transaction.
       if (name === "foreign_keys" && isInTransaction) continue;
       const isOn = this.isOn(name);
       if (isOn === (wanted?.[name] ?? this.#usual.get(name))) continue;

@@ -1,11 +1,14 @@
-// Loads `node:sqlite` at its first use. With a static import, a Node without that module would fail
-// in its loader, before `openDatabase` could name the version that it needs.
+// Loads `node:sqlite` lazily. With a static import, a Node.js version that doesn't have the module
+// would fail at load time, before `openDatabase` could tell the user which version is required.
 
 import type * as sqlite from "node:sqlite";
 
 export type NodeSqlite = typeof sqlite;
 
-/** `checkPlatform` has made sure that the module exists. */
+/**
+ * Returns the `node:sqlite` module. Assumes that `checkPlatform` has already verified that it
+ * exists.
+ */
 export function nodeSqlite(): NodeSqlite {
   return process.getBuiltinModule("node:sqlite");
 }

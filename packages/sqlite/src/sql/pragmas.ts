@@ -1,50 +1,64 @@
-// The facts about each pragma. Callers share their connections, so a pragma that sets the state of
-// a connection never reaches SQLite.
+// Describes how each pragma is handled. Connections are shared between callers, so pragmas that
+// change connection state are never passed straight to SQLite.
 
 import { nodeSqlite } from "./node-sqlite.ts";
 import { noResult, type Result, type Value } from "./statement.ts";
 
-/** `argument` is in lower case and without quotes. A pragma without it reads its value. */
+/**
+ * A parsed pragma. `argument` is lowercased and unquoted, and is undefined if the pragma is being
+ * read rather than set.
+ */
 export type Pragma = { readonly name: string; readonly argument: string | undefined };
 
-/** These change the meaning of statements. A session sends their values with its statements. */
+/**
+ * Pragmas that change how statements behave. A session sends its values for these along with its
+ * statements.
+ */
 export const flagPragmas: ReadonlySet<string> = wordsOf(
   "foreign_keys ignore_check_constraints legacy_alter_table recursive_triggers " +
     "reverse_unordered_selects",
 );
 
-/** These only tune a connection. `setup` can set them, and elsewhere they have no effect. */
+/**
+ * Pragmas that only tune a connection. They take effect in `setup` and are ignored everywhere else.
+ */
 const tuningPragmas = wordsOf(
   "analysis_limit automatic_index busy_timeout cache_size cache_spill cell_size_check " +
     "checkpoint_fullfsync fullfsync read_uncommitted soft_heap_limit temp_store threads",
 );
-/** Replication depends on these, so they never have an effect. Writes are durable in any case. */
+/**
+ * Pragmas that are always ignored because replication depends on their values. Writes are durable
+ * no matter what the user sets them to.
+ */
 const replicationPragmas = wordsOf(
   "journal_size_limit mmap_size synchronous wal_autocheckpoint wal_checkpoint",
 );
-/** These keep their values. SQLite does the same where a change is not possible. */
+/**
+ * Pragmas whose values can't be changed. Attempts are silently ignored, which is also what SQLite
+ * does when it can't apply one.
+ */
 const fixedPragmas = wordsOf("auto_vacuum encoding journal_mode locking_mode page_size");
-/** Not even `setup` may set these, because replication depends on them. */
+/** Pragmas that can't be set anywhere, even in `setup`, because replication depends on them. */
 export const reservedPragmas: ReadonlySet<string> = wordsOf(
   "query_only schema_version writable_schema",
 );
 
-/** The argument of these is stored in the database. */
+/** Pragmas whose values are stored in the database header. */
 export const headerPragmas: ReadonlySet<string> = wordsOf("application_id user_version");
-/** These may write, with or without an argument. */
+/** Pragmas that can write to the database, with or without an argument. */
 const maintenancePragmas = wordsOf("incremental_vacuum optimize");
-/** The argument of these selects something to read. */
+/** Read-only pragmas whose argument selects what to inspect. */
 const inspectingPragmas = wordsOf(
   "foreign_key_check foreign_key_list index_info index_list index_xinfo integrity_check " +
     "quick_check table_info table_list table_xinfo",
 );
 
-/** The pragmas that return their value even when they are set. */
+/** Pragmas that return their value when they're set, as well as when they're read. */
 const echoingPragmas = wordsOf(
   "analysis_limit busy_timeout hard_heap_limit journal_mode journal_size_limit locking_mode " +
     "max_page_count mmap_size secure_delete soft_heap_limit threads wal_autocheckpoint",
 );
-/** The pragmas that return no rows even without an argument. */
+/** Pragmas that don't return any rows, even without an argument. */
 const silentPragmas = wordsOf("case_sensitive_like incremental_vacuum shrink_memory");
 const numbersOfWords: Readonly<Record<string, bigint>> = {
   normal: 1n,
@@ -54,16 +68,22 @@ const numbersOfWords: Readonly<Record<string, bigint>> = {
   extra: 3n,
 };
 
-/** True if SQLite has this pragma. It asks a new connection, so an authorizer may call it. */
+/**
+ * Returns true if SQLite recognizes this pragma. The lookup uses a scratch connection, so it's safe
+ * to call from an authorizer.
+ */
 export function isKnown(name: string): boolean {
   const { DatabaseSync } = nodeSqlite();
   using scratch = new DatabaseSync(":memory:");
   return scratch.prepare("select 1 from pragma_pragma_list where name = ?").get(name) !== undefined;
 }
 
-/** True if SQLite may run this pragma with an argument, because its connection keeps no value. */
+/**
+ * Returns true if it's safe to pass this pragma to SQLite with an argument, because it doesn't
+ * leave any state behind on the connection.
+ */
 export function runsWithArgument(name: string): boolean {
-  // The end of its transaction resets this flag.
+  // This flag is safe because SQLite resets it at the end of the transaction.
   if (name === "defer_foreign_keys") return true;
   return headerPragmas.has(name) || maintenancePragmas.has(name) || inspectingPragmas.has(name);
 }
@@ -78,34 +98,38 @@ export function mayWrite(name: string, hasArgument: boolean): boolean {
   return maintenancePragmas.has(name) || (hasArgument && headerPragmas.has(name));
 }
 
-/** True if a value for this pragma is accepted without an effect. */
+/** Returns true if setting this pragma is accepted but has no effect. */
 export function isIgnored(name: string, isInSetup = false): boolean {
   if (tuningPragmas.has(name)) return !isInSetup;
   return replicationPragmas.has(name) || fixedPragmas.has(name);
 }
 
-/** True if a session reports the value that it was given, as tools expect who check it. */
+/**
+ * Returns true if a session should echo back the value this pragma was set to, even though it's
+ * ignored. Some tools read a pragma back to check that it was applied.
+ */
 export function isRemembered(name: string): boolean {
   return isIgnored(name) && !fixedPragmas.has(name) && name !== "wal_checkpoint";
 }
 
-/** Returns the result that SQLite has for an ignored pragma. */
+/** Imitates the result that SQLite would return for an ignored pragma. */
 export function resultOfIgnored({ name, argument }: Pragma): Result {
   if (name === "wal_checkpoint") return rowOf({ busy: 0n, log: 0n, checkpointed: 0n });
   if (name === "journal_mode") return rowOf({ journal_mode: "wal" });
   if (name === "locking_mode") return rowOf({ locking_mode: "normal" });
-  // SQLite syncs nothing here, but the log of Raft gives the guarantee of this value.
+  // Report `synchronous` as `full`. SQLite itself never fsyncs, but the Raft log provides the same
+  // durability guarantee.
   if (argument === undefined) return resultOfValue(name, "full");
   return echoingPragmas.has(name) ? resultOfValue(name, argument) : noResult;
 }
 
-/** Returns the result of reading a pragma that was set to `argument`. */
+/** Returns the result of reading back a pragma that was set to `argument`. */
 export function resultOfValue(name: string, argument: string): Result {
   const column = name === "busy_timeout" ? "timeout" : name;
   return rowOf({ [column]: numberOf(argument) });
 }
 
-/** Returns the number for the argument of a pragma, which may be a word such as `normal`. */
+/** Converts a pragma argument, which may be a keyword such as `normal`, to its numeric value. */
 export function numberOf(argument: string): bigint {
   const digits = /^[+-]?\d{1,18}/.exec(argument)?.[0];
   if (digits !== undefined) return BigInt(digits);
@@ -113,7 +137,7 @@ export function numberOf(argument: string): bigint {
   return (isWord && numbersOfWords[argument]) || BigInt(isOn(argument));
 }
 
-/** Reads a boolean as SQLite does: every unknown word is false. */
+/** Parses a boolean the way SQLite does, treating any unrecognized word as false. */
 export function isOn(argument: string): boolean {
   return /^(?:on|yes|true)$|^0*[1-9]/.test(argument);
 }

@@ -1,13 +1,17 @@
-// The names of SQLite's result codes. See "Result and Error Codes". The low byte of a code is its
-// primary code, and the rest numbers the extended codes of that primary code.
+// Maps SQLite result codes to their names (see "Result and Error Codes" in the SQLite
+// documentation). The low byte holds the primary code, and the remaining bits select one of its
+// extended codes.
 
-/** By primary code, from 1. */
+/** The primary result codes in numerical order, starting at 1. */
 const primaryNames = (
   "ERROR INTERNAL PERM ABORT BUSY LOCKED NOMEM READONLY INTERRUPT IOERR CORRUPT NOTFOUND FULL " +
   "CANTOPEN PROTOCOL EMPTY SCHEMA TOOBIG CONSTRAINT MISMATCH MISUSE NOLFS AUTH FORMAT RANGE NOTADB"
 ).split(" ");
 
-/** The extended codes of each primary code, from 1. A dash stands for an unused number. */
+/**
+ * The extended codes for each primary code in numerical order, starting at 1. A dash marks an
+ * unused number.
+ */
 const extendedNames: Readonly<Record<string, string>> = {
   ERROR: "MISSING_COLLSEQ RETRY SNAPSHOT RESERVESIZE KEY UNABLE",
   ABORT: "- ROLLBACK",
@@ -27,7 +31,10 @@ const extendedNames: Readonly<Record<string, string>> = {
   AUTH: "USER",
 };
 
-/** Returns `SQLITE_BUSY_SNAPSHOT` for 517. An unknown extended code gets its primary name. */
+/**
+ * Returns the name of a result code, such as `SQLITE_BUSY_SNAPSHOT` for 517. Unknown extended codes
+ * fall back to the name of their primary code.
+ */
 export function nameOfResultCode(errcode: number): string {
   const primary = primaryNames[(errcode & 0xff) - 1] ?? "ERROR";
   const extended = extendedNames[primary]?.split(" ")[(errcode >> 8) - 1] ?? "-";

@@ -1,11 +1,15 @@
-// Limits the memory of the rows of one call. `all` of `node:sqlite` collects rows until the heap is
-// exhausted, which ends the process: a forgotten join condition would cost a node.
+// Limits how much memory the rows from one call can use. The `all()` method in `node:sqlite` keeps
+// collecting rows until the heap runs out, so a missing join condition would be enough to crash a
+// node.
 
 import { QuorateError } from "@quorate/contracts";
 import { memoryOfProcess } from "@quorate/node/internal";
 import type { Value } from "./statement.ts";
 
-/** The estimated memory besides the content. A row is first an array, and then an object. */
+/**
+ * Estimated memory overheads, not counting the data itself. Each row is allocated twice, first as
+ * an array and then as an object.
+ */
 const ROW_BYTES = 128;
 const VALUE_BYTES = 40;
 const BLOB_BYTES = 200;
@@ -18,12 +22,15 @@ export class RowBudget {
     this.#limitBytes = limitBytes;
   }
 
-  /** Begins the next call. */
+  /** Resets the budget at the start of a call. */
   reset(): void {
     this.#usedBytes = 0;
   }
 
-  /** Throws `QUORATE_TOO_LARGE`, and ends the statement. A write keeps its changes then. */
+  /**
+   * Collects up to `maxRows` rows. If they exceed the budget, stops the statement and throws
+   * `QUORATE_TOO_LARGE`. Stopping a write this way doesn't undo its changes.
+   */
   collect(source: IterableIterator<Value[]>, maxRows: number = Infinity): Value[][] {
     const rows: Value[][] = [];
     try {
@@ -35,17 +42,22 @@ export class RowBudget {
       }
       return rows;
     } catch (error) {
-      // After an error of SQLite, the iterator leaves its statement active, and its tables locked.
+      // Close the iterator explicitly. After a SQLite error it would otherwise leave the statement
+      // active and its tables locked.
       source.return?.();
       throw error;
     }
   }
 }
 
-/** Returns the most bytes for the rows of one call in this process. */
+/**
+ * Returns the default limit, in bytes, for the rows from one call, based on the memory available to
+ * this process.
+ */
 export function rowLimitOfProcess(): number {
   const { heapBytes, processBytes } = memoryOfProcess();
-  // A character can take two bytes, and the caller needs room to work with the rows.
+  // Leave plenty of headroom, because a character can take two bytes and the caller needs memory to
+  // process the rows.
   return Math.floor(Math.min(heapBytes / 4, processBytes / 8));
 }
 

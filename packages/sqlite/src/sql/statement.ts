@@ -1,49 +1,61 @@
-// Statements and their results as plain data, with the exact types of SQLite.
+// Plain-data representations of statements and their results, which preserve SQLite's exact types.
 
-/** A value of SQLite. An INTEGER is a `bigint`, and a REAL is a `number`. */
+/** A SQLite value. An INTEGER is always a `bigint`, and a REAL is always a `number`. */
 export type Value = null | bigint | number | string | Uint8Array;
 
 export type Statement = {
   readonly sql: string;
-  /** The values of `?`, or of named parameters. Default: none. */
+  /** Values for the positional (`?`) or named parameters. Defaults to none. */
   readonly args?: readonly Value[] | Readonly<Record<string, Value>>;
-  /** True if `sql` may have several statements. Their rows are discarded. */
+  /** If true, `sql` can contain multiple statements, and any rows they return are discarded. */
   readonly isScript?: boolean;
-  /** True if the statement is compiled but does not run. Its result has only the columns. */
+  /** If true, the statement is compiled but not run, and its result only describes the columns. */
   readonly isOnlyCompiled?: boolean;
-  /** True if only the first row is computed. Only for a statement that does not write. */
+  /** If true, execution stops after the first row. Only valid for read-only statements. */
   readonly stopsAtFirstRow?: boolean;
-  /** It applies to the later statements of the call too. Without it, the caller has no state. */
+  /**
+   * The caller's session state, which also applies to later statements in the same call. Omitted
+   * for stateless callers.
+   */
   readonly session?: SessionState;
 };
 
-/** The state of the caller's session, which a shared connection adopts for one call. */
+/** The session state that a shared connection takes on for the duration of one call. */
 export type SessionState = {
-  /** The values of `flagPragmas` that the session has set. */
+  /** The values that the session has set for any of the `flagPragmas`. */
   readonly flags: Readonly<Record<string, boolean>>;
   readonly lastInsertRowid: bigint;
   readonly changes: number;
-  /** Null if the count is uncertain. */
+  /** The session's `total_changes()` count, or null if it's no longer known. */
   readonly totalChanges: number | null;
-  /** True if the caller's previous write may have been on another session. */
+  /**
+   * True if the caller's previous write may have been made in a different session, so the last
+   * rowid and change count can't be trusted.
+   */
   readonly isBlank: boolean;
 };
 
-/** The source of a column of a result. All fields are null for an expression. */
+/**
+ * Identifies the table column that a result column comes from. All fields are null for an
+ * expression.
+ */
 export type Origin = Readonly<Record<"database" | "table" | "column", string | null>>;
 
 export type Result = {
   readonly columns: readonly string[];
-  /** The declared type of each column, or null for an expression. */
+  /** Each column's declared type, or null if the column is an expression. */
   readonly types: readonly (string | null)[];
-  /** Only for a statement with `isOnlyCompiled`. */
+  /** Only present if the statement had `isOnlyCompiled` set. */
   readonly origins?: readonly Origin[];
   readonly rows: readonly (readonly Value[])[];
-  /** The rows that the statement has inserted, updated or deleted. */
+  /** The number of rows that the statement inserted, updated or deleted. */
   readonly changes: number;
-  /** The further rows that `total_changes()` counts, as of triggers. Only for a session. */
+  /**
+   * The number of additional rows that count towards `total_changes()`, such as those changed by
+   * triggers. Only reported to callers that have a session.
+   */
   readonly indirectChanges?: number;
-  /** Null unless the statement has inserted rows. */
+  /** The last inserted rowid, or null if the statement didn't insert any rows. */
   readonly lastInsertRowid: bigint | null;
 };
 
@@ -55,22 +67,22 @@ export const noResult: Result = {
   lastInsertRowid: null,
 };
 
-/** White space, comments and empty statements. */
+/** Matches whitespace, comments and empty statements. */
 const BLANKS = /(?:[\s;]+|--[^\n]*|\/\*[^]*?(?:\*\/|$))/y;
 const WORD = /[a-z]*/iy;
 
-/** Returns the first word of a statement in lower case, such as `select`. */
+/** Returns the statement's first keyword in lower case, such as `select`. */
 export function keywordOf(sql: string): string {
   WORD.lastIndex = endOfBlanks(sql);
   return WORD.exec(sql)?.[0].toLowerCase() ?? "";
 }
 
-/** True if the string contains no statement. */
+/** Returns true if the string contains nothing but whitespace, comments and semicolons. */
 export function isBlank(sql: string): boolean {
   return endOfBlanks(sql) === sql.length;
 }
 
-/** Returns the position at which the first statement begins. */
+/** Returns the offset at which the first statement starts. */
 export function endOfBlanks(sql: string): number {
   let end = 0;
   BLANKS.lastIndex = 0;

@@ -1,9 +1,13 @@
-// Converts a value of JavaScript to a value of SQLite, for `db.sql`, `libsql(db)` and the driver.
+// Converts JavaScript values to SQLite values. Shared by `db.sql`, `libsql(db)` and the
+// better-sqlite3 driver.
 
 import { isAnyArrayBuffer } from "node:util/types";
 import type { Value } from "./statement.ts";
 
-/** Copies bytes, and makes every `number` a REAL. Returns undefined if SQLite cannot store it. */
+/**
+ * Converts an argument to a SQLite value, or returns undefined if SQLite can't store it. Binary
+ * data is copied, and every `number` becomes a REAL.
+ */
 export function toValue(arg: unknown): Value | undefined {
   if (typeof arg === "string") return arg.toWellFormed();
   if (typeof arg === "number") return Number.isNaN(arg) ? undefined : arg;
@@ -12,6 +16,7 @@ export function toValue(arg: unknown): Value | undefined {
   if (arg === null) return null;
   if (isAnyArrayBuffer(arg)) return new Uint8Array(arg).slice();
   if (!ArrayBuffer.isView(arg)) return undefined;
-  // A message would carry the whole pool of which a small Buffer is a part.
+  // Copy just the bytes in the view. A small Buffer is a slice of a shared pool, and posting it in
+  // a message would send the entire pool.
   return new Uint8Array(arg.buffer, arg.byteOffset, arg.byteLength).slice();
 }

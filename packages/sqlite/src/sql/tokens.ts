@@ -1,10 +1,13 @@
-// Splits SQL into tokens, so that a word in a string or a comment is not taken for a keyword.
+// A minimal SQL tokenizer, used to avoid mistaking a word in a string or a comment for a keyword.
 
-/** A comment, a string, a quoted name, a parameter, a word, or any other visible character. */
+/**
+ * Matches a comment, string, quoted identifier, parameter, word, or any other non-whitespace
+ * character.
+ */
 const TOKEN =
   /--[^\n]*|\/\*[^]*?(?:\*\/|$)|'[^']*'?|"[^"]*"?|`[^`]*`?|\[[^\]]*\]?|\?\d+|[:@]?[\w$\u0080-\uffff]+|\S/g;
 
-/** Yields the tokens in lower case, without the comments. */
+/** Yields each token in lower case, skipping comments. */
 export function* tokensOf(sql: string): Generator<{ text: string; index: number }> {
   for (const { 0: token, index } of sql.matchAll(TOKEN)) {
     const isComment = token.startsWith("--") || token.startsWith("/*");
@@ -12,7 +15,7 @@ export function* tokensOf(sql: string): Generator<{ text: string; index: number 
   }
 }
 
-/** Only for ASCII, because the lower case of another letter may have another length. */
+/** Only pass ASCII letters, because lowercasing other characters can change a token's length. */
 function lowerCase(letters: string): string {
   return letters.toLowerCase();
 }

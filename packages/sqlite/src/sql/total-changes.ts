@@ -1,27 +1,31 @@
-// `total_changes()` of a session. SQLite's own function counts the writes of all callers, and a
-// write cannot reset it. So each session keeps its count, which replaces the calls in a statement.
+// Implements `total_changes()` per session. SQLite's built-in function counts every caller's
+// writes, and unlike `changes()` it can't be reset with a dummy write. Instead, each session keeps
+// its own count, which is substituted into the SQL in place of the function call.
 
 import type { Result, SessionState } from "./statement.ts";
 import { tokensOf } from "./tokens.ts";
 
 export class TotalChanges {
-  /** The count of the present caller, or null if that caller has none. */
+  /** The current caller's total, or null if the caller doesn't have one. */
   ofCaller: number | null = null;
   readonly #ask: () => number;
   #ofConnection = 0;
 
-  /** `ask` returns the value of SQLite's own function. */
+  /** `ask` must return the value of SQLite's built-in `total_changes()`. */
   constructor(ask: () => number) {
     this.#ask = ask;
   }
 
-  /** Call it before the statements of a caller. */
+  /** Switches to a new caller's count. Must be called before running that caller's statements. */
   adopt(session: SessionState | undefined): void {
     this.ofCaller = session?.totalChanges ?? null;
     if (this.ofCaller !== null) this.#ofConnection = this.#ask();
   }
 
-  /** Call it after each statement. Returns the result with its `indirectChanges`. */
+  /**
+   * Updates the count and returns the result with `indirectChanges` filled in. Must be called after
+   * every statement.
+   */
   count(result: Result): Result {
     if (this.ofCaller === null) return result;
     const before = this.#ofConnection;
@@ -31,7 +35,7 @@ export class TotalChanges {
     return all === result.changes ? result : { ...result, indirectChanges: all - result.changes };
   }
 
-  /** Returns the statement with the count of the caller in place of each call. */
+  /** Returns the SQL with each `total_changes()` call replaced by the caller's count. */
   replaceCallsIn(sql: string): string {
     const tokens = [...tokensOf(sql)];
     let replaced = "";
@@ -39,7 +43,7 @@ export class TotalChanges {
     for (const [at, { text, index }] of tokens.entries()) {
       const [open, close] = tokens.slice(at + 1, at + 3);
       if (text !== "total_changes" || open?.text !== "(" || close?.text !== ")") continue;
-      // After `ORDER BY`, a plain number would name a column.
+      // Substitute an expression, because `ORDER BY` would treat a bare integer as a column number.
       replaced += `${sql.slice(end, index)}(0 + ${this.ofCaller})`;
       end = close.index + 1;
     }

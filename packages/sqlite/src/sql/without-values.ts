@@ -1,21 +1,27 @@
-// The text of a statement for logs and spans. Literals and comments may contain private data, so
-// they are left out.
+// Sanitizes SQL for use in logs and trace spans. Literals and comments are removed because they may
+// contain private data.
 
 const MAX_LENGTH = 1000;
 
-/** The cut may fall inside a string or a comment, so their ends are optional. */
+/**
+ * Closing delimiters are optional, because the SQL may have been truncated in the middle of a
+ * string or comment.
+ */
 const TOKEN = new RegExp(
   [
-    /((?:\s|--[^\n]*|\/\*[^]*?(?:\*\/|$))+)/, // blanks
-    /(x?(?:'[^']*'?)+|\.?\d[\w.]*|(?:true|false)\b)/, // a literal
-    /"[^"]*"?|`[^`]*`?|\[[^\]]*\]?|[\w$?\u0080-\uffff]+/, // a name or a parameter
+    /((?:\s|--[^\n]*|\/\*[^]*?(?:\*\/|$))+)/, // whitespace and comments
+    /(x?(?:'[^']*'?)+|\.?\d[\w.]*|(?:true|false)\b)/, // literals
+    /"[^"]*"?|`[^`]*`?|\[[^\]]*\]?|[\w$?\u0080-\uffff]+/, // identifiers and parameters
   ]
     .map(({ source }) => source)
     .join("|"),
   "gi",
 );
 
-/** Returns the start of a statement in one line, with `?` for each literal. */
+/**
+ * Returns the statement as a single line, truncated if it's long, with each literal replaced by
+ * `?`.
+ */
 export function withoutValues(sql: string): string {
   const start = sql.slice(0, MAX_LENGTH).replace(TOKEN, replacementOf).trim();
   return sql.length > MAX_LENGTH ? `${start}…` : start;

@@ -1,5 +1,6 @@
-// Observes the database for its operators: the field `database` of the status, and the conditions
-// that `healthOf`, `quorate doctor` and the cluster page report. It never influences the engine.
+// Monitors the database for operators. It provides the `database` field of the node status, and the
+// conditions shown by `healthOf`, `quorate doctor` and the dashboard. It never affects the engine's
+// behaviour.
 
 import { type Clock, codeOf, type StoredSnapshot } from "@quorate/contracts";
 import type { DatabaseStatus } from "@quorate/node";
@@ -9,9 +10,9 @@ import type { SqlEngine } from "../engine/sql-engine.ts";
 import { PAGE_BYTES } from "../pages/page.ts";
 
 export class DatabaseMonitor {
-  /** The reason for which the cluster has no database yet. */
+  /** Explains why the cluster doesn't have a database yet. */
   notCreated: Condition | undefined;
-  /** See `DatabaseStatus`. */
+  /** See `DatabaseStatus.activeNodeId`. */
   activeNodeId: string | undefined;
   readonly #engine: SqlEngine;
   readonly #clock: Clock;
@@ -24,7 +25,7 @@ export class DatabaseMonitor {
     this.#clock = clock;
   }
 
-  /** Runs a checkpoint, and records its result. */
+  /** Runs a checkpoint and records its outcome and duration. */
   async observe(checkpoint: () => Promise<StoredSnapshot>): Promise<StoredSnapshot> {
     const startMs = this.#clock.now();
     try {
@@ -39,7 +40,9 @@ export class DatabaseMonitor {
     }
   }
 
-  /** `waitingWrites` and `elapsedMs` come from the call layer. */
+  /**
+   * Returns the database status. `waitingWrites` and `elapsedMs` are supplied by the call layer.
+   */
   status(layer: { readonly waitingWrites: number; readonly elapsedMs: number }): DatabaseStatus {
     const { summary, unstoredFrames, lockHolder } = this.#engine;
     return {
@@ -70,7 +73,8 @@ export class DatabaseMonitor {
         "so this node applies no further writes";
       yield { code, detail, rejectsWrites: true };
     }
-    // A checkpoint that is not due is not repeated, so its failure would be reported forever.
+    // Only report the failure while a checkpoint is still due. Otherwise it won't be retried, and
+    // the condition would never clear.
     if (this.#isCheckpointPostponed && this.#engine.isCheckpointDue) {
       const detail =
         "the disk has no space for a checkpoint, or no file descriptor is free, " +

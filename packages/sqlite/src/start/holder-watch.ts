@@ -1,8 +1,10 @@
-// Takes the write lock from a transaction whose process is gone. Otherwise all writes would wait
-// for the idle limit of that transaction. The call layer drops the calls that wait for the lock.
+// Releases the write lock when the process that owns the open transaction has died. Otherwise all
+// writes would be blocked until the transaction's idle timeout expired. Calls that are still
+// waiting for the lock are dropped by the call layer.
 //
-// A process that only blocks its thread keeps the lock until that limit, because a callback may
-// compute between its statements. Its worker still responds to heartbeats.
+// A process that's merely blocking its main thread keeps the lock until the timeout, because a
+// transaction callback may legitimately do heavy computation between statements. It doesn't look
+// dead because its worker thread still answers heartbeats.
 
 import type { Clock } from "@quorate/contracts";
 import { callTypes } from "../call-types.ts";
@@ -14,9 +16,14 @@ import type { Holder } from "../engine/write-lock.ts";
 type Parts = { readonly node: DatabaseNode; readonly engine: SqlEngine; readonly clock: Clock };
 
 const CHECK_EVERY_MS = 100;
-/** A node is gone if its last response is this old, and a heartbeat is overdue. */
+/**
+ * A node is presumed dead if it hasn't responded for this long and a heartbeat response is overdue.
+ */
 const NO_CONTACT_MS = 1000;
-/** The age of the last response alone proves nothing: an idle leader requests few responses. */
+/**
+ * How late a response must be to count as overdue. The time since the last response isn't enough on
+ * its own, because an idle leader rarely asks for one.
+ */
 const OVERDUE_MS = 400;
 
 export class HolderWatch {
@@ -27,7 +34,7 @@ export class HolderWatch {
     this.#parts = parts;
   }
 
-  /** Checks the holders until the lock is free. */
+  /** Starts polling the lock holder, and keeps doing so until the lock is free. */
   start(): void {
     const { clock } = this.#parts;
     this.#cancelTimer ??= clock.schedule(clock.now() + CHECK_EVERY_MS, () => this.#check());
@@ -51,7 +58,8 @@ export class HolderWatch {
     if (holder === undefined) return;
     this.start();
     const { nodeId } = ownerOfTicket(holder.id);
-    // A silent node may return, so its transaction continues while it delays no other write.
+    // An unresponsive node may still come back, so leave its transaction alone as long as it isn't
+    // blocking other writes.
     if (nodeId === node.id || node.machine.layer.blockedCalls === 0) return;
     const { role, peers } = node.raft.currentStatus();
     if (role !== "leader") return;
@@ -65,7 +73,10 @@ export class HolderWatch {
     }
   }
 
-  /** After a quick restart, another process responds to the heartbeats. */
+  /**
+   * Compares run IDs to detect a quick restart, which heartbeats can't reveal because the new
+   * process answers them.
+   */
   async #abortIfRestarted(holder: Holder): Promise<void> {
     const { node, engine } = this.#parts;
     const { nodeId, runId } = ownerOfTicket(holder.id);

@@ -1,12 +1,16 @@
-// Rejects a file of the option `from` with which the database has not begun. Other nodes may have
-// imported another file, or an older archive was restored. Its rows would silently be missing.
+// Rejects a `from` file that isn't the one the database was created from. This can happen if
+// another node imported a different file, or if an older archive was restored. Without this check,
+// the file's rows would silently be missing.
 
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { QuorateError } from "@quorate/contracts";
 import { SQLITE_MAGIC } from "../pages/page.ts";
 import { hashOfFile } from "./read-without-trace.ts";
 
-/** Call it at every start, because the file's old program may have written to it meanwhile. */
+/**
+ * Throws if `from` isn't the file that was imported. Run this on every startup, because the
+ * application that originally used the file may have written to it since.
+ */
 export async function checkWasImported(
   from: string,
   importedHash: string | undefined,
@@ -15,7 +19,8 @@ export async function checkWasImported(
   if (importedHash === undefined) throw notImported(from, "without it");
   const hashing = hashOfFile(from, isEnded);
   await Promise.allSettled([hashing]);
-  // Check after the hash: the driver of another node may have replaced the file with its marker.
+  // Check the file type after hashing, because another node's driver may have replaced the file
+  // with its marker in the meantime.
   if (isEnded() || !isSqliteFile(from)) return;
   if ((await hashing) === importedHash) return;
   throw notImported(from, "with another file, or with an earlier version of it");

@@ -1,5 +1,6 @@
-// Checks the file of the option `from`. After the import, its corruption would have valid checksums
-// on every node. The numbers are those of "Database File Format", sections 1.3 and 4.
+// Checks the `from` file for corruption before it's imported. Afterwards would be too late, because
+// the corrupted pages would have valid checksums on every node. The offsets and sizes come from
+// sections 1.3 and 4 of SQLite's "Database File Format".
 
 import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from "node:fs";
 import type { DatabaseSync } from "node:sqlite";
@@ -10,11 +11,15 @@ const FRAME_HEADER_BYTES = 24;
 
 type Sums = readonly [number, number];
 
-/** Throws an error whose message describes the corruption. `source` is a connection to `path`. */
+/**
+ * Throws an error describing the problem if the file is corrupted. `source` must be an open
+ * connection to `path`.
+ */
 export function checkImport(path: string, source: DatabaseSync): void {
   const pageBytes = Number(source.prepare("pragma page_size").get()?.["page_size"]);
   const { size } = statSync(path);
-  // SQLite fills the missing end of a page with zeros, and no check notices that inside a value.
+  // SQLite pads a truncated page with zeros, and its integrity checks won't notice if the missing
+  // bytes were part of a value.
   if (size % pageBytes !== 0) {
     throw new Error(`it is cut short: it has ${size} bytes, and a page has ${pageBytes}`);
   }
@@ -29,13 +34,17 @@ function firstProblemOf(source: DatabaseSync): string {
   try {
     return run("integrity_check");
   } catch (error) {
-    // An index may use a function that only the file's own program has.
+    // Fall back to `quick_check`, since an index may use a function that's only defined in the
+    // application that created the file.
     if (Object(error).errcode !== SQLITE_ERROR) throw error;
     return run("quick_check");
   }
 }
 
-/** SQLite silently ignores a WAL from its first invalid frame on, with all later commits. */
+/**
+ * Validates the WAL. SQLite silently ignores everything from the first invalid frame onwards, so a
+ * damaged WAL would lose commits without any error.
+ */
 function checkWal(path: string, pageBytes: number): void {
   const descriptor = openSync(path, "r");
   try {
@@ -56,13 +65,14 @@ function problemOfWal(readNext: (into: Buffer) => number, pageBytes: number): st
   const frame = Buffer.alloc(FRAME_HEADER_BYTES + pageBytes);
   let isValid = true;
   for (let length = readNext(frame); length > 0; length = readNext(frame)) {
-    // A frame with another salt is left from before the last checkpoint.
+    // A frame with a different salt is left over from before the last checkpoint.
     const isCurrent = frame.subarray(8, 16).equals(header.subarray(16, 24));
     if (length < frame.length) return isValid && isCurrent ? "is cut short" : undefined;
     sums = addUp(frame.subarray(0, 8), sums, isBigEndian);
     sums = addUp(frame.subarray(FRAME_HEADER_BYTES), sums, isBigEndian);
     isValid &&= isCurrent && areStored(sums, frame.subarray(16));
-    // A rollback leaves invalid frames too, but none that ends a commit.
+    // Rolled-back transactions also leave invalid frames behind, but never a commit frame, so only
+    // an invalid commit frame indicates corruption.
     const endsCommit = frame.readUInt32BE(4) !== 0;
     if (!isValid && isCurrent && endsCommit) return "has a corrupted frame";
   }

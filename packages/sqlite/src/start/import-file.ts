@@ -1,4 +1,5 @@
-// Imports an existing SQLite file: makes a plain copy, and sends it. The file itself is only read.
+// Imports an existing SQLite file by making a normalized copy and sending its pages to the leader.
+// The original file is never modified.
 
 import { statSync } from "node:fs";
 import { join } from "node:path";
@@ -21,7 +22,10 @@ type Parts = DatabaseSettings & Sender;
 type Copying = {
   readonly to: string;
   readonly setup: Setup | undefined;
-  /** Ends the copy, which would otherwise delay the end of the process by minutes. */
+  /**
+   * Returns true if the copy should be abandoned. A large copy could otherwise delay shutdown by
+   * minutes.
+   */
   readonly isEnded: () => boolean;
 };
 
@@ -31,8 +35,9 @@ const PAGES_PER_STEP_OF_COPY = 4096;
 const SQLITE_READONLY_ROLLBACK = 776;
 
 /**
- * Does nothing if another node has created the database meanwhile. It also returns early if the
- * signal aborts or the node stops during the copy; the next call of the node reports that.
+ * Imports the file, unless another node creates the database first. Also returns early, without an
+ * error, if the signal is aborted or the node stops during the copy; the next call to the node will
+ * report that.
  */
 export async function importFile(from: string, parts: Parts, options: CallOptions): Promise<void> {
   const path = join(parts.directory, COPY_NAME);
@@ -50,29 +55,31 @@ export async function importFile(from: string, parts: Parts, options: CallOption
   }
 }
 
-/** Removes the copy of an import. A process that was killed may have left one. */
+/** Removes the scratch copies made for an import, including any left behind by a killed process. */
 export function removeCopy(directory: string): void {
   removeSqliteFile(join(directory, COPY_NAME));
   removeSqliteFile(join(directory, COPY_NAME + SOURCE_SUFFIX));
 }
 
 /**
- * The file may have a WAL or another size of pages, so SQLite makes a plain copy first. Returns the
- * hash of the file, or undefined if the copy was ended.
+ * Has SQLite write a normalized copy of the file, since the original may have a WAL or a different
+ * page size. Returns the original's hash, or undefined if the copy was abandoned.
  */
 async function copyDatabase(from: string, copying: Copying): Promise<string | undefined> {
   try {
-    // SQLite would take it for a new database, and delete its WAL.
+    // SQLite would treat an empty file as a new database and delete its WAL.
     if (statSync(from).size === 0) throw new Error("it has 0 bytes");
     checkNoWalIsMissing(from);
-    // A later hash could include a write that the copy lacks.
+    // Hash the file before copying it. Otherwise the hash could cover a write that isn't in the
+    // copy.
     const hash = await hashOfFile(from, copying.isEnded);
     const place = { scratch: copying.to + SOURCE_SUFFIX, isEnded: copying.isEnded };
     await readWithoutTrace(from, place, async (location) => {
       using source = new (nodeSqlite().DatabaseSync)(location, {
         readOnly: true,
         allowExtension: true,
-        // A copy to another size of pages compiles the schema again, which may be that old.
+        // Changing the page size recompiles the schema, which may be old enough to rely on
+        // double-quoted string literals.
         enableDoubleQuotedStringLiterals: true,
       });
       setUp(source, copying.setup);
@@ -92,7 +99,10 @@ async function copyDatabase(from: string, copying: Copying): Promise<string | un
   }
 }
 
-/** SQLite reports a journal that it may not roll back as an attempt to write. */
+/**
+ * A hot journal needs its own hint, because SQLite misleadingly reports it as an attempt to write
+ * when a read-only connection can't roll it back.
+ */
 function hintFor(cause: unknown, from: string): string {
   if (Object(cause).errcode !== SQLITE_READONLY_ROLLBACK) {
     return (
@@ -107,10 +117,14 @@ function hintFor(cause: unknown, from: string): string {
   );
 }
 
-/** Checking and rebuilding an index may need the user's functions. */
+/**
+ * Runs the user's `setup` on the source connection, because checking or rebuilding an index may
+ * call user-defined functions.
+ */
 function setUp(source: DatabaseSync, setup: Setup | undefined): void {
   const { SQLITE_IGNORE, SQLITE_OK, SQLITE_PRAGMA } = nodeSqlite().constants;
-  // `setup` may select WAL mode, which would be a write to this file.
+  // Ignore `journal_mode` pragmas. `setup` may switch to WAL mode, which would write to the source
+  // file.
   source.setAuthorizer((action, name) => {
     const setsMode = action === SQLITE_PRAGMA && name?.toLowerCase() === "journal_mode";
     return setsMode ? SQLITE_IGNORE : SQLITE_OK;

@@ -1,15 +1,18 @@
-// Completes the database file when a node closes. People copy or open that file after a stop, and
-// would silently miss the writes that are only in the log.
+// Checkpoints the database when a node shuts down. People often copy or open the database file
+// after stopping a node, and they would silently miss any writes that were only in the Raft log.
 
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 
-/** The other nodes may have stopped already. */
+/** Keep the wait short, since the other nodes may already have stopped. */
 const CATCH_UP_MS = 500;
 
-/** The first step. Without a majority, the hand-over leaves little time for the second step. */
+/**
+ * Takes the first of two shutdown checkpoints, before leadership is transferred. If there's no
+ * quorum, the transfer uses up most of the time that the second checkpoint would have had.
+ */
 export async function checkpointBeforeLeaving(
   node: DatabaseNode,
   engine: SqlEngine,
@@ -20,17 +23,21 @@ export async function checkpointBeforeLeaving(
   await checkpoint(node, engine);
 }
 
-/** The second step, for the writes of close hooks and of requests that were in flight. */
+/**
+ * Takes the second shutdown checkpoint, which covers writes made by close hooks and by requests
+ * that were still in flight.
+ */
 export async function checkpointBeforeStop(node: DatabaseNode, engine: SqlEngine): Promise<void> {
   engine.blockWrites();
   let isStored = await checkpoint(node, engine);
-  // A leader may have acknowledged its last effect batches during that checkpoint.
+  // Repeat until there's nothing left to store, because a leader may have acknowledged its last
+  // batches of writes while the checkpoint was running.
   while (isStored && node.raft.currentStatus().role === "leader") {
     isStored = await checkpoint(node, engine);
   }
 }
 
-/** Returns true if it has stored pages. Never rejects. */
+/** Returns true if the checkpoint stored any pages. Never rejects. */
 async function checkpoint(node: DatabaseNode, engine: SqlEngine): Promise<boolean> {
   if (node.signal.aborted || engine.unstoredFrames === 0) return false;
   try {
@@ -39,7 +46,8 @@ async function checkpoint(node: DatabaseNode, engine: SqlEngine): Promise<boolea
     if (engine.isSuspended) throw new Error("it may be corrupted");
     return (await node.raft.takeSnapshot()) !== undefined;
   } catch (cause) {
-    // The advice to keep the directory would contradict the remedy for lost files.
+    // Don't report this one, because the advice to keep the data directory would contradict the
+    // hint for lost files.
     if (codeOf(cause) === "QUORATE_STORAGE_LOST") return false;
     node.reportIncident(conditionOf(incomplete(cause)));
     return false;

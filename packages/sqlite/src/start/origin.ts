@@ -1,29 +1,40 @@
-// The request that a node asks the others before it creates the database: do they run
-// `openDatabase`, and do they have the option `from`?
+// Before creating the database, a node asks each of its peers whether it's running `openDatabase`
+// and whether it has the `from` option set. This file implements that request.
 
 import type { QuorateError } from "@quorate/contracts";
 import { callTypes } from "../call-types.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 
 /**
- * - `empty`: the node has no option `from`.
- * - `file`: the node has the option `from`, or knows that a database has existed.
- * - `noDatabase`: the node runs only tables. A write to the database would stop it.
- * - `silent`: the node has not responded.
+ * A peer's answer:
+ *
+ * - `empty`: the peer doesn't have the `from` option set.
+ * - `file`: the peer has `from` set, or knows that a database existed before.
+ * - `noDatabase`: the peer only has `state` tables, and a database write would stop it.
+ * - `silent`: the peer didn't respond.
  */
 export type Origin = "empty" | "file" | "noDatabase" | "silent";
 
 const TIMEOUT_MS = 1000;
 
-/** For @quorate/better-sqlite3, whose node starts before the program needs a database. */
+/**
+ * Controls when an empty database may be created. Used by @quorate/better-sqlite3, which starts its
+ * node before the application needs a database.
+ */
 export type CreationRules = {
-  /** Present if the database has existed before. The cluster then never begins an empty one. */
+  /**
+   * The error to report if a database existed before. When this is set, the cluster never creates
+   * an empty one.
+   */
   readonly loss?: QuorateError | undefined;
-  /** Asked repeatedly while the cluster has no database, and no node has a file to import. */
+  /**
+   * Returns true if it's OK to create an empty database. Polled while the cluster doesn't have a
+   * database and no node has a file to import.
+   */
   readonly mayBeginEmpty: () => boolean;
 };
 
-/** Returns this node's response. */
+/** Encodes this node's response to an origin request. */
 export function encodeOrigin(from: string | undefined, rules?: CreationRules): Uint8Array {
   return Uint8Array.of(from === undefined && rules?.loss === undefined ? 0 : 1);
 }

@@ -1,4 +1,4 @@
-// Waits on the clock of the node, which a simulation replaces.
+// Sleeps using the node's clock instead of a real timer, so that simulations can control time.
 
 import type { Clock } from "@quorate/contracts";
 

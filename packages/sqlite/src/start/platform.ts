@@ -1,5 +1,5 @@
-// Rejects a version of Node or SQLite, or a file system, on which a database cannot be replicated.
-// These checks run before the node opens any of its files.
+// Rejects Node.js versions, SQLite versions and file systems that can't support a replicated
+// database. These checks run before the node opens any of its files.
 
 import { mkdtempSync, rmSync, statfsSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -11,24 +11,33 @@ import { mayBeForLackOfSpace } from "../sql/errors.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { rehearse } from "./rehearsal.ts";
 
-/** The facts about this process on which replication depends. */
+/** The properties of the current runtime that replication depends on. */
 export type Runtime = {
   readonly platform: string;
   readonly nodeVersion: string;
-  /** Bun or Deno. Both report a version of Node too. */
+  /**
+   * Set when running on Bun or Deno. `nodeVersion` isn't enough to detect them, because both also
+   * report a Node.js version.
+   */
   readonly otherRuntime?: string | undefined;
-  /** Undefined if `node:sqlite` is missing. */
+  /** Undefined if `node:sqlite` isn't available. */
   readonly sqlite: { readonly version: string; readonly lacks: readonly string[] } | undefined;
 };
 
-/** Other versions silently cut off a string that they read at its first NUL character. */
+/**
+ * In other versions, `node:sqlite` silently truncates the strings it reads at the first NUL
+ * character.
+ */
 const NODE_RANGE = "^24.16 or >=26.1";
-/** Earlier versions have a race in their WAL that can corrupt a database. */
+/** Earlier SQLite versions have a race condition in WAL mode that can corrupt the database. */
 const MIN_SQLITE = "3.51.3";
 const UPDATE_NODE = "use the latest release of Node 24, or of Node 26 or later";
 const USE_LOCAL_DISK = "set data to a directory on a local disk, such as ext4, XFS, ZFS or APFS";
 
-/** By the type that `statfs` returns on Linux. SQLite's WAL mode needs shared memory. */
+/**
+ * Network file systems, keyed by the type that `statfs` returns on Linux. They're unsupported
+ * because SQLite's WAL mode relies on shared memory.
+ */
 const networkFileSystems = new Map([
   [0x6969, "NFS"],
   [0x517b, "SMB"],
@@ -42,19 +51,20 @@ const networkFileSystems = new Map([
   [0x786f4256, "vboxsf"],
 ]);
 
-/** The results of `link` on a file system without hard links. */
+/** The error codes that `link` fails with on file systems that don't support hard links. */
 const noHardLinks = new Set(["EPERM", "ENOTSUP", "ENOSYS", "EMLINK", "EXDEV"]);
 
 /**
- * Creates `directory`, and rehearses replication and the user's `setup` in it. Rejects with
- * `QUORATE_RUNTIME_UNSUPPORTED`, with the error of `setup`, or with `QUORATE_STORAGE_FAILED`.
+ * Creates `directory` and runs a self-test of replication and the user's `setup` function in it.
+ * Rejects with `QUORATE_RUNTIME_UNSUPPORTED`, `QUORATE_STORAGE_FAILED`, or the error from `setup`.
  */
 export async function checkPlatform(directory: string, setup: Setup | undefined): Promise<void> {
   checkRuntime(thisRuntime());
   try {
     await nodeFileSystem.makeDirectory(directory);
     checkIsLocal(directory);
-    // Another process may run in this directory, which is not locked yet.
+    // Use a uniquely named subdirectory, because the data directory isn't locked yet and another
+    // process may be using it.
     const scratch = mkdtempSync(join(directory, "scratch-check-"));
     try {
       checkFileSystem(scratch, setup);
@@ -66,14 +76,15 @@ export async function checkPlatform(directory: string, setup: Setup | undefined)
   }
 }
 
-/** Throws `QUORATE_RUNTIME_UNSUPPORTED`. */
+/** Throws `QUORATE_RUNTIME_UNSUPPORTED` if the runtime can't support a replicated database. */
 export function checkRuntime({ platform, nodeVersion, otherRuntime, sqlite }: Runtime): void {
-  // This comes first, because the advice to update Node would not help on Windows.
+  // Check for Windows first, since telling those users to upgrade Node.js wouldn't help.
   if (platform === "win32") {
     const hint = "use a Linux container, or WSL 2 with data in its own file system";
     throw unsupported("Windows cannot remove the name of a file that SQLite has open", hint);
   }
-  // Their SQLite and their worker threads are not those of Node, and are not tested with faults.
+  // Bun and Deno have their own SQLite and worker thread implementations, which our fault injection
+  // tests don't cover.
   if (otherRuntime !== undefined) {
     throw unsupported(`it needs Node ${NODE_RANGE}, and this is ${otherRuntime}`, UPDATE_NODE);
   }
@@ -129,7 +140,7 @@ function isOlder(version: string, { than }: { readonly than: string }): boolean 
 
 function checkIsLocal(directory: string): void {
   if (process.platform !== "linux") return;
-  // A system with 32 bits reports the larger types as negative numbers.
+  // Convert to unsigned, because 32-bit systems report the larger type values as negative numbers.
   const type = BigInt.asUintN(32, statfsSync(directory, { bigint: true }).type);
   const name = networkFileSystems.get(Number(type));
   if (name === undefined) return;
@@ -146,7 +157,8 @@ function checkFileSystem(scratch: string, setup: Setup | undefined): void {
     if (syscall === "link" && noHardLinks.has(code)) {
       throw unsupported(`${place} has no hard links`, USE_LOCAL_DISK, cause);
     }
-    // These errors describe the state of a disk, and not its kind.
+    // Rethrow errors such as a full disk or a failing `setup`, since they don't mean that the file
+    // system is unsupported.
     if (syscall !== undefined || mayBeForLackOfSpace(code) || code === "QUORATE_OPTIONS_INVALID") {
       throw cause;
     }

@@ -1,5 +1,5 @@
-// Reports the progress of a node that catches up after its start. The copy of a large
-// database takes minutes, and a silent start looks like a hung process.
+// Reports progress while a node catches up after starting. Copying a large database can take
+// minutes, and without any output the process would appear to have hung.
 
 import type { Clock } from "@quorate/contracts";
 import { describeProgress } from "@quorate/raft/internal";
@@ -8,12 +8,18 @@ import type { SqlEngine } from "../engine/sql-engine.ts";
 import { PAGE_BYTES } from "../pages/page.ts";
 
 const REPORT_EVERY_MS = 3000;
-/** Every start applies a few entries. Only this much between two reports means a long way. */
+/**
+ * Every node replays a few entries on startup, so it only counts as far behind if it gets through
+ * at least this many between two reports.
+ */
 const MANY_ENTRIES = 1000;
 const MANY_PAGES = (16 * 2 ** 20) / PAGE_BYTES;
 const HINT = "wait: the database is ready when this node has caught up";
 
-/** Reports the condition `QUORATE_MEMBER_BEHIND` at intervals, until the result is disposed of. */
+/**
+ * Periodically reports the `QUORATE_MEMBER_BEHIND` condition while the node is catching up. Dispose
+ * of the returned object to stop.
+ */
 export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clock): Disposable {
   let previous = {
     lastApplied: node.raft.currentStatus().lastApplied,
@@ -32,7 +38,8 @@ export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clo
     const isFarBehind =
       lastApplied - previous.lastApplied >= MANY_ENTRIES ||
       pageCount - previous.pageCount >= MANY_PAGES;
-    // A node that waits for a leader makes no progress. It has conditions of its own.
+    // Stay quiet if the node isn't making progress. It may be waiting for a leader, which is
+    // reported by other conditions.
     if (incomingSnapshot !== undefined) {
       behind(`${node.id} receives the database: ${describeProgress(incomingSnapshot)}`);
     } else if (isFarBehind) {

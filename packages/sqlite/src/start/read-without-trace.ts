@@ -1,5 +1,5 @@
-// Lets SQLite read a user's file without writing beside it. For a file in WAL mode, even a
-// read-only connection creates `-wal` and `-shm` files, and fails on a read-only volume.
+// Lets SQLite read a user's database file without creating any files next to it. In WAL mode, even
+// a read-only connection creates `-wal` and `-shm` files, which fails on a read-only volume.
 
 import { createHash } from "node:crypto";
 import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, statSync } from "node:fs";
@@ -9,14 +9,14 @@ import { pathToFileURL } from "node:url";
 import { PAGE_BYTES } from "../pages/page.ts";
 
 type Place = {
-  /** The path for a copy, if the file needs one. */
+  /** Where to put a temporary copy, if the file can't be read in place. */
   readonly scratch: string;
   readonly isEnded: () => boolean;
 };
 
 const COPY_CHUNK_BYTES = 2 ** 20;
 
-/** Calls `read` with a location that SQLite may open read-only. */
+/** Calls `read` with a path or URL that SQLite can safely open read-only. */
 export async function readWithoutTrace(
   from: string,
   place: Place,
@@ -29,7 +29,8 @@ export async function readWithoutTrace(
 
   const before = versionOfFile(file);
   try {
-    // For an immutable file, SQLite ignores the WAL, and cannot change the size of pages.
+    // Opening the file as immutable avoids a copy, but SQLite then ignores the WAL and can't change
+    // the page size.
     if (!hasWal && pageBytes === PAGE_BYTES) {
       await read(new URL("?immutable=1", pathToFileURL(file)));
     } else {
@@ -40,13 +41,14 @@ export async function readWithoutTrace(
   } finally {
     removeSqliteFile(place.scratch);
   }
-  // Neither way takes the locks of SQLite.
+  // Neither approach takes SQLite's file locks, so check that nothing wrote to the file while we
+  // were reading it.
   if (versionOfFile(file) !== before) {
     throw new Error("another program has changed it during the copy");
   }
 }
 
-/** Returns the SHA-256 of a SQLite file and its WAL, in hexadecimal digits. */
+/** Returns the hex-encoded SHA-256 hash of a SQLite file and its WAL. */
 export async function hashOfFile(from: string, isEnded: () => boolean): Promise<string> {
   const file = realpathSync(from);
   const hash = createHash("sha256");
@@ -60,13 +62,19 @@ export function removeSqliteFile(path: string): void {
   for (const suffix of ["", "-wal", "-shm", "-journal"]) rmSync(path + suffix, { force: true });
 }
 
-/** `copyFile` could not be ended, and would keep the permissions of a read-only file. */
+/**
+ * Copies the file in chunks, because `copyFile` can't be cancelled and would preserve a read-only
+ * file's permissions.
+ */
 async function copyPart(file: string, suffix: string, { scratch, isEnded }: Place): Promise<void> {
   await using copy = await open(scratch + suffix, "w", 0o600);
   for await (const chunk of chunksOf(file + suffix, isEnded)) await copy.appendFile(chunk);
 }
 
-/** Pauses only after a full chunk, so a small file takes no time under a virtual clock. */
+/**
+ * Reads a file in chunks. It only yields to the event loop after a full chunk, so reading a small
+ * file takes no time under a virtual clock.
+ */
 async function* chunksOf(path: string, isEnded: () => boolean): AsyncGenerator<Buffer> {
   const descriptor = openSync(path, "r");
   try {
@@ -83,13 +91,16 @@ async function* chunksOf(path: string, isEnded: () => boolean): AsyncGenerator<B
   }
 }
 
-/** Returns a string that every commit and every checkpoint changes. */
+/** Returns a fingerprint of the file and its WAL that changes with every commit and checkpoint. */
 export function versionOfFile(file: string): string {
   const parts = [file, `${file}-wal`].map((path) => statSync(path, { throwIfNoEntry: false }));
   return parts.map((part) => (part?.size ? `${part.size} ${part.mtimeMs}` : "")).join();
 }
 
-/** "Database File Format", section 1.3. */
+/**
+ * Reads the journal mode and page size from the file header (see "Database File Format", section
+ * 1.3).
+ */
 function headerOf(file: string): { readonly isInWalMode: boolean; readonly pageBytes: number } {
   const header = Buffer.alloc(20);
   const descriptor = openSync(file, "r");

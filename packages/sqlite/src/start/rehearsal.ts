@@ -1,6 +1,7 @@
-// Runs capture, undo and apply once on a scratch database. These steps depend on two file formats
-// of SQLite, and on a file system whose mapped memory shows the writes to a file at once. Where one
-// of those assumptions is false, a node would otherwise serve wrong rows.
+// A startup self-test that captures, undoes and applies a write on a scratch database. Those
+// operations depend on two of SQLite's file formats, and on file writes being immediately visible
+// through memory mappings. If either assumption didn't hold, a node would silently serve incorrect
+// data.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { Reader } from "../engine/reader.ts";
@@ -15,7 +16,10 @@ import { DatabaseFiles } from "../wal/database-files.ts";
 
 const limits = { checkpointFrames: Infinity, largeFrames: Infinity, partPages: Infinity };
 
-/** Throws if a step has the wrong result, or if `setup` fails. `directory` must be empty. */
+/**
+ * Runs the self-test in `directory`, which must be empty. Throws if any step gives the wrong result
+ * or if `setup` fails.
+ */
 export function rehearse(directory: string, setup: Setup | undefined): void {
   const name = { directory, generation: 0 };
   const checksum = Buffer.alloc(CHECKSUM_BYTES);

@@ -1,5 +1,6 @@
-// Sends the pages of an import to the leader. After a change of leader, it skips the pages that the
-// cluster already has. Otherwise a large file would arrive only if no election happens for long.
+// Sends an imported file's pages to the leader. After a leader change, the transfer resumes by
+// skipping pages that the cluster already has. If it had to start over, a large import could only
+// succeed during a long period without elections.
 
 import { type Clock, codeOf } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
@@ -16,18 +17,21 @@ export type Sender = {
   readonly engine: SqlEngine;
 };
 
-/** A plain copy of the imported file, and the `hashOfFile` of its original. */
+/** The normalized copy of the file being imported, along with the original's `hashOfFile`. */
 type Copy = { readonly file: OpenFile; readonly hash: string };
 
-/** One page less than a chunk, so that a request is one message. */
+/** One page short of a full chunk, so that each request fits in a single message. */
 const PAGES_PER_REQUEST = 127;
-/** After this many skipped requests, an empty one keeps the lock and lets other work run. */
+/**
+ * After skipping this many requests in a row, send an empty one to keep the write lock alive and
+ * give other work a chance to run.
+ */
 const MAX_SKIPPED = 64;
 const PAUSE_MS = 100;
 
 const noPages: ImportedPages = { firstPage: 2, bytes: new Uint8Array(0) };
 
-/** Resolves when the database is created, by this node or by another one. */
+/** Resolves once the database has been created, whether by this node or another. */
 export async function sendPages(copy: Copy, sender: Sender, options: CallOptions): Promise<void> {
   for (;;) {
     try {
@@ -44,7 +48,7 @@ async function sendMissingPages({ file, hash }: Copy, sender: Sender, options: C
   await session.begin(options);
   const send = (pages: ImportedPages) => session.send("import", encodePayload(pages), options);
   for (const pages of missingPages(file, firstPage.readUInt32BE(28), sender.engine)) {
-    // engine/importer.ts describes the results.
+    // See engine/importer.ts for what each result means.
     let result = await send(pages);
     while (result === "pause") {
       await pause(sender.clock, PAUSE_MS);
@@ -56,8 +60,8 @@ async function sendMissingPages({ file, hash }: Copy, sender: Sender, options: C
 }
 
 function* missingPages(file: OpenFile, pageCount: number, engine: SqlEngine) {
-  // When this request gets a response, this node has all pages of the earlier holders of the
-  // lock.
+  // Start with an empty request. By the time it completes, this node will have applied all the
+  // pages sent by previous lock holders, so it knows which ones to skip.
   yield noPages;
   let skipped = 0;
   for (let firstPage = 2; firstPage <= pageCount; firstPage += PAGES_PER_REQUEST) {

@@ -1,5 +1,5 @@
-// Starts a node with a database. `openDatabase` calls this with a worker thread and real
-// adapters, and simulations call it with their own.
+// Starts a node that has a database. `openDatabase` calls this with a worker thread and real
+// adapters, while simulations supply their own.
 
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
@@ -14,26 +14,38 @@ import { type DatabaseSettings, DatabaseEngine } from "./database-engine.ts";
 import { reportProgress } from "./progress.ts";
 
 type StartSettings<S extends State> = DatabaseSettings & {
-  /** Starts the node with `host.database`, and with a `databaseStore` in `directory`. */
+  /**
+   * Starts the node, which must be configured with `host.database` and with a `databaseStore` in
+   * `directory`.
+   */
   readonly startNode: (engine: DatabaseEngine) => Promise<StateNode<S>>;
-  /** Runs the reads that can be killed. Virtual time cannot wait for a process, and has none. */
+  /**
+   * The process pool for reads that may need to be killed. Simulations don't have one, because
+   * virtual time can't wait for a real process.
+   */
   readonly readPool?: ReadPool | undefined;
   readonly consistency?: SqlConsistency | undefined;
   readonly timeoutMs?: number | undefined;
   readonly statementHangMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** Awaited when the cluster has a database, before the first statement. */
+  /** Called once the cluster has a database. No statements run until it resolves. */
   readonly onCreated?: () => Promise<void>;
 };
 
-/** A write may wait for other transactions, and for an election. */
+/**
+ * The default is generous because a write may have to wait for other transactions and for an
+ * election.
+ */
 const DEFAULT_TIMEOUT_MS = 30_000;
-/** Long enough to index a large table. An endless migration must not stop all writes for ever. */
+/**
+ * Long enough to build an index on a large table, while still stopping a runaway migration from
+ * blocking all writes forever.
+ */
 const DEFAULT_STATEMENT_HANG_MS = 300_000;
 
 /**
- * Resolves when the node runs. `opened` resolves when it has caught up, and the caller must handle
- * its rejection. Any failure closes the node.
+ * Resolves as soon as the node is running. The returned `opened` promise resolves once the node has
+ * caught up, and the caller must handle its rejection. Any failure closes the node.
  */
 export async function startDatabase<S extends State>(
   settings: StartSettings<S>,
@@ -68,13 +80,15 @@ async function open<S extends State>(
     using _ = reportProgress(node, engine, clock);
     await node.ready(patient);
     await untilCreated({ ...settings, router, engine }, patient);
-    // Without a peer, corruption ends in a stop. The start must report it, and not the first query.
+    // A node without peers can't repair corruption and has to stop. Wait for the check so that the
+    // error is reported at startup rather than by the first query.
     if (peersOf(node).length === 0) await engine.repair.whenIntact(() => {}, patient);
     await settings.onCreated?.();
     router.gate.open();
   } catch (error) {
     const failure = signal?.aborted === true ? undefined : error;
-    // The waiting calls reject last, so that their callers find the directory free.
+    // Shut the node down before rejecting the waiting calls, so that the data directory is already
+    // unlocked when their callers see the error.
     await node.abort(failure).finally(() => router.gate.fail(error));
     throw error;
   }

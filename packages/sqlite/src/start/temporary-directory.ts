@@ -1,15 +1,21 @@
-// The directory of a database with `data: ":memory:"`. The engine shares real files with SQLite, so
-// only the log can stay in memory.
+// Manages the temporary directory for a database opened with `data: ":memory:"`. Only the Raft log
+// can actually live in memory, because the engine and SQLite have to share real files.
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { asStorageFailure } from "@quorate/contracts/adapter-kit";
 import { temporaryRoot } from "../sql/temporary-files.ts";
 
-/** A test may end its process without `close()`. One listener then removes these directories. */
+/**
+ * Directories that haven't been removed yet. Tests often exit without calling `close()`, so a
+ * single exit listener cleans these up.
+ */
 const remaining = new Set<string>();
 
-/** Creates a directory that only this user can read. Throws `QUORATE_STORAGE_FAILED`. */
+/**
+ * Creates a directory that only the current user can read. Throws `QUORATE_STORAGE_FAILED` on
+ * failure.
+ */
 export function createTemporaryDirectory(): string {
   try {
     const path = mkdtempSync(join(temporaryRoot(), "quorate-memory-"));

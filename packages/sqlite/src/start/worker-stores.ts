@@ -1,4 +1,5 @@
-// The stores of a node with a database. The worker thread imports this file by its URL.
+// Builds the log and snapshot stores for a node that has a database. The worker thread imports this
+// file by URL.
 
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { databaseStore } from "../store/database-store.ts";
@@ -9,15 +10,18 @@ type Stores = {
 };
 
 type Options = {
-  /** The directory of the database's files. */
+  /** The directory that holds the database files. */
   readonly directory: string;
-  /** The result of the option `storage`. */
+  /** The storage created from the `storage` option. */
   readonly stores: Stores | LogStorage;
-  /** The result of the option `snapshots.store`. */
+  /** The snapshot store created from the `snapshots.store` option. */
   readonly store: SnapshotStore | undefined;
 };
 
-/** Returns the user's stores, with the files of the database added to the snapshot store. */
+/**
+ * Returns the user's stores, with the snapshot store wrapped so that it also manages the database
+ * files.
+ */
 export function storesWithDatabase({ directory, stores, ...given }: Options): Stores {
   const storage = "storage" in stores ? stores.storage : stores;
   const store = given.store ?? ("storage" in stores ? stores.snapshots.store : undefined);

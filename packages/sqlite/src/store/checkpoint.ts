@@ -1,8 +1,9 @@
-// Writes a stream of the kind `changes` into the files of its generation.
+// Writes a `changes` stream into the existing files for its generation.
 //
-// Pages of the previous snapshot go to the journal, and are overwritten only after the commit.
-// Pages beyond its end go straight into the files: no snapshot needs those bytes. So a bulk load is
-// written once, and a full disk shows before the commit, when the checkpoint can still be given up.
+// Pages that belong to the previous snapshot are written to the journal first, and only overwritten
+// after the commit. Pages past the end of that snapshot go straight into the files, since nothing
+// depends on those bytes yet. This means that a bulk load is only written once, and that a full
+// disk is detected before the commit, while the checkpoint can still be abandoned.
 
 import { RECORD_BYTES, type StreamHeader } from "../pages/page-stream.ts";
 import { journalName, journalPath, remove, removeMatching } from "./directory.ts";
@@ -13,16 +14,20 @@ import type { PageFiles } from "./page-files.ts";
 import { batchesOf, type PageRange, recordsIn, runsIn } from "./records.ts";
 import { together } from "./together.ts";
 
-/** The files before the checkpoint. */
+/** The database files and their size before the checkpoint. */
 type Base = { readonly files: PageFiles; readonly pageCount: number };
 
-/** Only one checkpoint may be in progress, because two would write to the same end of the files. */
+/**
+ * Starts a checkpoint. Only one may be in progress at a time, because two would append to the files
+ * at the same offset.
+ */
 export async function beginCheckpoint(context: DraftContext, header: StreamHeader): Promise<Draft> {
   const { generations } = context;
   const pageCount = generations.pageCountOf(header.generation);
   const files = await generations.open(header.generation);
   try {
-    // A checkpoint that grows would fill a missing part with zeros, and so hide the corruption.
+    // Check the size first. If a file has been truncated, growing it would fill the gap with zeros
+    // and hide the corruption.
     await files.restoreSize(pageCount);
     return new Checkpoint(context, header, { files, pageCount });
   } catch (error) {
@@ -59,7 +64,7 @@ class Checkpoint implements Draft {
 
   async sync(): Promise<void> {
     const { files } = this.#base;
-    // The last pages may be a hole, which no record has written.
+    // Set the size explicitly, because the last pages may be a hole that no record wrote to.
     if (this.#grows) await files.resize(this.#header.pageCount);
     await together([this.#journal.sync(), this.#grows ? files.sync() : undefined]);
   }
@@ -80,7 +85,8 @@ class Checkpoint implements Draft {
     if (pageCount < this.#base.pageCount) {
       const cutOff = { firstPage: pageCount + 1, pageCount: this.#base.pageCount - pageCount };
       for (const range of batchesOf(cutOff)) await save([range]);
-      // This needs no sync. A start cuts the files again, and the next growth syncs them.
+      // The truncation doesn't need an fsync. If it's lost in a crash, recovery truncates the files
+      // again, and they're fsynced the next time they grow.
       await files.resize(pageCount);
     }
     await removeMatching(place, journalName);

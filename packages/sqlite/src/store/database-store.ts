@@ -1,8 +1,9 @@
-// The snapshot store of a node with a database. It keeps the pages in an ordinary SQLite file, so
-// that a snapshot costs only the pages that have changed. All else goes to a wrapped store, whose
-// commit is the commit point. docs/reference/sqlite-format.md has the order of writes.
+// The snapshot store for a node that has a database. Pages are kept in an ordinary SQLite file, so
+// a snapshot only has to write the pages that changed. Everything else goes to a wrapped store, and
+// a snapshot is committed when that store commits. See docs/reference/sqlite-format.md for the
+// order of writes.
 //
-// This file has the order of calls and the handling of failures.
+// This file is responsible for sequencing calls and handling failures.
 
 import {
   codeOf,
@@ -41,24 +42,24 @@ import { StreamSplitter } from "./stream-splitter.ts";
 import { describeWhole, WholeStream } from "./whole-stream.ts";
 
 export type DatabaseStoreOptions = {
-  /** The directory of the database's files. `load` creates it. */
+  /** The directory that holds the database files. `load` creates it if necessary. */
   readonly directory: string;
-  /** The wrapped store. It is loaded and closed with this store. */
+  /** The snapshot store to wrap. It's loaded and closed along with this one. */
   readonly store: SnapshotStore;
-  /** Default: the file system of the machine. */
+  /** Defaults to the host's file system. */
   readonly fileSystem?: FileSystem | undefined;
 };
 
 /**
- * Returns a store whose writers accept the streams of page-stream.ts, and whose readers return the
- * kind `whole`. Only one writer of the kind `changes` may be open at a time.
+ * Returns a snapshot store whose writers accept the streams defined in page-stream.ts, and whose
+ * readers always return a `whole` stream. Only one `changes` writer may be open at a time.
  */
 export function databaseStore(options: DatabaseStoreOptions): SnapshotStore {
   const { directory, store, fileSystem = nodeFileSystem } = options;
   return new DatabaseStore({ directory, fileSystem }, store);
 }
 
-/** An open writer. */
+/** The state of an open snapshot writer. */
 type Writing = {
   readonly id: number;
   readonly index: number;
@@ -71,14 +72,17 @@ class DatabaseStore implements SnapshotStore {
   readonly #place: StoreDirectory;
   readonly #wrapped: SnapshotStore;
   readonly #lifecycle: StoreLifecycle<Generations>;
-  /** Commits and the opening of readers never overlap, so no reader begins with a mix of pages. */
+  /**
+   * Serializes commits with the opening of readers, so that a reader never starts with a mix of old
+   * and new pages.
+   */
   readonly #inTurn = serialQueue();
-  /** One function for each open writer and reader, which aborts or closes it. */
+  /** A function for each open writer or reader that aborts or closes it. */
   readonly #closers = new Set<() => Promise<void>>();
   readonly #streams = new Set<WholeStream>();
   #latest: Committed | undefined;
   #lastId = 0;
-  /** The id of the open writer of the kind `changes`. */
+  /** The ID of the open `changes` writer, if there is one. */
   #checkpointId: number | undefined;
 
   constructor(place: StoreDirectory, wrapped: SnapshotStore) {
@@ -94,7 +98,8 @@ class DatabaseStore implements SnapshotStore {
         this.#latest = await loadCommitted(this.#place, this.#wrapped);
         return await recover(this.#place, this.#latest);
       } catch (error) {
-        // A store that is in use is loaded again.
+        // Leave the wrapped store open if it's in use by someone else, because the load will be
+        // retried.
         if (!isInUse(error)) await this.#wrapped.close();
         throw error;
       }
@@ -126,16 +131,19 @@ class DatabaseStore implements SnapshotStore {
     });
   }
 
-  /** The engine checks the files of the database, because it also removes them. */
+  /**
+   * Only checks the wrapped store. The engine checks the database files itself, since it's the one
+   * that deletes them.
+   */
   findLostFile(): string | undefined {
     return this.#wrapped.findLostFile?.();
   }
 
   async close(): Promise<void> {
     await this.#lifecycle.close(async (generations) => {
-      // Wait for the calls that are already queued.
+      // Wait for any queued calls to finish.
       await this.#inTurn(async () => undefined);
-      // Aborting a writer waits for a commit that has begun.
+      // If a writer is in the middle of a commit, aborting it waits for the commit to finish.
       await Promise.all([...this.#closers].map((close) => close()));
       await generations.close();
     });
@@ -150,7 +158,7 @@ class DatabaseStore implements SnapshotStore {
     const splitter = new StreamSplitter({ name, wrapped, begin });
     const abort = (): Promise<void> => inTurn(() => this.#discard(writing));
     const writing: Writing = { id, index, wrapped, splitter, abort };
-    // Runs a call of the writer after its earlier calls. A failure ends the writer.
+    // Runs the writer's calls one at a time, in order. Any failure aborts the writer.
     const step = <Result>(work: () => Promise<Result>): Promise<Result> =>
       inTurn(async () => {
         this.#lifecycle.use();
@@ -167,7 +175,8 @@ class DatabaseStore implements SnapshotStore {
         step(async () => {
           const draft = await splitter.end(expected);
           await draft.sync();
-          // A draft that has published its files must remove them before the next commit begins.
+          // Clean up after a failure without leaving the queue, so that any files the draft has
+          // published are removed before the next commit starts.
           const giveUp = (error: unknown) => this.#giveUp(writing, error);
           return this.#inTurn(() => this.#commit(writing, draft).catch(giveUp));
         }),
@@ -196,12 +205,14 @@ class DatabaseStore implements SnapshotStore {
     this.#checkNotStale(writing.index);
     await draft.publish();
     const stored = await writing.wrapped.commit().catch((error: unknown) => {
-      // After any other error, the wrapped store may have committed all the same.
+      // Unless the disk was full, we can't tell whether the wrapped store committed, so treat the
+      // error as fatal.
       throw codeOf(error) === "QUORATE_STORAGE_FULL" ? error : this.#lifecycle.fail(error);
     });
     const committed = { stored, manifest: draft.manifest, prefixBytes: MANIFEST_BYTES };
     this.#latest = committed;
-    // There is no way back from here, even on a full disk. The next start finishes the work.
+    // The snapshot is now committed and can't be rolled back, so even a full disk is fatal.
+    // Recovery will finish the work on the next startup.
     await draft.complete().catch((error: unknown) => {
       throw this.#lifecycle.fail(error);
     });
@@ -220,7 +231,8 @@ class DatabaseStore implements SnapshotStore {
     if (!this.#closers.has(writing.abort)) return;
     try {
       await writing.wrapped.abort();
-      // After a failure, only the next start can tell whether the draft's files are needed.
+      // Keep the draft's files if the store has failed, because only recovery can tell whether
+      // they're still needed.
       if (this.#lifecycle.failure === undefined) await writing.splitter.draft?.discard();
     } catch (error) {
       this.#lifecycle.fail(error);
@@ -267,7 +279,10 @@ class DatabaseStore implements SnapshotStore {
     return { snapshot, read, close };
   }
 
-  /** Returns the error. A failure of the disk ends the store; other errors end only their call. */
+  /**
+   * Marks the store as failed if `error` is a disk failure; other errors only affect the current
+   * call. Returns the error to throw.
+   */
   #noteFailure(error: unknown): unknown {
     return codeOf(error) === "QUORATE_STORAGE_FAILED" ? this.#lifecycle.fail(error) : error;
   }

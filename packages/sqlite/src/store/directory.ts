@@ -1,5 +1,5 @@
-// The names of the store's files, and their removal. The patterns here never match the scratch
-// files of the engine, whose names begin with `open` or `scratch`.
+// Helpers for naming and removing the store's files. The patterns here never match the engine's
+// scratch files, whose names start with `open` or `scratch`.
 
 import { basename, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
@@ -7,7 +7,7 @@ import { type FileSystem, numbersIn } from "@quorate/storage-file/internal";
 import { checksumsPath, databasePath } from "../pages/file-names.ts";
 import { rebuildOrExport } from "../pages/remedies.ts";
 
-/** The directory of the store, and the file system that contains it. */
+/** The store's directory and the file system it's on. */
 export type StoreDirectory = { readonly fileSystem: FileSystem; readonly directory: string };
 
 export type Paths = { readonly pages: string; readonly checksums: string };
@@ -21,23 +21,26 @@ export function pathsOf({ directory }: StoreDirectory, generation: number): Path
   return { pages: databasePath(name), checksums: checksumsPath(name) };
 }
 
-/** The journal of the checkpoint at this log index. */
+/** Returns the journal path for the checkpoint at the given log index. */
 export function journalPath({ directory }: StoreDirectory, index: number): string {
   return join(directory, `journal-${index}`);
 }
 
-/** The files of a database that is being received. `id` is the number of its writer. */
+/** Returns the temporary paths for a database that's being received. `id` identifies the writer. */
 export function receivedPaths({ directory }: StoreDirectory, id: number): Paths {
   const start = join(directory, `received-${id}`);
   return { pages: `${start}.sqlite.tmp`, checksums: `${start}.checksums.tmp` };
 }
 
-/** The pages that checkpoints have saved for a reader. `id` is the number of that reader. */
+/**
+ * Returns the path of the file in which checkpoints preserve old pages for a reader. `id`
+ * identifies the reader.
+ */
 export function savedPath({ directory }: StoreDirectory, id: number): string {
   return join(directory, `saved-${id}.tmp`);
 }
 
-/** Returns the paths of the files of a generation that do not exist. */
+/** Returns the paths of any files that are missing from a generation. */
 export async function missingFiles(
   place: StoreDirectory,
   generation: number,
@@ -47,7 +50,7 @@ export async function missingFiles(
   return paths.filter((path) => !names.includes(basename(path)));
 }
 
-/** Returns the generations of which at least one file exists. */
+/** Returns every generation that has at least one file on disk. */
 export async function listGenerations({
   fileSystem,
   directory,
@@ -73,8 +76,8 @@ export async function removeMatching(place: StoreDirectory, pattern: RegExp): Pr
 }
 
 /**
- * Removes files that are no longer needed. Errors are ignored: the engine may have removed the file
- * already, and the next start removes what is left.
+ * Removes files that are no longer needed. Errors are ignored, because the engine may already have
+ * removed a file, and anything left over is cleaned up on the next startup.
  */
 export async function remove(
   { fileSystem }: StoreDirectory,
@@ -83,7 +86,10 @@ export async function remove(
   for (const path of paths) await fileSystem.remove(path).catch(() => undefined);
 }
 
-/** Creates `QUORATE_SNAPSHOT_CORRUPT` for a file that the latest snapshot needs. */
+/**
+ * Returns a `QUORATE_SNAPSHOT_CORRUPT` error for a missing or damaged file that the latest snapshot
+ * depends on.
+ */
 export function unusableFile(details: {
   readonly file: string;
   readonly problem: string;

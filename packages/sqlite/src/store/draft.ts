@@ -1,36 +1,53 @@
-// The steps by which the pages of a new snapshot reach their files. checkpoint.ts, received.ts and
-// no-database.ts implement them for the three kinds of stream.
+// Defines the steps for writing a new snapshot's pages to disk. There's an implementation for each
+// kind of stream, in checkpoint.ts, received.ts and no-database.ts.
 
 import type { StoreDirectory } from "./directory.ts";
 import type { Generations } from "./generations.ts";
 import type { Manifest } from "./manifest.ts";
 import type { PageRange } from "./records.ts";
 
-/** The methods are called in this order. `publish` and `complete` of two drafts never overlap. */
+/**
+ * A snapshot that's being written. Its methods are called in the order they're listed, and only one
+ * draft at a time can be between `publish` and `complete`.
+ */
 export type Draft = {
-  /** Valid after the last record. Undefined for a snapshot without a database. */
+  /**
+   * Only valid once the last record has been added. Undefined if the snapshot doesn't include a
+   * database.
+   */
   readonly manifest: Manifest | undefined;
-  /** Stores a batch of records, whose page numbers are valid. Must not keep the buffer. */
+  /**
+   * Stores a batch of records whose page numbers have already been validated. Must not retain the
+   * buffer.
+   */
   add(batch: Uint8Array): Promise<void>;
-  /** Makes the records durable. This slow step delays no other call of the store. */
+  /**
+   * Flushes the records to disk. This can be slow, so it runs without blocking other calls to the
+   * store.
+   */
   sync(): Promise<void>;
-  /** The last step before the wrapped store commits. The snapshot is not stale. */
+  /** Called just before the wrapped store commits, once the snapshot is known not to be stale. */
   publish(): Promise<void>;
-  /** The work after the wrapped store has committed. */
+  /** Finishes up after the wrapped store has committed. */
   complete(): Promise<void>;
-  /** Undoes the earlier steps. Called only if the wrapped store has certainly not committed. */
+  /**
+   * Undoes the earlier steps. Only called when it's certain that the wrapped store didn't commit.
+   */
   discard(): Promise<void>;
-  /** Closes the files, whatever the result was. Never rejects. */
+  /** Closes the files, whether or not the snapshot was committed. Never rejects. */
   close(): Promise<void>;
 };
 
 export type DraftContext = {
   readonly place: StoreDirectory;
   readonly generations: Generations;
-  /** The log index of the snapshot. */
+  /** The snapshot's log index. */
   readonly index: number;
-  /** Distinguishes the temporary files of concurrent writers. */
+  /** Gives each concurrent writer its own temporary file names. */
   readonly id: number;
-  /** Saves the present content of pages for the open readers of a generation. Never rejects. */
+  /**
+   * Preserves the current contents of the given pages for any readers that have this generation
+   * open. Never rejects.
+   */
   saveForReaders(generation: number, ranges: readonly PageRange[]): Promise<void>;
 };

@@ -1,5 +1,5 @@
-// Tracks the generations of the database's files: which one the latest snapshot names, and which
-// ones the engine may still use.
+// Tracks the generations of database files, including which one the latest snapshot refers to and
+// which ones the engine may still be using.
 
 import { QuorateError } from "@quorate/contracts";
 import {
@@ -12,34 +12,40 @@ import {
 } from "./directory.ts";
 import { PageFiles } from "./page-files.ts";
 
-/** A generation, and its size in the last snapshot that named it. */
+/** A generation and its size as of the last snapshot that referred to it. */
 export type Extent = { readonly generation: number; readonly pageCount: number };
 
 export class Generations {
   readonly #place: StoreDirectory;
   /**
-   * The files of the latest snapshot stay open. When a process closes any descriptor of a file, it
-   * loses all its POSIX locks on that file, including the locks of SQLite.
+   * The latest snapshot's files are kept open, because closing any descriptor for a file releases
+   * all of the process's POSIX locks on that file, including the ones SQLite holds.
    */
   #latest: { readonly generation: number; readonly files: PageFiles };
-  /** The generation of the last start or checkpoint, then those that were received since. */
+  /**
+   * The generation in use at startup or at the last checkpoint, followed by any received since
+   * then.
+   */
   #usable: readonly Extent[];
 
-  /** Takes over the release of `files`. */
+  /** Takes ownership of `files` and is responsible for releasing them. */
   constructor(place: StoreDirectory, latest: Extent, files: PageFiles) {
     this.#place = place;
     this.#latest = { generation: latest.generation, files };
     this.#usable = [latest];
   }
 
-  /** Throws `QUORATE_SNAPSHOT_STALE` for a generation that is no longer in use. */
+  /**
+   * Returns a generation's size in pages. Throws `QUORATE_SNAPSHOT_STALE` if the generation is no
+   * longer in use.
+   */
   pageCountOf(generation: number): number {
     const extent = this.#usable.findLast((usable) => usable.generation === generation);
     if (extent === undefined) throw replaced(pathsOf(this.#place, generation).pages);
     return extent.pageCount;
   }
 
-  /** Returns the files of a generation, which the caller must release. */
+  /** Opens a generation's files. The caller must release them. */
   async open(generation: number): Promise<PageFiles> {
     if (generation === this.#latest.generation) return this.#latest.files.retain();
     const paths = pathsOf(this.#place, generation);
@@ -51,7 +57,10 @@ export class Generations {
     }
   }
 
-  /** Rejects with `QUORATE_SNAPSHOT_STALE` if the files were removed after an install. */
+  /**
+   * Checks that a generation's files still exist. Rejects with `QUORATE_SNAPSHOT_STALE` if they
+   * were removed because a newer snapshot was installed.
+   */
   async checkExists(generation: number): Promise<void> {
     const [file] = await missingFiles(this.#place, generation);
     if (file === undefined) return;
@@ -61,17 +70,18 @@ export class Generations {
     throw replaced(file);
   }
 
-  /** A checkpoint shows which generation the engine uses. All others are removed. */
+  /** Removes all other generations, since a checkpoint tells us which one the engine is using. */
   async onCheckpoint(latest: Extent): Promise<void> {
     await this.#setLatest(latest.generation);
     await this.#keepOnly([latest]);
   }
 
   /**
-   * Removes the generations that were received, but never installed.
+   * Records a newly received generation, and removes any that were received but never installed.
    *
-   * The engine removes its old generation after an install, so it uses the oldest generation that
-   * exists. The previous generation stays too, because its install may be in progress.
+   * The engine deletes its old generation after an install, so the oldest one on disk must be the
+   * one it's using. The previously received generation is also kept, because the engine may be in
+   * the middle of installing it.
    */
   async onReceived(latest: Extent): Promise<void> {
     await this.#setLatest(latest.generation);

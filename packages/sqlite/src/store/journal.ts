@@ -1,8 +1,8 @@
-// The redo journal of a checkpoint: the records of the pages that it overwrites. The manifest has
-// their number and their checksum.
+// A checkpoint's redo journal, which holds the new contents of every page that the checkpoint will
+// overwrite. The record count and checksum are stored in the manifest.
 //
-// A crash while pages are overwritten leaves a mix of two states. The journal is durable before the
-// first page is overwritten, so the next start can finish the work.
+// A crash in the middle of overwriting would leave a mix of old and new pages. The journal is
+// flushed to disk before the first page is overwritten, so recovery can always finish the job.
 
 import { crc32 } from "node:zlib";
 import { type OpenFile, readBytes } from "@quorate/storage-file/internal";
@@ -13,7 +13,7 @@ import { MAX_UNSYNCED_BYTES, type PageFiles } from "./page-files.ts";
 import { BATCH_RECORDS, type PageRange, runsIn } from "./records.ts";
 import { inGroups, together } from "./together.ts";
 
-/** Writes a journal. The file is created with the first record. */
+/** Writes a redo journal. The file isn't created until the first record is appended. */
 export class JournalWriter {
   readonly path: string;
   summary: JournalSummary = NO_JOURNAL;
@@ -42,14 +42,14 @@ export class JournalWriter {
     };
   }
 
-  /** Makes the records and the name of the file durable. */
+  /** Flushes the records and the file's directory entry to disk. */
   async sync(): Promise<void> {
     if (this.#file === undefined) return;
     const { fileSystem, directory } = this.#place;
     await together([this.#file.datasync(), fileSystem.syncDirectory(directory)]);
   }
 
-  /** Never rejects: a journal that matters was synced before. */
+  /** Ignores errors, because any journal that's still needed has already been fsynced. */
   async close(): Promise<void> {
     await this.#file?.close().catch(() => undefined);
   }
@@ -63,8 +63,8 @@ type Redo = {
 };
 
 /**
- * Copies the pages of a journal into the files, and syncs them. Idempotent. Rejects with
- * `QUORATE_SNAPSHOT_CORRUPT`, before any write, if the journal is corrupted.
+ * Copies a journal's pages into the database files and fsyncs them. This is idempotent. If the
+ * journal is corrupted, rejects with `QUORATE_SNAPSHOT_CORRUPT` without writing anything.
  */
 export async function redoJournal({ fileSystem }: StoreDirectory, redo: Redo): Promise<void> {
   const { path, summary, files, beforeOverwrite } = redo;

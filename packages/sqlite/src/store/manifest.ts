@@ -1,7 +1,7 @@
-// The manifest stands for the pages in the wrapped store: it names the files that contain them.
-// Numbers are little-endian.
+// The wrapped store holds a manifest in place of the database pages, identifying the files that
+// contain them. All numbers are little-endian.
 //
-//   "QSQLMAN1" · generation (8) · page count (4) · records in the journal (4) · their CRC-32 (4)
+//   "QSQLMAN1" · generation (8) · page count (4) · journal record count (4) · journal CRC-32 (4)
 
 import { formatUnsupported } from "@quorate/contracts/adapter-kit";
 
@@ -11,7 +11,7 @@ export type Manifest = {
   readonly journal: JournalSummary;
 };
 
-/** A snapshot whose `recordCount` is 0 has no journal. */
+/** A `recordCount` of 0 means that the snapshot doesn't have a journal. */
 export type JournalSummary = { readonly recordCount: number; readonly checksum: number };
 
 export const MANIFEST_BYTES = 28;
@@ -30,14 +30,15 @@ export function encodeManifest({ generation, pageCount, journal }: Manifest): Ui
   return bytes;
 }
 
-/** Returns true if the first bytes of a snapshot are a manifest of any version. */
+/** Returns true if the snapshot starts with a manifest, regardless of its version. */
 export function isManifest(start: Uint8Array): boolean {
   return start.length >= MANIFEST_BYTES && Buffer.from(MAGIC).equals(start.subarray(0, 7));
 }
 
 /**
- * Returns undefined for a snapshot without a database. The wrapped store has verified the bytes.
- * Throws `QUORATE_VERSION_MISMATCH/files` for the manifest of a later release.
+ * Decodes the manifest, or returns undefined if the snapshot doesn't include a database. Assumes
+ * that the wrapped store has already verified the bytes. Throws `QUORATE_VERSION_MISMATCH/files` if
+ * the manifest was written by a newer release.
  */
 export function decodeManifest(start: Uint8Array): Manifest | undefined {
   if (!isManifest(start)) return undefined;

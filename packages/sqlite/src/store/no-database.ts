@@ -1,5 +1,5 @@
-// A node without a snapshot, or whose snapshot is from a node without a database, has the empty
-// database in the files of generation 0.
+// Provides the empty database, stored as generation 0. A node uses it if it doesn't have a snapshot
+// yet, or if its snapshot came from a node without a database.
 
 import { QuorateError } from "@quorate/contracts";
 import { createFile, readFile } from "@quorate/storage-file/internal";
@@ -11,8 +11,9 @@ import type { Extent } from "./generations.ts";
 export const EMPTY_GENERATION: Extent = { generation: 0, pageCount: 1 };
 
 /**
- * Creates the missing files of generation 0 durably. Rejects with `QUORATE_STORAGE_MISMATCH`, and
- * changes nothing, if that generation has data: the log would be applied to the wrong pages.
+ * Durably creates any missing files for generation 0. If that generation already contains data,
+ * rejects with `QUORATE_STORAGE_MISMATCH` without changing anything, because the log would
+ * otherwise be replayed on top of the wrong pages.
  */
 export async function provideEmptyDatabase(place: StoreDirectory): Promise<void> {
   const { fileSystem } = place;
@@ -32,7 +33,10 @@ export async function provideEmptyDatabase(place: StoreDirectory): Promise<void>
   if (isNew) await createFile(fileSystem, paths.pages, [page]);
 }
 
-/** The draft of a stream without a header, which the wrapped store keeps unchanged. */
+/**
+ * Returns the draft for a stream that has no database header. The wrapped store keeps such a stream
+ * as is.
+ */
 export function beginWithoutDatabase({ place, generations }: DraftContext): Draft {
   const nothing = async (): Promise<void> => {};
   return {

@@ -1,7 +1,7 @@
-// The two open files of one generation: the pages, and their checksums.
+// Provides access to a generation's two files, one holding the pages and the other their checksums.
 //
-// The engine reads and repairs the same files in another thread. So they are changed in place, only
-// the bytes of the given pages are written, and nothing is cached.
+// The engine reads and repairs the same files from another thread. To stay consistent with it, this
+// class updates the files in place, only writes the pages it's given, and doesn't cache anything.
 
 import type { FileSystem, OpenFile, OpenMode } from "@quorate/storage-file/internal";
 import { CHECKSUM_BYTES, PAGE_BYTES } from "../pages/page.ts";
@@ -10,10 +10,13 @@ import { type Paths, unusableFile } from "./directory.ts";
 import { type PageRange, recordsIn, type Run } from "./records.ts";
 import { together } from "./together.ts";
 
-/** A sync of gigabytes would delay the syncs of the log on the same disk by many seconds. */
+/**
+ * Flush after this many bytes, because a multi-gigabyte fsync would stall the Raft log's own fsyncs
+ * on the same disk for many seconds.
+ */
 export const MAX_UNSYNCED_BYTES: number = 32 * 2 ** 20;
 
-/** The files stay open until each of their users has called `release`. */
+/** The files are reference-counted, and stay open until every user has called `release`. */
 export class PageFiles {
   readonly paths: Paths;
   readonly #pages: OpenFile;
@@ -38,7 +41,10 @@ export class PageFiles {
     this.#checksums = files.checksums;
   }
 
-  /** Cuts files that are longer. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if a file is shorter. */
+  /**
+   * Truncates the files to `pageCount` pages. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if either
+   * file is shorter than that.
+   */
   async restoreSize(pageCount: number): Promise<void> {
     const counts = {
       pages: (await this.#pages.sizeBytes()) / PAGE_BYTES,
@@ -50,22 +56,24 @@ export class PageFiles {
       throw unusableFile({ file: this.paths[part], problem });
     }
     if (counts.pages === pageCount && counts.checksums === pageCount) return;
-    // Another program has added pages. Without them, no tool could export its tables any more.
+    // If the header accounts for the extra pages, another process must have added them. Keep them,
+    // because truncating the file would leave its tables impossible to export with any tool.
     if (counts.checksums === pageCount && counts.pages === (await this.#countInHeader())) return;
     await this.resize(pageCount);
   }
 
-  /** "Database File Format", section 1.3.7. */
+  /** Reads the page count from the database header (see "Database File Format", section 1.3.7). */
   async #countInHeader(): Promise<number> {
     const field = Buffer.alloc(4);
     await this.#pages.read(field, 28);
     return field.readUInt32BE();
   }
 
-  /** Returns the records of the pages, unverified. */
+  /** Reads a range of pages as records, without verifying their checksums. */
   async read({ firstPage, pageCount }: PageRange): Promise<Uint8Array> {
     const pages = Buffer.alloc(pageCount * PAGE_BYTES);
-    // If both files have lost their end, zeros in both would pass for valid pages of zeros.
+    // Prefill with 0xff rather than zeros. If both files were truncated, the missing pages would
+    // otherwise look like valid all-zero pages.
     const checksums = Buffer.alloc(pageCount * CHECKSUM_BYTES, 0xff);
     await together([
       this.#pages.read(pages, (firstPage - 1) * PAGE_BYTES),
@@ -96,7 +104,9 @@ export class PageFiles {
     ]);
   }
 
-  /** Cuts both files, or extends them with pages of zeros, whose checksum is 0. */
+  /**
+   * Truncates or extends both files. New pages are all zeros, and the checksum of such a page is 0.
+   */
   resize(pageCount: number): Promise<void> {
     return together([
       this.#pages.truncate(pageCount * PAGE_BYTES),
@@ -109,13 +119,15 @@ export class PageFiles {
     return together([this.#pages.datasync(), this.#checksums.datasync()]);
   }
 
-  /** Adds a user. */
+  /** Increments the reference count. Each call must be matched by a call to `release`. */
   retain(): PageFiles {
     this.#users += 1;
     return this;
   }
 
-  /** Never rejects: all data that matters was synced before. */
+  /**
+   * Ignores errors from closing the files, because any data that matters has already been fsynced.
+   */
   async release(): Promise<void> {
     this.#users -= 1;
     if (this.#users === 0) await Promise.allSettled([this.#pages.close(), this.#checksums.close()]);

@@ -1,5 +1,5 @@
-// Writes a stream of the kind `whole`, from the leader or a backup, into a new generation of files.
-// The files have temporary names until they are complete and durable.
+// Writes a `whole` stream from the leader or from a backup into a new generation of files. The
+// files keep temporary names until they're complete and flushed to disk.
 
 import { RECORD_BYTES, type StreamHeader } from "../pages/page-stream.ts";
 import { checkFits } from "../space/disk.ts";
@@ -15,7 +15,7 @@ export async function beginReceived(context: DraftContext, header: StreamHeader)
   return { ...draft, complete: () => context.generations.onReceived(extent) };
 }
 
-/** Returns the steps that create the files. */
+/** Returns the draft steps that create a new generation's files. */
 export async function beginGeneration(
   context: Pick<DraftContext, "place" | "index" | "id">,
   header: StreamHeader,
@@ -23,7 +23,8 @@ export async function beginGeneration(
   const { place, index: generation } = context;
   const { fileSystem, directory } = place;
   const { pageCount } = header;
-  // Each attempt would otherwise fill the disk, and so stall the log.
+  // Check for space up front. Otherwise every attempt would fill the disk and stall writes to the
+  // Raft log.
   checkFits({ work: "the received database", directory, sizeBytes: pageCount * RECORD_BYTES });
   const temporary = receivedPaths(place, context.id);
   const final = pathsOf(place, generation);
@@ -43,7 +44,8 @@ export async function beginGeneration(
     },
     sync: () => files.sync(),
     async publish() {
-      // Before this point, the final names may belong to another writer with the same index.
+      // Only add the final names to the cleanup list now. Until this point, they could belong to
+      // another writer with the same index.
       ownPaths.push(...Object.values(final));
       await fileSystem.rename({ from: temporary.checksums, to: final.checksums });
       await fileSystem.rename({ from: temporary.pages, to: final.pages });

@@ -1,24 +1,28 @@
-// The store moves pages in batches: consecutive records of page-stream.ts in one buffer.
+// Helpers for batches, the unit in which the store reads and writes pages. A batch is a buffer of
+// consecutive records in the format defined by page-stream.ts.
 
 import { snapshotCorrupt } from "@quorate/contracts/adapter-kit";
 import { checksumOf } from "../pages/page.ts";
 import { decodeRecord, type PageRecord, RECORD_BYTES } from "../pages/page-stream.ts";
 
-/** Adjacent pages. */
+/** A contiguous range of pages. */
 export type PageRange = { readonly firstPage: number; readonly pageCount: number };
-/** The records of adjacent pages. */
+/** A contiguous range of pages together with their records. */
 export type Run = PageRange & { readonly records: Uint8Array };
 
-/** The most records that are read or written at once: about 1 MiB. */
+/** The maximum number of records to read or write at once, which comes to about 1 MiB. */
 export const BATCH_RECORDS = 256;
 
-/** The pages share the memory of `batch`. */
+/** Decodes a batch without copying it, so the returned pages are views into `batch`. */
 export function recordsIn(batch: Uint8Array): readonly PageRecord[] {
   const length = batch.length / RECORD_BYTES;
   return Array.from({ length }, (_, at) => decodeRecord(batch.subarray(at * RECORD_BYTES)));
 }
 
-/** Throws `QUORATE_SNAPSHOT_CORRUPT` if a page fails its checksum. `file` names its source. */
+/**
+ * Throws `QUORATE_SNAPSHOT_CORRUPT` if any page doesn't match its checksum. `file` identifies the
+ * source in the error message.
+ */
 export function verifyPages(batch: Uint8Array, file: string): void {
   for (const { pageNumber, checksum, page } of recordsIn(batch)) {
     const found = checksumOf(page);
@@ -28,7 +32,9 @@ export function verifyPages(batch: Uint8Array, file: string): void {
   }
 }
 
-/** Splits a batch at each gap between its page numbers, so that each part is one write. */
+/**
+ * Splits a batch into runs of consecutive pages, each of which can be stored with a single write.
+ */
 export function* runsIn(batch: Uint8Array): Generator<Run> {
   const pageNumbers = recordsIn(batch).map(({ pageNumber }) => pageNumber);
   let start = 0;
@@ -41,7 +47,7 @@ export function* runsIn(batch: Uint8Array): Generator<Run> {
   }
 }
 
-/** Splits a range into ranges that fit into a batch. */
+/** Splits a page range into smaller ranges that each fit in one batch. */
 export function* batchesOf({ firstPage, pageCount }: PageRange): Generator<PageRange> {
   for (let done = 0; done < pageCount; done += BATCH_RECORDS) {
     yield { firstPage: firstPage + done, pageCount: Math.min(BATCH_RECORDS, pageCount - done) };

@@ -1,6 +1,6 @@
-// Brings the files into the state of the latest snapshot when the store is loaded. Apart from the
-// redo of a journal and the first start after a restore, the work does not depend on the size of
-// the database.
+// Restores the database files to the state of the latest snapshot when the store is loaded.
+// Recovery time doesn't depend on the database size, except when replaying a journal or starting
+// for the first time after a restore.
 
 import { basename } from "node:path";
 import type { SnapshotStore, StoredSnapshot } from "@quorate/contracts";
@@ -23,15 +23,20 @@ import { EMPTY_GENERATION, provideEmptyDatabase } from "./no-database.ts";
 import { PageFiles } from "./page-files.ts";
 import { unpack } from "./unpack.ts";
 
-/** A snapshot as the wrapped store has it. The manifest is undefined without a database. */
+/**
+ * A snapshot as it's stored in the wrapped store. `manifest` is undefined if the snapshot doesn't
+ * include a database.
+ */
 export type Committed = {
   readonly stored: StoredSnapshot;
   readonly manifest: Manifest | undefined;
-  /** The length of the manifest, or of the stream of pages that stands in its place. */
+  /** The length of the manifest, or of the page stream if the snapshot starts with that instead. */
   readonly prefixBytes: number;
 };
 
-/** Loads the wrapped store, which locks the data directory, and returns its latest snapshot. */
+/**
+ * Loads the wrapped store, which also locks the data directory, and returns its latest snapshot.
+ */
 export async function loadCommitted(
   place: StoreDirectory,
   store: SnapshotStore,
@@ -60,18 +65,20 @@ export async function recover(
   const { fileSystem, directory } = place;
   await fileSystem.makeDirectory(directory);
   if (latest?.manifest === undefined) await provideEmptyDatabase(place);
-  // A process may have crashed between creating generation 0 and syncing the directory.
+  // Always fsync the directory, in case an earlier process created generation 0 and crashed before
+  // doing so.
   await fileSystem.syncDirectory(directory);
   const { generation, pageCount } = latest?.manifest ?? EMPTY_GENERATION;
   const [missing] = await missingFiles(place, generation);
   if (missing !== undefined) throw unusableFile({ file: missing, problem: "it does not exist" });
   const files = await PageFiles.open(fileSystem, pathsOf(place, generation), "write");
   try {
-    // The files are longer if a checkpoint grew before its commit, or was to shrink after it.
+    // The files may be too long if the process crashed after a checkpoint extended them but before
+    // it committed, or after it committed but before it shrank them.
     await files.restoreSize(pageCount);
     await removeMatching(place, temporaryName);
-    // Without a manifest, other generations and their journals stay. The snapshots may be missing
-    // by mistake, and those files may be the only copy of the data.
+    // If there's no manifest, leave other generations and their journals alone. The snapshots may
+    // have been removed by mistake, in which case those files could be the only copy of the data.
     if (latest?.manifest !== undefined) {
       await finishCheckpoint(place, files, {
         index: latest.stored.index,
@@ -86,7 +93,10 @@ export async function recover(
   }
 }
 
-/** A journal is removed only after its pages are durable, so a missing journal needs no redo. */
+/**
+ * Replays the latest checkpoint's journal if it still exists. Journals are only removed once their
+ * pages are on disk, so a missing journal means that the checkpoint finished.
+ */
 async function finishCheckpoint(
   place: StoreDirectory,
   files: PageFiles,

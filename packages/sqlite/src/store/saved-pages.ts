@@ -1,8 +1,8 @@
-// Keeps the pages of one open reader as they were when it was opened.
+// Gives an open snapshot reader a stable view of the pages as they were when it was opened.
 //
-// A transfer can take hours, and checkpoints must not wait for it. So a checkpoint first saves each
-// page that it overwrites or cuts off. The saved records are in a temporary file, which is never
-// synced, because no reader survives a crash.
+// A snapshot transfer can take hours, and checkpoints can't wait that long. Instead, a checkpoint
+// copies each page to a temporary file before overwriting or truncating it. That file is never
+// fsynced, because readers don't survive a crash anyway.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { serialQueue } from "@quorate/contracts/internal";
@@ -15,10 +15,10 @@ import { together } from "./together.ts";
 
 type Parts = {
   readonly place: StoreDirectory;
-  /** The temporary file. */
+  /** The path of the temporary file that holds the saved pages. */
   readonly path: string;
   readonly files: PageFiles;
-  /** The size of the reader's database. */
+  /** The number of pages in the database when the reader was opened. */
   readonly pageCount: number;
 };
 
@@ -26,10 +26,13 @@ export class SavedPages {
   readonly #parts: Parts;
   readonly #inTurn = serialQueue();
   #file: OpenFile | undefined;
-  /** By page number: the place of the saved record in the file, counted from 1, or else 0. */
+  /**
+   * Maps each page number to the 1-based position of its saved record in the file, or to 0 if the
+   * page hasn't been saved.
+   */
   #slots: Uint32Array | undefined;
   #savedCount = 0;
-  /** Set when a page could not be saved. */
+  /** Set if a page couldn't be saved, after which every read fails with this error. */
   #loss: QuorateError | undefined;
   #isClosed = false;
 
@@ -37,9 +40,14 @@ export class SavedPages {
     this.#parts = parts;
   }
 
-  /** Returns the records as of the opening. Rejects with `QUORATE_SNAPSHOT_STALE` after a loss. */
+  /**
+   * Returns the records as they were when the reader was opened. Rejects with
+   * `QUORATE_SNAPSHOT_STALE` if any page couldn't be saved.
+   */
   async read(range: PageRange): Promise<Uint8Array> {
-    // The order matters. A page that is not saved after this read was not overwritten during it.
+    // Read the live files before looking for saved copies. Pages are saved before they're
+    // overwritten, so any page that still has no saved copy afterwards can't have changed during
+    // the read.
     const records = await this.#parts.files.read(range);
     try {
       for (let at = 0; at < range.pageCount; at += 1) {
@@ -49,7 +57,7 @@ export class SavedPages {
         await this.#file?.read(record, (slot - 1) * RECORD_BYTES);
       }
     } catch (error) {
-      // A loss closes the file.
+      // A failed save closes the file, so report that failure rather than the read error it causes.
       throw this.#loss ?? error;
     }
     if (this.#loss !== undefined) throw this.#loss;
@@ -57,8 +65,9 @@ export class SavedPages {
   }
 
   /**
-   * Saves the pages that are not saved yet. Together, the ranges must fit into a batch. Never
-   * rejects: a failure ends only this reader.
+   * Saves any of the given pages that haven't been saved already. The combined ranges must fit in
+   * one batch. Never rejects, because a failure should only affect this reader and not the
+   * checkpoint.
    */
   save(ranges: readonly PageRange[]): Promise<void> {
     return this.#inTurn(async () => {
@@ -72,7 +81,7 @@ export class SavedPages {
     });
   }
 
-  /** Call it when no read is in flight. */
+  /** Removes the temporary file. Must not be called while a read is in flight. */
   close(): Promise<void> {
     this.#isClosed = true;
     return this.#inTurn(() => this.#removeFile());
@@ -93,7 +102,9 @@ export class SavedPages {
     }
   }
 
-  /** `slots` ends with the reader's database, so later pages are left out. */
+  /**
+   * Pages added since the reader was opened are skipped, because they're past the end of `slots`.
+   */
   async #readUnsaved({ firstPage, pageCount }: PageRange, slots: Uint32Array) {
     const ownSlots = slots.subarray(firstPage, firstPage + pageCount);
     const unsaved = [...ownSlots.keys()].filter((at) => ownSlots[at] === 0);

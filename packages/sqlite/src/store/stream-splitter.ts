@@ -1,5 +1,6 @@
-// Splits a written stream, whose chunks have arbitrary boundaries: the records go to a draft in
-// batches, and the manifest and the rest go to the wrapped store.
+// Splits an incoming snapshot stream, which may be chunked at arbitrary boundaries. Page records
+// are batched and passed to a draft, while the manifest and the rest of the stream go to the
+// wrapped store.
 
 import { crc32 } from "node:zlib";
 import type { QuorateError, SnapshotWriter } from "@quorate/contracts";
@@ -18,21 +19,24 @@ import { BATCH_RECORDS, recordsIn } from "./records.ts";
 export type Expected = { readonly sizeBytes: number; readonly checksum: number };
 
 type Parts = {
-  /** Names the snapshot in errors. */
+  /** Identifies the snapshot in error messages. */
   readonly name: string;
   readonly wrapped: SnapshotWriter;
-  /** The header is undefined for a stream without a database. */
+  /** Creates the draft. `header` is undefined if the stream doesn't include a database. */
   begin(header: StreamHeader | undefined): Promise<Draft>;
 };
 
 export class StreamSplitter {
   sizeBytes = 0;
-  /** Undefined until the first bytes have shown the kind of the stream. */
+  /** Undefined until enough bytes have arrived to tell what kind of stream this is. */
   draft: Draft | undefined;
   readonly #parts: Parts;
   #checksum = 0;
   #header: StreamHeader | undefined;
-  /** Collects the header, then each batch. It is empty after the last record. */
+  /**
+   * Accumulates the header and then each batch in turn. Has zero length once the last record has
+   * arrived.
+   */
   #buffer = new Uint8Array(HEADER_BYTES);
   #filledBytes = 0;
   #lastPage = 0;
@@ -56,7 +60,10 @@ export class StreamSplitter {
     this.sizeBytes += rest.length;
   }
 
-  /** Returns the draft. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the stream is not complete. */
+  /**
+   * Ends the stream and returns its draft. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the stream is
+   * incomplete.
+   */
   async end(expected: Expected | undefined): Promise<Draft> {
     const found = describe({ sizeBytes: this.sizeBytes, checksum: this.#checksum });
     if (expected !== undefined && describe(expected) !== found) {
@@ -68,11 +75,12 @@ export class StreamSplitter {
         found: "its end",
       });
     }
-    // A stream without a database may be shorter than a header.
+    // The draft may not exist yet, because a stream without a database can be shorter than a
+    // header.
     return this.draft ?? this.#begin(this.#buffer.subarray(0, this.#filledBytes));
   }
 
-  /** The bytes of records that have not arrived yet. */
+  /** The number of record bytes that are still to come. */
   get #missingBytes(): number {
     if (this.#header === undefined) return 0;
     return Math.max(0, endOfRecords(this.#header) - this.sizeBytes);
@@ -93,7 +101,8 @@ export class StreamSplitter {
   }
 
   async #begin(start: Uint8Array): Promise<Draft> {
-    // Stored unchanged, these bytes would name files of this node at the next start.
+    // Reject a stream that starts with a manifest. If we stored it as is, the next startup would
+    // treat it as a reference to this node's own files.
     if (isManifest(start)) {
       throw this.#corrupt({ expected: "the pages of a database", found: "only their manifest" });
     }
@@ -103,7 +112,10 @@ export class StreamSplitter {
     return this.draft;
   }
 
-  /** A whole stream has as many records as pages, so this check also finds a missing page. */
+  /**
+   * Checks that page numbers are increasing and in range. A `whole` stream has exactly one record
+   * per page, so this also catches missing pages.
+   */
   #checkPageNumbers(batch: Uint8Array): void {
     const pageCount = this.#header?.pageCount ?? 0;
     for (const { pageNumber } of recordsIn(batch)) {

@@ -1,10 +1,10 @@
-// Runs independent file operations at the same time.
+// Helpers for running independent file operations concurrently.
 
 const GROUP_SIZE = 32;
 
 /**
- * Like `Promise.all`, but rejects only when every operation has ended. Otherwise a write that is
- * still in flight could undo the cleanup that follows the error.
+ * Like `Promise.all`, but waits for every operation to settle before rejecting. Otherwise a write
+ * that's still in flight could undo the caller's cleanup.
  */
 export async function together(
   operations: readonly (Promise<unknown> | undefined)[],
@@ -15,11 +15,11 @@ export async function together(
 }
 
 /**
- * Splits the parts of a large task into groups whose operations run together.
+ * Splits a large task into groups of operations to run concurrently.
  *
- * One at a time, each operation would wait for a turn of the busy worker. A checkpoint of scattered
- * pages would then take so long that writes must wait for it. A larger group would delay the writes
- * of the log, which use the same thread pool.
+ * If they ran one at a time, each operation would have to wait for a turn of the worker's busy
+ * event loop, and a checkpoint of scattered pages would be slow enough to block writes. Larger
+ * groups would delay Raft log writes, which share the same thread pool.
  */
 export function* inGroups<Part>(parts: Iterable<Part>): Generator<readonly Part[]> {
   const all = [...parts];

@@ -1,8 +1,8 @@
-// Unpacks a stream of the kind `whole` that a program without this package has put into the wrapped
-// store: `quorate restore`, or a node that has joined with `start`.
+// Unpacks a `whole` stream that was written directly to the wrapped store by something that doesn't
+// use this package, such as `quorate restore` or a node that joined using `start`.
 //
-// The stream stays in the wrapped store until the next checkpoint replaces it. So every start
-// before that checkpoint can repeat the work, and a crash loses nothing.
+// The stream stays in the wrapped store until the next checkpoint replaces it. Until then, any
+// startup can unpack it again, so a crash doesn't lose anything.
 
 import type { SnapshotReader } from "@quorate/contracts";
 import { HEADER_BYTES, RECORD_BYTES, type StreamHeader } from "../pages/page-stream.ts";
@@ -11,7 +11,10 @@ import { type Manifest, NO_JOURNAL } from "./manifest.ts";
 import { beginGeneration } from "./received.ts";
 import { batchesOf } from "./records.ts";
 
-/** Creates the files of the stream durably, unless they exist. Returns a manifest for them. */
+/**
+ * Durably creates the database files from the stream, unless they already exist, and returns a
+ * manifest for them.
+ */
 export async function unpack(
   place: StoreDirectory,
   reader: SnapshotReader,
@@ -28,7 +31,7 @@ export async function unpack(
 }
 
 async function copyPages(place: StoreDirectory, reader: SnapshotReader, header: StreamHeader) {
-  // The writers of the store begin with the id 1.
+  // ID 0 can't collide with any of the store's writers, which are numbered from 1.
   const draft = await beginGeneration({ place, index: reader.snapshot.index, id: 0 }, header);
   try {
     for (const { firstPage, pageCount } of batchesOf({

@@ -1,5 +1,6 @@
-// Presents a committed snapshot as a stream of the kind `whole`, with random access: the header is
-// computed, the records come from the files, and the rest comes from the wrapped store.
+// Presents a committed snapshot as a `whole` stream that supports random access. The header is
+// generated on the fly, the records are read from the database files, and the remainder comes from
+// the wrapped store.
 
 import {
   messageOf,
@@ -23,16 +24,19 @@ import { SavedPages } from "./saved-pages.ts";
 
 type Parts = {
   readonly place: StoreDirectory;
-  /** Distinguishes the temporary files of concurrent readers. */
+  /** Gives each concurrent reader its own temporary file name. */
   readonly id: number;
   readonly manifest: Manifest;
-  /** The offset of the rest in `wrapped`. */
+  /** The offset in `wrapped` at which the non-database part of the snapshot starts. */
   readonly prefixBytes: number;
   readonly wrapped: SnapshotReader;
   readonly files: PageFiles;
 };
 
-/** Describes a snapshot as its readers see it. A checksum would need a read of each page. */
+/**
+ * Returns a snapshot's metadata as readers see it. The checksum is omitted, because computing it
+ * would mean reading every page.
+ */
 export function describeWhole({ stored, manifest, prefixBytes }: Committed): StoredSnapshot {
   if (manifest === undefined) return stored;
   const { clusterId, index, term, configuration } = stored;
@@ -40,7 +44,9 @@ export function describeWhole({ stored, manifest, prefixBytes }: Committed): Sto
   return { clusterId, index, term, configuration, sizeBytes };
 }
 
-/** Takes over the closing of `wrapped` and the release of `files`. */
+/**
+ * Takes ownership of `wrapped` and `files`, and closes or releases them when the stream is closed.
+ */
 export class WholeStream implements SnapshotReader {
   readonly snapshot: StoredSnapshot;
   readonly #parts: Parts;
@@ -56,11 +62,14 @@ export class WholeStream implements SnapshotReader {
     this.#saved = new SavedPages({ place, path: savedPath(place, id), files, pageCount });
   }
 
-  /** The range must be inside the stream. */
+  /** Reads a byte range, which must lie entirely within the stream. */
   async read(offsetBytes: number, lengthBytes: number): Promise<Uint8Array> {
     const bytes = new Uint8Array(lengthBytes);
     const endBytes = offsetBytes + lengthBytes;
-    /** Copies the requested part of a chunk that begins at `startBytes` of the stream. */
+    /**
+     * Given a chunk that starts at stream offset `startBytes`, copies the part that overlaps the
+     * requested range.
+     */
     const put = (chunk: Uint8Array, startBytes: number): void => {
       const part = chunk.subarray(Math.max(0, offsetBytes - startBytes), endBytes - startBytes);
       bytes.set(part, Math.max(0, startBytes - offsetBytes));
@@ -80,7 +89,7 @@ export class WholeStream implements SnapshotReader {
     return bytes;
   }
 
-  /** Saves pages that a checkpoint is about to overwrite or cut off. Never rejects. */
+  /** Preserves pages that a checkpoint is about to overwrite or truncate. Never rejects. */
   async save(generation: number, ranges: readonly PageRange[]): Promise<void> {
     if (generation === this.#header.generation) await this.#saved.save(ranges);
   }
@@ -91,7 +100,7 @@ export class WholeStream implements SnapshotReader {
     await this.#parts.wrapped.close();
   }
 
-  /** Returns the pages whose records overlap these bytes of the stream. */
+  /** Returns the pages whose records overlap the given byte range of the stream. */
   #pagesBetween(span: { readonly offsetBytes: number; readonly endBytes: number }): PageRange {
     const before = Math.max(0, Math.floor((span.offsetBytes - HEADER_BYTES) / RECORD_BYTES));
     const touched = Math.ceil((span.endBytes - HEADER_BYTES) / RECORD_BYTES);
@@ -100,7 +109,10 @@ export class WholeStream implements SnapshotReader {
   }
 }
 
-/** The engine repairs a corrupted page, so a later reader may succeed. */
+/**
+ * Like `verifyPages`, but throws a retryable error, because the engine repairs corrupted pages and
+ * a later read may succeed.
+ */
 function verifyRepairable(records: Uint8Array, file: string): void {
   try {
     verifyPages(records, file);

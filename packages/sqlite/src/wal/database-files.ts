@@ -1,11 +1,12 @@
-// The open files of a database: the database file and its checksums, the WAL and its index.
+// Manages a database's open files: the database file, its checksums, the WAL and the WAL index.
 //
-// Only the store writes checkpoints to the database file. SQLite would also copy the WAL into that
-// file when its last connection closes, and so would any other program that opens the file after a
-// crash. Both would copy writes that were never committed.
+// Only the snapshot store is allowed to checkpoint into the database file. Normally SQLite would
+// also copy the WAL into it when the last connection closes, and so would any other process that
+// opened the file after a crash. Either could copy in writes that Raft never committed.
 //
-// So SQLite opens the file through a hard link, which is removed at once. It makes no checkpoint of
-// a file that has moved, and other programs do not find a WAL that is named after the link.
+// To prevent that, SQLite opens the file through a hard link that we remove straight away. SQLite
+// doesn't checkpoint a file that has moved, and other processes can't find the WAL because it's
+// named after the link.
 
 import { closeSync, linkSync, openSync, rmSync, statSync } from "node:fs";
 import { devNull } from "node:os";
@@ -22,15 +23,18 @@ import { isCorruptionReport, sqlErrorOf } from "../sql/errors.ts";
 import { OpenFile } from "./open-file.ts";
 import { WalIndex } from "./wal-index.ts";
 
-/** "Database File Format", section 4.1. */
+/** These sizes are defined in section 4.1 of SQLite's "Database File Format". */
 const WAL_HEADER_BYTES = 32;
 const FRAME_HEADER_BYTES = 24;
 export const FRAME_BYTES: number = FRAME_HEADER_BYTES + PAGE_BYTES;
-/** The most frames that are in memory while they move within the WAL. */
+/** The maximum number of frames to buffer in memory when moving frames within the WAL. */
 const MOVED_FRAMES = 256;
 const CHECKSUMS_PER_READ = 65_536;
 
-/** A version of a page: in a frame of the WAL, counted from 1, or else in the database file. */
+/**
+ * Locates one version of a page. `frame` is a 1-based WAL frame number, or undefined if the page is
+ * in the database file.
+ */
 export type PagePlace = { readonly pageNumber: number; readonly frame: number | undefined };
 
 export class DatabaseFiles {
@@ -46,9 +50,9 @@ export class DatabaseFiles {
   readonly #onLost: ((file: string) => void) | undefined;
 
   /**
-   * Begins with an empty WAL. The log of Raft has everything after the last checkpoint. `onLost`
-   * receives the path of a file that `checkInPlace` misses. Another process needs another
-   * `linkName`, because the WAL is named after it.
+   * Opens the files with an empty WAL, since everything after the last checkpoint can be replayed
+   * from the Raft log. `onLost` is called with the path of any file that `checkInPlace` finds
+   * missing. Each process must use a different `linkName`, because the WAL is named after it.
    */
   constructor(name: FilesName, onLost?: (file: string) => void, linkName = "open") {
     this.name = name;
@@ -59,15 +63,18 @@ export class DatabaseFiles {
       this.#database = this.#own(new OpenFile(databasePath(name), "existing"));
       this.#checksums = this.#own(new OpenFile(checksumsPath(name), "existing"));
       this.#wal = this.#own(new OpenFile(`${this.#link}-wal`, "create"));
-      // SQLite opens a WAL that is not empty before it reads page 1, which may be corrupted.
+      // Write a blank header so that the WAL isn't empty. SQLite then opens the WAL before it reads
+      // page 1, which may be corrupted.
       this.#wal.write(new Uint8Array(WAL_HEADER_BYTES), 0);
-      // SQLite would report a lack of space for this file as SQLITE_CANTOPEN, like any other cause.
+      // Create the index file ourselves, because SQLite would report a full disk as a generic
+      // SQLITE_CANTOPEN.
       new OpenFile(`${this.#link}-shm`, "create").close();
-      // SQLite rebuilds the index when its first connection opens. This idle connection keeps every
-      // later connection from being the first.
+      // SQLite rebuilds the WAL index whenever the first connection opens. Keep an idle connection
+      // open so that later connections never trigger a rebuild.
       this.#own(this.#connect({ readOnly: true }, openWalDespiteCorruption));
       this.index = this.#own(new WalIndex(`${this.#link}-shm`));
-      // SQLite has used the index of an older connection, which no header of this node would reach.
+      // If our index file is still empty, SQLite has reused the index from an older connection in
+      // this process, and it would never see the headers we write.
       if (this.index.file.stats.size === 0) throw stillOpen(databasePath(name));
       const files = [this.#database, this.#checksums, this.#wal, this.index.file];
       for (const { path } of files) this.#inPlace.add(path);
@@ -77,7 +84,7 @@ export class DatabaseFiles {
     }
   }
 
-  /** The modification time of the database file. */
+  /** The database file's modification time. */
   get modifiedMs(): number {
     return this.#database.stats.mtimeMs;
   }
@@ -87,8 +94,8 @@ export class DatabaseFiles {
   }
 
   /**
-   * Makes later connections read their frames from the WAL of another process. The index stays
-   * private. Those connections must be read-only, and the caller must add no frames.
+   * Makes subsequent connections read frames from another process's WAL, while keeping a private
+   * WAL index. Those connections must be read-only, and the caller must not add any frames.
    */
   borrowWal(path: string): void {
     this.#inPlace.forget(this.#wal.path);
@@ -98,18 +105,18 @@ export class DatabaseFiles {
     this.#inPlace.add(this.#wal.path);
   }
 
-  /** Opens a connection. The caller closes it before these files. */
+  /** Opens a new connection, which the caller must close before closing these files. */
   connect(options: DatabaseSyncOptions): DatabaseSync {
     this.checkInPlace();
     return this.#connect(options, openWal);
   }
 
   /**
-   * Throws `QUORATE_STORAGE_LOST` if another program has removed or replaced one of the files.
+   * Throws `QUORATE_STORAGE_LOST` if another process has removed or replaced any of the files.
    *
-   * A new connection opens the files by name. So it would write to another WAL than the engine
-   * reads, and a leader would replicate wrong pages with matching checksums. A checkpoint would go
-   * to a file that the next start does not find.
+   * New connections open the files by name, so they would end up writing to a different WAL from
+   * the one the engine reads, and a leader would replicate the wrong pages with valid checksums.
+   * Checkpoints would also go to a file that won't be there after a restart.
    */
   checkInPlace(): void {
     const lost = this.findLost();
@@ -118,7 +125,9 @@ export class DatabaseFiles {
     throw storageLost(lost);
   }
 
-  /** Returns the path of an open file that another program has removed or replaced. */
+  /**
+   * Returns the path of an open file that another process has removed or replaced, if there is one.
+   */
   findLost(): string | undefined {
     return this.#opened.length === 0 ? undefined : this.#inPlace.findLost();
   }
@@ -132,18 +141,21 @@ export class DatabaseFiles {
     else this.#wal.read(target, endOfFrames(frame) - PAGE_BYTES);
   }
 
-  /** Replaces a corrupted page in place. */
+  /** Overwrites a corrupted page in place. */
   overwrite({ pageNumber, frame }: PagePlace, page: Uint8Array): void {
     if (frame === undefined) this.#database.write(page, (pageNumber - 1) * PAGE_BYTES);
     else this.#wal.write(page, endOfFrames(frame) - PAGE_BYTES);
   }
 
-  /** Returns the file that has a frame, or the database file. */
+  /** Returns the WAL's path if `frame` is defined, and the database file's path otherwise. */
   pathOf(frame: number | undefined): string {
     return frame === undefined ? this.#database.path : this.#wal.path;
   }
 
-  /** Passes the result of `storedChecksum` for each of the first pages, with few reads. */
+  /**
+   * Calls `visit` with the stored checksum of each of the first `pageCount` pages. This reads in
+   * bulk, so it's cheaper than calling `storedChecksum` in a loop.
+   */
   forEachChecksum(pageCount: number, visit: (pageNumber: number, checksum: number) => void): void {
     const bytes = Buffer.alloc(Math.min(pageCount, CHECKSUMS_PER_READ) * CHECKSUM_BYTES);
     for (let before = 0; before < pageCount; before += 1) {
@@ -153,24 +165,27 @@ export class DatabaseFiles {
     }
   }
 
-  /** Returns the checksum that a page had at the last checkpoint. */
+  /** Returns a page's checksum as of the last checkpoint. */
   storedChecksum(pageNumber: number): number {
     this.#checksums.read(this.#checksum, (pageNumber - 1) * CHECKSUM_BYTES);
     return this.#checksum.readUInt32LE(0);
   }
 
   /**
-   * Writes frames after the first `after` frames. They are invisible until a header includes them.
+   * Writes new frames following the first `after` frames. Connections won't see them until a WAL
+   * index header includes them.
    *
-   * The header of each frame stays empty. SQLite reads it only to recover from a crash, and the
-   * next start deletes this WAL instead.
+   * The frame headers are left blank. SQLite only reads those during crash recovery, which never
+   * happens here because the WAL is deleted on startup.
    */
   addFrames(after: number, { pageNumbers, bytes }: NewFrames): void {
     this.#wal.write(bytes, endOfFrames(after));
     this.index.add(after, pageNumbers);
   }
 
-  /** Removes the first `dropped` frames, and moves the `kept` frames after them to the front. */
+  /**
+   * Discards the first `dropped` frames and moves the next `kept` frames to the start of the WAL.
+   */
   dropFrames({ dropped, kept }: { readonly dropped: number; readonly kept: number }): void {
     this.index.sharedView?.revoke();
     const pageNumbers = this.index.pageNumbers(dropped, kept);
@@ -183,24 +198,24 @@ export class DatabaseFiles {
     this.index.add(0, pageNumbers);
   }
 
-  /** The frames for which the WAL has space, including those that no version uses. */
+  /** The number of frames that the WAL file has room for, including those that aren't in use. */
   get allocatedFrames(): number {
     return Math.floor(this.#wal.stats.size / FRAME_BYTES);
   }
 
-  /** Returns the space beyond this many frames to the file system. */
+  /** Truncates the WAL to `frameCount` frames to free up disk space. */
   shrinkWal(frameCount: number): void {
     this.#wal.truncate(endOfFrames(frameCount));
   }
 
-  /** Idempotent. */
+  /** Closes the files and removes the WAL and its index. Safe to call more than once. */
   close(): void {
     if (this.#opened.length === 0) return;
     for (const resource of this.#opened.splice(0).toReversed()) resource.close();
     removeScratchFiles(this.#link);
   }
 
-  /** Deletes the database file and its checksums, after a later generation has replaced them. */
+  /** Deletes the database file and its checksums once a newer generation has replaced them. */
   remove(): void {
     this.close();
     rmSync(databasePath(this.name), { force: true });
@@ -213,7 +228,10 @@ export class DatabaseFiles {
   }
 }
 
-/** Opens a connection through a hard link, which exists only meanwhile. */
+/**
+ * Opens a connection through a temporary hard link, which is removed again before this function
+ * returns.
+ */
 export function connectThrough(
   { link, name }: { readonly link: string; readonly name: FilesName },
   options: DatabaseSyncOptions,
@@ -235,12 +253,12 @@ export function connectThrough(
   }
 }
 
-/** Removes a link to the database file, and the WAL and the index that are named after it. */
+/** Removes a hard link to the database file, along with the WAL and WAL index named after it. */
 export function removeScratchFiles(link: string): void {
   for (const suffix of ["", "-wal", "-shm"]) rmSync(link + suffix, { force: true });
 }
 
-/** Frames that the engine writes itself, instead of SQLite. */
+/** A buffer of WAL frames that the engine writes directly, bypassing SQLite. */
 export class NewFrames {
   readonly pageNumbers: Uint32Array;
   readonly bytes: Uint8Array;
@@ -250,19 +268,22 @@ export class NewFrames {
     this.bytes = new Uint8Array(pageNumbers.length * FRAME_BYTES);
   }
 
-  /** Returns the memory of the page in one of the frames, counted from 0. */
+  /** Returns a writable view of the page in the frame at `position` (0-based). */
   page(position: number): Uint8Array {
     const end = (position + 1) * FRAME_BYTES;
     return this.bytes.subarray(end - PAGE_BYTES, end);
   }
 }
 
-/** The first read of a connection opens the WAL. */
+/** Forces SQLite to open the WAL, which it doesn't do until a connection's first read. */
 function openWal(connection: DatabaseSync): void {
   connection.exec("pragma schema_version");
 }
 
-/** A node with a corrupted page 1 must start, so that it can fetch that page from a peer. */
+/**
+ * Like `openWal`, but ignores corruption. A node has to be able to start even if page 1 is
+ * corrupted, so that it can fetch the page from a peer.
+ */
 function openWalDespiteCorruption(connection: DatabaseSync): void {
   try {
     openWal(connection);
@@ -271,7 +292,10 @@ function openWalDespiteCorruption(connection: DatabaseSync): void {
   }
 }
 
-/** SQLite reports a lack of file descriptors as SQLITE_CANTOPEN, like any other cause. */
+/**
+ * SQLite reports running out of file descriptors as a generic SQLITE_CANTOPEN, so try opening a
+ * file ourselves to find out whether that was the cause.
+ */
 function withRealCause(error: unknown): unknown {
   if (sqlErrorOf(error).code !== "SQLITE_CANTOPEN") return error;
   try {

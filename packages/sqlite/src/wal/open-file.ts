@@ -1,5 +1,6 @@
-// A file with synchronous reads and writes. The engine never syncs a file, so these calls only copy
-// from and to the page cache of the operating system, like the calls of SQLite itself.
+// A file wrapper with synchronous reads and writes. Blocking is acceptable because the engine never
+// calls fsync, so these calls only copy data to and from the OS page cache, just as SQLite's own
+// do.
 
 import {
   closeSync,
@@ -13,14 +14,14 @@ import {
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { lacksDescriptor } from "@quorate/contracts/internal";
 
-/** Other users of the machine must not read the data of a cluster. */
+/** Other users on the host must not be able to read the cluster's data. */
 const PRIVATE_PERMISSIONS = 0o600;
 
 export class OpenFile {
   readonly path: string;
   #descriptor: number | undefined;
 
-  /** `create` empties a file that exists. */
+  /** Opens the file. In `create` mode, an existing file is truncated. */
   constructor(path: string, mode: "existing" | "create") {
     this.path = path;
     this.#descriptor = openSync(path, mode === "create" ? "w+" : "r+", PRIVATE_PERMISSIONS);
@@ -30,7 +31,7 @@ export class OpenFile {
     return fstatSync(this.#open);
   }
 
-  /** Fills `target`. Bytes beyond the end of the file are zeros. */
+  /** Fills `target` from the file, padding with zeros if it reaches the end. */
   read(target: Uint8Array, position: number): void {
     let filled = 0;
     while (filled < target.length) {
@@ -52,20 +53,23 @@ export class OpenFile {
     ftruncateSync(this.#open, sizeBytes);
   }
 
-  /** Idempotent. */
+  /** Closes the file. Safe to call more than once. */
   close(): void {
     if (this.#descriptor !== undefined) closeSync(this.#descriptor);
     this.#descriptor = undefined;
   }
 
-  /** The number of a closed descriptor may already belong to another file. */
+  /**
+   * Throws if the file is closed, because the OS may already have reused the descriptor for another
+   * file.
+   */
   get #open(): number {
     if (this.#descriptor !== undefined) return this.#descriptor;
     throw new QuorateError({ code: "QUORATE_CLOSED", message: `${this.path} is closed` });
   }
 }
 
-/** Returns true for the error of a full disk, or of a lack of file descriptors. */
+/** Returns true if the error was caused by running out of disk space or file descriptors. */
 export function isShortage(error: unknown): boolean {
   return codeOf(error) === "ENOSPC" || codeOf(error) === "EDQUOT" || lacksDescriptor(error);
 }

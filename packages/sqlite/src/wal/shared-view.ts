@@ -1,17 +1,19 @@
-// The shared memory through which another thread of this process reads the node's files.
+// Uses shared memory to let another thread in this process safely read the node's database files.
 //
-// SQLite gives all threads one WAL index, whose header often shows writes that are not committed.
-// SQLite looks at that header only when a read transaction begins. So the other thread begins one
-// while the node shows the committed header and holds still, and keeps it open:
+// SQLite shares one WAL index between all threads, and its header often includes uncommitted
+// writes. However, SQLite only looks at the header when a read transaction begins. The node
+// therefore publishes the committed header and leaves it unchanged while the reader thread begins a
+// transaction, which the reader then keeps open:
 //
 //   IDLE ──offer──▶ OFFERED ──begin──▶ BEGINNING ──▶ IDLE
 //
-// The node never waits for a read. It *revokes* the view before it changes a byte that the view
-// needs, and the other thread discards the result of every read that a revocation has overtaken.
+// The node never waits for a read to finish. Instead, it *revokes* the view before changing any
+// data that the view depends on, and the reader thread discards the result of any read that
+// overlapped a revocation.
 
 const PHASE = 0;
 const READ = 1;
-/** The low 32 bits of `uptimeMs`. */
+/** The word that records when the last read ended, as the low 32 bits of `uptimeMs`. */
 const LAST_READ_MS = 2;
 const WORD_COUNT = 3;
 
@@ -23,46 +25,65 @@ const NO_READ = 0;
 const VALID_READ = 1;
 const REVOKED_READ = 2;
 
-/** The other thread is blocked for the offer, so it needs only the time to wake. */
+/**
+ * How long to wait for an offer to be accepted. The reader thread is already blocked waiting for
+ * it, so it only needs time to wake up.
+ */
 const OFFERED_LIMIT_MS = 5;
-/** It may have to open a connection. One that takes longer was stopped, as by a debugger. */
+/**
+ * How long to wait for the reader thread to begin its transaction, which may involve opening a
+ * connection. If it takes longer, assume that it's been suspended, for example by a debugger.
+ */
 const BEGINNING_LIMIT_MS = 1000;
 
 export class SharedView {
   readonly words: Int32Array;
   readonly #revocations: Int32Array;
 
-  /** `revocations` is a counter that outlives the node. Raise it after a crash of the node too. */
+  /**
+   * `revocations` is a shared counter that outlives the node. It must also be incremented if the
+   * node crashes.
+   */
   constructor(revocations: Int32Array, words: Int32Array = newWords()) {
     this.#revocations = revocations;
     this.words = words;
   }
 
-  /** False for a read that was revoked. It may never end, and must not keep the WAL growing. */
+  /**
+   * True while a valid read is in progress. Revoked reads don't count, because they may never
+   * finish and must not cause the WAL to grow indefinitely.
+   */
   get isReading(): boolean {
     return Atomics.load(this.words, READ) === VALID_READ;
   }
 
-  /** The time since the end of the last read, or 0 during a read. */
+  /** The time since the last read ended, or 0 if a read is in progress. */
   get idleMs(): number {
     if (Atomics.load(this.words, READ) !== NO_READ) return 0;
     return (uptimeMs() - Atomics.load(this.words, LAST_READ_MS)) >>> 0;
   }
 
-  // The node's thread
+  // Methods called on the node's thread
 
-  /** The index must show the committed header. */
+  /**
+   * Invites the reader thread to begin a transaction. The WAL index must already contain the
+   * committed header.
+   */
   offer(): void {
     Atomics.store(this.words, PHASE, OFFERED);
   }
 
-  /** Call it before the header may change. Blocks until the offer is taken, or withdraws it. */
+  /**
+   * Blocks until any pending offer has been accepted, or withdraws the offer if that takes too
+   * long. Must be called before anything that could change the header.
+   */
   settleOffer(): void {
     if (Atomics.load(this.words, PHASE) === IDLE) return;
     Atomics.wait(this.words, PHASE, OFFERED, OFFERED_LIMIT_MS);
     if (Atomics.compareExchange(this.words, PHASE, OFFERED, IDLE) !== BEGINNING) return;
     if (Atomics.wait(this.words, PHASE, BEGINNING, BEGINNING_LIMIT_MS) !== "timed-out") return;
-    // That thread may still begin, and would then see any header.
+    // Revoke the view, because the reader thread could still begin its transaction later and see an
+    // uncommitted header.
     Atomics.store(this.words, PHASE, IDLE);
     this.revoke();
   }
@@ -74,9 +95,12 @@ export class SharedView {
     Atomics.notify(this.#revocations, 0);
   }
 
-  // The other thread
+  // Methods called on the reader thread
 
-  /** Calls `begin` while the node holds still. Returns false if the offer was withdrawn. */
+  /**
+   * Accepts the offer and calls `begin` while the node keeps the header unchanged. Returns false if
+   * the offer was withdrawn.
+   */
   takeOffer(begin: () => void): boolean {
     if (Atomics.compareExchange(this.words, PHASE, OFFERED, BEGINNING) !== OFFERED) return false;
     try {
@@ -104,7 +128,7 @@ function newWords(): Int32Array {
   return words;
 }
 
-/** A monotonic time that is the same in all threads. */
+/** Returns a monotonic timestamp that's consistent across threads. */
 function uptimeMs(): number {
   return Math.floor(process.uptime() * 1000);
 }

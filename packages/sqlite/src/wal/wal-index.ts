@@ -1,58 +1,71 @@
-// The WAL index, which SQLite keeps in the file `-shm`. See "WAL-mode File Format", section 2.
+// Reads and writes the WAL index, which SQLite keeps in the `-shm` file (see "WAL-mode File
+// Format", section 2).
 //
-// Its header tells a connection how many frames of the WAL are valid. So the engine decides what a
-// connection sees by writing a header before the connection runs a statement. The rest of the file
-// has the page number of each frame, and hash tables that find the frames of a page.
+// The index header tells connections how many WAL frames are valid, so the engine can control what
+// a connection sees by writing a header before it runs a statement. The rest of the file holds each
+// frame's page number, along with hash tables for looking up frames by page.
 //
-// All numbers have the byte order of the machine.
+// All numbers are in the host's native byte order.
 
 import { PAGE_BYTES } from "../pages/page.ts";
 import { OpenFile } from "./open-file.ts";
 import type { SharedView } from "./shared-view.ts";
 
-/** A state of the database: the database file, and the first `frameCount` frames of the WAL. */
+/**
+ * Describes one version of the database, made up of the database file and the first `frameCount`
+ * WAL frames.
+ */
 export type WalHeader = {
   readonly frameCount: number;
-  /** The size of the database. */
+  /** The database size, in pages. */
   readonly pageCount: number;
-  /** Both copies of the header, as they are in the file. */
+  /** The raw bytes of both copies of the header, as they appear in the file. */
   readonly bytes: Uint8Array;
 };
 
 const VERSION = 3_007_000;
 const HEADER_WORDS = 12;
 const HEADER_BYTES = 4 * HEADER_WORDS;
-/** The positions of the header's 32-bit fields. */
+/** The offset of each header field, in 32-bit words. */
 const field = { version: 0, change: 2, frameCount: 4, pageCount: 5, checksum: 10 } as const;
 const IS_INITIALISED_BYTE = 12;
 const PAGE_SIZE_BYTE = 14;
 
-/** The file consists of blocks. Each has page numbers in its first half, and a hash table. */
+/**
+ * The file is divided into blocks, each with page numbers in its first half and a hash table in its
+ * second.
+ */
 const BLOCK_BYTES = 32_768;
 const BLOCK_FRAMES = 4096;
 const HASH_SLOTS = 8192;
 const HASH_FACTOR = 383;
-/** In the first block, the headers and locks take the place of this many page numbers. */
+/**
+ * The number of page number slots in the first block that are taken up by the headers and locks.
+ */
 const RESERVED_WORDS = 34;
 
 export class WalIndex {
   readonly file: OpenFile;
-  /** Present once another thread reads through this index. */
+  /** Set once another thread starts reading through this index. */
   sharedView: SharedView | undefined;
   readonly #block = new Uint8Array(BLOCK_BYTES);
   #shown: WalHeader | undefined;
   #lastChange = 0;
-  /** The latest added frames, which are not in the file yet. They all belong to one block. */
+  /**
+   * Recently added frames that haven't been written to the index file yet. They're always in the
+   * same block.
+   */
   #unwritten: { readonly after: number; readonly pageNumbers: number[] } | undefined;
 
-  /** SQLite must have created the file. */
+  /** Opens an index file, which SQLite must already have created. */
   constructor(path: string) {
     this.file = new OpenFile(path, "existing");
   }
 
   /**
-   * Returns a header with a new change counter. A connection keeps its cached pages while the
-   * header stays equal, so two different states must never have equal headers.
+   * Builds a header with a new change counter. Connections only invalidate their page cache when
+   * the header changes, so two different versions of the database must never have identical
+   * headers.
    */
   newHeader({ frameCount, pageCount }: Omit<WalHeader, "bytes">): WalHeader {
     const words = new Uint32Array(2 * HEADER_WORDS);
@@ -70,11 +83,13 @@ export class WalIndex {
   }
 
   /**
-   * Makes the next statement of every connection see this state. None can read the header while it
-   * is half written: another thread does so only during an offer.
+   * Publishes a header, so that every connection sees that version of the database from its next
+   * statement onwards. A torn read isn't possible, because other threads only read the header
+   * during an offer.
    */
   show(header: WalHeader): void {
-    // Even if this header is shown already, the writer may be about to commit another one.
+    // Settle any offer even if the header isn't changing, because the writer may be about to commit
+    // and replace it.
     this.sharedView?.settleOffer();
     this.#writeUnwritten();
     if (header === this.#shown) return;
@@ -82,7 +97,10 @@ export class WalIndex {
     this.#shown = header;
   }
 
-  /** Returns the header that SQLite has written at its last commit, or else the shown header. */
+  /**
+   * Returns the header from SQLite's last commit, or the one passed to `show` if nothing has been
+   * committed since.
+   */
   readHeader(): WalHeader {
     const bytes = new Uint8Array(2 * HEADER_BYTES);
     this.file.read(bytes, 0);
@@ -109,10 +127,11 @@ export class WalIndex {
   }
 
   /**
-   * Adds frames after the first `after` frames, and removes all later frames.
+   * Adds frames following the first `after` frames, discarding any that were there before.
    *
-   * A change of the file moves a whole block, so it waits until a connection needs it. Only a new
-   * block is written at once: a full disk must delay the write that needs it, and fail no read.
+   * Updating the file means rewriting a whole block, so the write is deferred until a connection
+   * needs it. New blocks are the exception and are written immediately, so that a full disk delays
+   * the write that needs the space instead of failing a later read.
    */
   add(after: number, pageNumbers: Uint32Array): void {
     const unwritten = this.#unwritten;
@@ -154,7 +173,8 @@ export class WalIndex {
     const content = this.#block.subarray(4 * firstWord);
     let count = word - firstWord;
     this.file.read(content, blockStart + 4 * firstWord);
-    // The entries of undone frames would make SQLite take a new frame for another page.
+    // Clear any entries left over from undone frames. Otherwise SQLite could mistake a new frame
+    // for the page that used to be there.
     if (count === 0 || pageNumbers[count] !== 0) {
       pageNumbers.fill(0, count);
       slots.set(slots.map((position) => (position > count ? 0 : position)));
@@ -172,14 +192,14 @@ export class WalIndex {
 
 type Place = { readonly blockStart: number; readonly word: number };
 
-/** Returns where the page number of the frame after the first `frameCount` frames is stored. */
+/** Returns the block and word that hold the page number for frame `frameCount + 1`. */
 function placeAfter(frameCount: number): Place {
   const position = RESERVED_WORDS + frameCount;
   const blockStart = Math.floor(position / BLOCK_FRAMES) * BLOCK_BYTES;
   return { blockStart, word: position % BLOCK_FRAMES };
 }
 
-/** "Database File Format", section 4.2. */
+/** Computes the header checksum as described in section 4.2 of SQLite's "Database File Format". */
 function checksumOfHeader(words: Uint32Array): [number, number] {
   let first = 0;
   let second = 0;

@@ -1,9 +1,10 @@
-// Makes the database file read-only for other programs that use SQLite, such as `sqlite3`.
+// Makes the database file read-only for other SQLite clients, such as the `sqlite3` shell.
 //
-// SQLite writes to a database in WAL mode only if it can write the file `-shm` beside it. A
-// directory with that name prevents this, and still allows reads: see "Write-Ahead Logging",
-// section 5. Unlike a lock, it outlives a crash. Unlike permissions, it also applies to root, and
-// does not apply to a copy of the file. The node itself opens the file under another name.
+// SQLite can only write to a WAL-mode database if it can also write the `-shm` file next to it.
+// Creating a directory with that name blocks writes but still allows reads (see "Write-Ahead
+// Logging", section 5). Unlike a lock, the directory survives a crash. Unlike file permissions, it
+// also stops root, and doesn't carry over to copies of the file. The node isn't affected because it
+// opens the file under a different name.
 
 import { mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -12,14 +13,15 @@ import { databasePath, type FilesName } from "../pages/file-names.ts";
 
 const sideFileName = /^database-\d+\.sqlite-(?:shm|wal|journal)$/;
 
-/** Protects this generation, and removes the protection of the generations that it replaces. */
+/** Write-protects this generation, and removes the protection from the generations it replaces. */
 export function protectFromWrites(name: FilesName): void {
   const protection = `${databasePath(name)}-shm`;
   for (const entry of readdirSync(name.directory, { withFileTypes: true })) {
     const path = join(name.directory, entry.name);
     const isProtection = path === protection && entry.isDirectory();
     if (isProtection || !sideFileName.test(entry.name)) continue;
-    // The next program that opens the file would put the old pages of a journal over newer pages.
+    // Move aside any journal or WAL left by another process. Otherwise the next process to open the
+    // database would replay its stale pages over newer ones.
     if (!path.endsWith("-shm") && hasContent(path)) renameSync(path, `${path}.foreign`);
     else rmSync(path, { recursive: true, force: true });
   }
@@ -27,10 +29,11 @@ export function protectFromWrites(name: FilesName): void {
 }
 
 /**
- * Returns an error if another connection has written despite the protection.
+ * Returns an error if another connection has managed to write despite the protection.
  *
- * A connection in the node's own process can do so, because SQLite gives it the node's WAL
- * index. That index then names wrong frames, which a leader would replicate with valid checksums.
+ * This is possible for a connection in the node's own process, because SQLite shares the node's WAL
+ * index with it. The index then points to the wrong frames, which a leader would replicate with
+ * valid checksums.
  */
 export function findForeignWriter(databaseFile: string): QuorateError | undefined {
   if (!hasContent(`${databaseFile}-wal`)) return undefined;

@@ -1,9 +1,12 @@
-// Finds the pages to which a page of a b-tree points. See "Database File Format", sections 1.6
-// and 1.7.
+// Parses a b-tree page to find the other pages it points to. See sections 1.6 and 1.7 of SQLite's
+// "Database File Format".
 
 import { PAGE_BYTES } from "../pages/page.ts";
 
-/** The first byte of a page does not tell whether it is an overflow page, but its parent does. */
+/**
+ * A pointer to a page. Overflow pages can't be identified by their first byte, so the link records
+ * what kind of page the parent says it is.
+ */
 export type Link = { readonly pageNumber: number; readonly isOverflow: boolean };
 
 const INTERIOR_OF_INDEX = 2;
@@ -11,18 +14,24 @@ const INTERIOR_OF_TABLE = 5;
 const LEAF_OF_TABLE = 13;
 const POINTER_BYTES = 4;
 
-/** Returns the bytes of each page that SQLite uses. An imported file may reserve the last ones. */
+/**
+ * Returns the number of usable bytes per page. This can be less than the page size, because an
+ * imported file may reserve space at the end of each page.
+ */
 export function usableBytesOf(firstPage: Buffer): number {
   return PAGE_BYTES - firstPage.readUInt8(20);
 }
 
-/** Returns the next page of a chain of overflow pages, if there is one. */
+/** Returns a link to the next page in an overflow chain, if there is one. */
 export function linksOfOverflowPage(page: Buffer): Link[] {
   const pageNumber = page.readUInt32BE(0);
   return pageNumber === 0 ? [] : [{ pageNumber, isOverflow: true }];
 }
 
-/** Returns the children of a page other than page 1, and the first overflow page of each cell. */
+/**
+ * Returns links to a b-tree page's children and to each cell's first overflow page. Doesn't support
+ * page 1.
+ */
 export function linksOfTreePage(page: Buffer, usableBytes: number): Link[] {
   const type = page.readUInt8(0);
   const isInterior = type === INTERIOR_OF_INDEX || type === INTERIOR_OF_TABLE;
@@ -40,7 +49,10 @@ export function linksOfTreePage(page: Buffer, usableBytes: number): Link[] {
   return links;
 }
 
-/** `start` is the offset at which a cell states the size of its payload. */
+/**
+ * Returns a cell's first overflow page, if it has one. `start` is the offset of the cell's payload
+ * size field.
+ */
 function overflowPageOf(page: Buffer, start: number, usableBytes: number): number | undefined {
   const hasRowid = page.readUInt8(0) === LEAF_OF_TABLE;
   const payloadBytes = varintAt(page, start);
@@ -54,7 +66,7 @@ function overflowPageOf(page: Buffer, start: number, usableBytes: number): numbe
   return page.readUInt32BE(payloadStart + localBytes);
 }
 
-/** Reads a variable-length integer below 2^53. */
+/** Reads a varint, whose value must be less than 2^53. */
 function varintAt(page: Buffer, start: number): number {
   const end = endOfVarint(page, start);
   let value = 0;
@@ -62,7 +74,10 @@ function varintAt(page: Buffer, start: number): number {
   return value;
 }
 
-/** The high bit of a byte announces another byte, except in the ninth. */
+/**
+ * Returns the offset just past a varint. The high bit is a continuation flag in every byte except
+ * the ninth.
+ */
 function endOfVarint(page: Buffer, start: number): number {
   let last = start;
   while (last < start + 8 && page.readUInt8(last) >= 0x80) last += 1;

@@ -1,11 +1,12 @@
-// The watches on a database, and the entry to this folder. They are the watches of @quorate/state,
-// with b-trees in the place of tables. A query runs again when a commit changes a page of a b-tree
-// that the query reads. The log carries nothing for this, so a node without watches does no work.
+// Implements watches on SQL queries, and is the entry point for this directory. It reuses the watch
+// mechanism from @quorate/state, tracking b-trees instead of tables: a query is rerun whenever a
+// commit changes a page in a b-tree that it reads. Nothing extra is written to the log, so there's
+// no overhead on nodes without watches.
 //
-//   watched-trees.ts   connects queries to commits
-//   query-sources.ts   the b-trees that a query reads
-//   tree-pages.ts      the pages of a b-tree
-//   page-links.ts      the pages to which a page points
+//   watched-trees.ts   matches commits to the queries they affect
+//   query-sources.ts   finds the b-trees that a query reads
+//   tree-pages.ts      tracks which pages belong to a b-tree
+//   page-links.ts      finds the pages that a page points to
 
 import { type Clock, codeOf, QuorateError, reasonOf } from "@quorate/contracts";
 import { queryWatcher } from "@quorate/node/internal";
@@ -32,7 +33,7 @@ export class SqlWatches {
   readonly #watches: Watches;
   readonly #iterate: ReturnType<typeof queryWatcher>;
   #trees: WatchedTrees | undefined;
-  /** True while all pages are checked, because SQLite has reported corruption to a query. */
+  /** True while every page is being verified after a query hit a SQLite corruption error. */
   #isChecking = false;
 
   constructor(parts: Parts) {
@@ -58,7 +59,7 @@ export class SqlWatches {
   }
 
   watch<Row>({ sql, args }: Statement, options: WatchOptions): AsyncIterableIterator<Row[]> {
-    // The caller states the type of its rows. Nothing checks it.
+    // The row type is supplied by the caller and isn't checked at run time.
     return this.#iterate({ path: sql, input: args }, options) as AsyncGenerator<Row[]>;
   }
 
@@ -67,7 +68,10 @@ export class SqlWatches {
     return this.#watches.add(call, { ...watcher, onError });
   }
 
-  /** A node that has applied its log is still not current while it cannot run SQL. */
+  /**
+   * Confirms that the node is up to date. Having applied the log isn't enough, because the node
+   * must also be able to run SQL.
+   */
   readonly #confirm: DatabaseNode["raft"]["query"] = async (call, options) => {
     const { node, gate } = this.#parts;
     const confirmed = await gate.pass(options ?? {}, (left) => node.raft.query(call, left));
@@ -83,7 +87,7 @@ export class SqlWatches {
 
   #query({ path, input }: Call, observer: ReadObserver): SqlRow[] {
     const { engine, repair } = this.#parts;
-    // `watch` has made this call from a statement.
+    // The cast is safe because `watch` built this call from a `Statement`.
     const statement = { sql: path, args: input } as Statement;
     try {
       const [result = noResult] = engine.read([statement]);
@@ -96,10 +100,14 @@ export class SqlWatches {
     }
   }
 
-  /** The error of the query is then discarded, because a repair may remove its cause. */
+  /**
+   * Pauses all watches while the pages are checked. The failed query's error is discarded, because
+   * a repair may fix the cause.
+   */
   async #pauseDuringCheck(): Promise<void> {
     this.#isChecking = true;
-    // This rejects only if the node stops, which ends all watches.
+    // It's safe to ignore a rejection, which only happens if the node stops and ends all watches
+    // anyway.
     await this.#parts.repair.untilChecked().catch(() => {});
     this.#isChecking = false;
     this.#onReplaced();
@@ -121,7 +129,10 @@ export class SqlWatches {
   }
 }
 
-/** Rows are always plain data, so only their size can have caused that error. */
+/**
+ * Translates a `notPlainData` error into `QUORATE_TOO_LARGE`. Rows are always plain data, so the
+ * only way to get that error is to exceed the size limit.
+ */
 function explainLimit(cause: unknown): unknown {
   if (reasonOf(cause) !== "notPlainData") return cause;
   return new QuorateError({

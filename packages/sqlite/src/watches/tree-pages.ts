@@ -1,13 +1,13 @@
-// The pages of one b-tree, which is a table or an index. The content of a b-tree cannot change
-// unless one of its pages changes. So this list shows whether a commit concerns the b-tree,
-// whichever statement, trigger or extension has written the pages.
+// Tracks the set of pages that make up one b-tree (a table or an index). A b-tree can't change
+// unless one of its pages does, so the set tells us whether a commit affects it, no matter which
+// statement, trigger or extension did the writing.
 //
-// The list grows in portions, so that a large table does not block the thread. While the list is
-// incomplete, every commit counts as a change.
+// The set is built incrementally so that a large table doesn't block the thread. Until it's
+// complete, every commit is treated as a change.
 
 import type { Link } from "./page-links.ts";
 
-/** Returns the links of a committed page, or undefined if the page is corrupted. */
+/** Returns the links in the committed version of a page, or undefined if the page is corrupted. */
 export type ReadLinks = (page: Link) => readonly Link[] | undefined;
 
 type Page = Link & {
@@ -16,9 +16,12 @@ type Page = Link & {
   children: readonly Page[];
 };
 
-/** The pages that one call of `update` reads: 1 MiB. */
+/** The maximum number of pages to read in one call to `update` (1 MiB). */
 export const pagesPerUpdate = 256;
-/** Limits the memory of a list to about 30 MB. That is enough for a b-tree of 1 GiB. */
+/**
+ * Caps the memory used to track one b-tree at about 30 MB, which is enough for a 1 GiB table or
+ * index.
+ */
 const MAX_PAGES = 262_144;
 
 const noChildren: readonly Page[] = [];
@@ -27,7 +30,7 @@ export class TreePages {
   readonly #readLinks: ReadLinks;
   readonly #maxPages: number;
   readonly #pages = new Map<number, Page>();
-  /** The pages that are new or have changed, so that their children are unknown. */
+  /** New or modified pages that have to be read before we know their children. */
   readonly #unread = new Set<Page>();
   #isTooLarge = false;
 
@@ -37,7 +40,10 @@ export class TreePages {
     this.#add({ pageNumber: rootPage, isOverflow: false }, undefined);
   }
 
-  /** Call it for every commit. Returns false only if the commit has not changed this b-tree. */
+  /**
+   * Must be called for every commit. Returns false only if the commit definitely didn't change this
+   * b-tree.
+   */
   noteCommit(pageNumbers: Iterable<number>): boolean {
     for (const pageNumber of pageNumbers) {
       const page = this.#pages.get(pageNumber);
@@ -46,9 +52,10 @@ export class TreePages {
     return this.#unread.size > 0 || this.#isTooLarge;
   }
 
-  /** Reads the next portion of the new and changed pages. */
+  /** Reads the next batch of new and modified pages. */
   update(): void {
-    // Parents come first, because a changed page may have left this b-tree for another one.
+    // Read parents before their children, because a modified page may have moved to a different
+    // b-tree.
     const stack = [...this.#unread].toSorted((one, other) => other.depth - one.depth);
     let readCount = 0;
     for (let page = stack.pop(); page !== undefined; page = stack.pop()) {
@@ -84,10 +91,13 @@ export class TreePages {
     return page;
   }
 
-  /** Also removes their descendants. Recursion would exhaust the stack on a long overflow chain. */
+  /**
+   * Removes the pages and all their descendants. This is iterative because recursion would overflow
+   * the stack on a long chain of overflow pages.
+   */
   #remove(pages: Page[]): void {
     for (let page = pages.pop(); page !== undefined; page = pages.pop()) {
-      // The page may have moved to a parent that was read earlier.
+      // Keep the entry if the page has since moved to another parent that we've already read.
       if (this.#pages.get(page.pageNumber) === page) this.#pages.delete(page.pageNumber);
       this.#unread.delete(page);
       pages.push(...page.children);

@@ -1,5 +1,5 @@
-// Connects queries to commits, through the b-trees that the queries read. An object of this class
-// is valid until the schema changes, or until pages change without a commit.
+// Works out which queries a commit affects, based on the b-trees that each query reads. An instance
+// is only valid until the schema changes or pages are replaced outside a commit.
 
 import type { ReadObserver } from "@quorate/state/internal";
 import { schemaOf } from "../engine/reader.ts";
@@ -9,7 +9,10 @@ import { type Link, linksOfOverflowPage, linksOfTreePage, usableBytesOf } from "
 import { dependsOnTime, QuerySources } from "./query-sources.ts";
 import { TreePages } from "./tree-pages.ts";
 
-/** The name that every commit changes. The name of a b-tree is the number of its root page. */
+/**
+ * A pseudo-tree that every commit is considered to change. Real b-trees are named after their root
+ * page numbers.
+ */
 const ANY_TREE = "any";
 
 export class WatchedTrees {
@@ -25,12 +28,12 @@ export class WatchedTrees {
     this.#sources = new QuerySources((statements) => engine.read(statements));
   }
 
-  /** True after a commit that has changed the schema or has moved root pages, as VACUUM does. */
+  /** True once a commit has changed the schema or moved root pages, as VACUUM does. */
   get isOutdated(): boolean {
     return schemaOf(this.#engine.pages.versions) !== this.#schema;
   }
 
-  /** Reports the reads of a query that has just run. */
+  /** Tells `observer` what a query depends on. Call this right after running the query. */
   noteRun(statement: Statement, observer: ReadObserver): void {
     const sources = this.#sources.of(statement.sql);
     if (dependsOnTime(statement, sources)) observer.onTime();
@@ -43,7 +46,10 @@ export class WatchedTrees {
     }
   }
 
-  /** Call it for every commit. Returns the names of the b-trees that it may have changed. */
+  /**
+   * Returns the names of the b-trees that a commit may have changed. Must be called for every
+   * commit.
+   */
   noteCommit(pages: ReadonlyMap<number, unknown>): string[] {
     const names = [ANY_TREE];
     for (const [rootPage, tree] of this.#trees) {
@@ -64,7 +70,10 @@ export class WatchedTrees {
     return firstPage && usableBytesOf(firstPage);
   }
 
-  /** A corrupted link would hide a part of the b-tree, and so the changes of that part. */
+  /**
+   * Reads a page and verifies its checksum. Following a corrupted link could hide part of the
+   * b-tree, and we would then miss changes to that part.
+   */
   #readIntact(pageNumber: number): Buffer | undefined {
     const page = this.#engine.corruption.check(pageNumber)?.page;
     return page && Buffer.from(page.buffer, page.byteOffset, page.length);
