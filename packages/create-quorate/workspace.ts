@@ -1,5 +1,5 @@
-// The parts with which this repository creates projects from its working tree. This entry point is
-// not published.
+// Exports the helpers that this repository uses to create projects from its own working tree. This
+// entry point isn't published.
 
 export { reportError, runCommand } from "./src/command.ts";
 export { createPackage, type NewPackage, reject } from "./src/create-package.ts";

@@ -1,5 +1,5 @@
-// Replaces the compiled `bundle.ts` with the strings that it exports. The published package then
-// needs no bundler and reads no files.
+// Replaces the compiled `bundle.ts` with the strings it exports, so that the published package
+// doesn't need a bundler or read any files at run time.
 import { rm, writeFile } from "node:fs/promises";
 import * as bundle from "./src/bundle.ts";
 

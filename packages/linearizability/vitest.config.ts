@@ -1,4 +1,4 @@
-// Runs this package's tests with the settings that all packages share.
+// Runs this package's tests using the shared Vitest settings.
 import { onlyComputing, packageTests } from "@quorate/repo/vitest-config";
 
 export default packageTests(onlyComputing);

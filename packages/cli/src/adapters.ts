@@ -1,12 +1,13 @@
-// The table of adapters that a program passes to `runCli`. service/compose.ts calls its rows.
+// Defines the adapter table that an application passes to `runCli`. service/compose.ts uses its
+// factories to build a node's storage, transport and codec.
 
 import type { Codec, Transport } from "@quorate/contracts";
 import type { HostPort } from "@quorate/contracts/adapter-kit";
 import type { NodeStores } from "@quorate/raft";
 
 /**
- * The adapters that a configuration can select, by the `type` in its sections `storage`,
- * `transport` and `codec`. The default types are `file`, `tcp` and `msgpack`.
+ * The adapters that a configuration can choose from, keyed by the `type` in its `storage`,
+ * `transport` and `codec` sections. The default types are `file`, `tcp` and `msgpack`.
  */
 export type Adapters = {
   readonly storages: Readonly<Record<string, AdapterFactory<NodeStores, StorageContext>>>;
@@ -15,28 +16,32 @@ export type Adapters = {
 };
 
 /**
- * Creates an adapter. `options` has the other keys of its section, unchecked: the adapter throws if
- * one is wrong or unknown.
+ * Creates an adapter. `options` holds the remaining keys of the adapter's config section. They
+ * haven't been validated, so the factory should throw if any are invalid or unknown.
  *
- * It must open no file and no socket, because it is also called only to check a configuration.
+ * The factory must not open files or sockets, because it's also called just to validate a
+ * configuration.
  */
 export type AdapterFactory<Adapter, Context = unknown> = (
   context: Context & { readonly options: object },
 ) => Adapter | Promise<Adapter>;
 
 export type StorageContext = {
-  /** The key `data` of the configuration. The directory may not exist yet. */
+  /** The data directory, from the `data` config key. It may not exist yet. */
   readonly directory: string;
-  /** Writes a warning with the fields of the event to the log of the node. */
+  /** Writes the event and its fields to the node's log as a warning. */
   readonly onEvent: (event: { readonly type: string }) => void;
 };
 
 export type TransportRow = {
-  /** True if the nodes meet at a broker, so that members need no `peer`. Default false. */
+  /**
+   * Whether nodes communicate through a broker, in which case members don't need a `peer` address.
+   * Defaults to false.
+   */
   readonly usesBroker?: boolean;
   /**
-   * True if the transport protects its traffic with the secrets of the configuration. It receives
-   * their list as `options.secret`. Default: true for the row `tcp`, and otherwise false.
+   * Whether the transport protects its traffic with the configured secrets, which it receives as a
+   * list in `options.secret`. Defaults to true for `tcp` and false for other transports.
    */
   readonly usesSecret?: boolean;
   readonly create: AdapterFactory<Transport, TransportContext>;
@@ -44,18 +49,23 @@ export type TransportRow = {
 
 export type TransportContext = {
   readonly codec: Codec;
-  /** The address to listen on for other nodes. A transport with a broker ignores it. */
+  /** The address to listen on for peer connections. Broker-based transports ignore it. */
   readonly listen: HostPort;
-  /** The addresses of the other named members, by id. `setPeers` reports later changes. */
+  /**
+   * The addresses of the other named members, keyed by ID. Later changes arrive through `setPeers`.
+   */
   readonly peers: Readonly<Record<string, HostPort>>;
 };
 
-/** True if the row with the key `type` receives the secrets of the configuration. */
+/** Returns true if the transport registered as `type` should be given the configured secrets. */
 export function usesSecret(type: string, { transports }: Adapters): boolean {
   return transports[type]?.usesSecret ?? type === "tcp";
 }
 
-/** The defaults of `start`, for a program that passes no table. */
+/**
+ * The adapters to use if the application doesn't supply its own. They match the defaults of
+ * `start`.
+ */
 export const defaultAdapters: Adapters = {
   storages: {
     async file({ directory, options, onEvent }) {

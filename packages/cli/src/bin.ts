@@ -1,11 +1,12 @@
 #!/usr/bin/env node
-// The entry point of the command `quorate`. It has no state, so it operates any cluster.
+// Entry point for the `quorate` CLI. It doesn't define any replicated state, so it can be used to
+// manage any cluster.
 
 import { createRequire } from "node:module";
 import { inheritedDescriptors } from "./descriptors.ts";
 
-// `quorate lock` passes its caller's file descriptors on. They must be listed before this process
-// opens descriptors of its own.
+// `quorate lock` passes inherited file descriptors on to its child process. List them now, before
+// this process opens any of its own.
 const descriptors = process.argv.includes("lock") ? inheritedDescriptors() : [];
 
 const { version }: { readonly version: string } = createRequire(import.meta.url)("../package.json");

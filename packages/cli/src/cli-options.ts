@@ -1,4 +1,5 @@
-// The options of `runCli`: everything that differs from one service to another.
+// Defines and validates the options for `runCli`, which cover everything that differs between
+// services.
 
 import type { Transport } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
@@ -8,23 +9,26 @@ import type { Adapters } from "./adapters.ts";
 import type { CommandContext } from "./program/command-context.ts";
 import type { ServiceDefinition } from "./service/start-service.ts";
 
-/** Options of `runCli`. */
+/** Options for `runCli`. */
 export type CliOptions<S extends State> = Omit<ServiceDefinition<S>, "state"> & {
-  /** The state that `start` runs. Without it, the program only operates other programs' nodes. */
+  /**
+   * The replicated state that the `start` command runs. If omitted, the CLI can only manage nodes
+   * run by other applications.
+   */
   readonly state?: S;
-  /** The name of the program in its help: lowercase letters, digits and hyphens. */
+  /** The program name shown in the help. It may contain lowercase letters, digits and hyphens. */
   readonly name: string;
-  /** The first line of the help. Default: none. */
+  /** An optional description, shown as the first line of the help. */
   readonly description?: string;
-  /** The adapters that a configuration can select. Default: `file`, `tcp` and `msgpack`. */
+  /** The adapters that a configuration can choose from. Defaults to `file`, `tcp` and `msgpack`. */
   readonly adapters?: Adapters;
-  /** Adds the commands of the application. It may be `async`. Default: none. */
+  /** An optional callback that registers the application's own commands. It may be `async`. */
   readonly commands?: (context: CommandContext<S>) => unknown;
-  /** Returns the transport that a node uses in place of the configured transport. For tests. */
+  /** Lets tests wrap or replace the configured transport before a node uses it. */
   readonly wrapTransport?: (transport: Transport) => Transport;
   /**
-   * The result of `inheritedDescriptors()`. The command `lock` passes these file descriptors to its
-   * program. Default: the program gets only the standard streams.
+   * The file descriptors that the `lock` command passes to its child process, as returned by
+   * `inheritedDescriptors()`. By default, the child only gets the standard streams.
    */
   readonly descriptors?: readonly number[];
 };
@@ -64,7 +68,9 @@ const cliOptions = exactObject<CliOptions<State>>({
   descriptors: optional(listOf(count)),
 });
 
-/** Throws `QUORATE_OPTIONS_INVALID` or `QUORATE_STATE_INVALID`. */
+/**
+ * Validates the options for `runCli`. Throws `QUORATE_OPTIONS_INVALID` or `QUORATE_STATE_INVALID`.
+ */
 export function checkCliOptions<S extends State>(options: CliOptions<S>): void {
   check(cliOptions, { name: "", value: options, hint: "correct this option of runCli" });
   if (options.state !== undefined) checkState(options.state);

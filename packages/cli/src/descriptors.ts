@@ -1,4 +1,4 @@
-// The entry point `@quorate/cli/descriptors`. It is separate, because a program calls the function
-// before it loads the rest of the command line.
+// The `@quorate/cli/descriptors` entry point. It's kept separate so that an application can call
+// `inheritedDescriptors` before loading the rest of the CLI.
 
 export { inheritedDescriptors } from "./lock/descriptors.ts";

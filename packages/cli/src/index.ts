@@ -1,4 +1,4 @@
-// The public interface of @quorate/cli.
+// The public API of @quorate/cli.
 
 export { runCli } from "./run-cli.ts";
 export type {

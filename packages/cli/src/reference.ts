@@ -1,4 +1,5 @@
-// The tables from which the site builds its reference. This entry point is not published.
+// Exports the tables that the website uses to generate its reference pages. This entry point isn't
+// published.
 
 export { flagOf, variablesOf } from "./config/flags.ts";
 export { type ConfigKey, configKeys } from "./config/keys.ts";

@@ -1,5 +1,5 @@
-// Connects the command line to the process: its arguments, variables, streams and exit code.
-// `program/` runs a command without a process, so that tests can call it.
+// Connects the CLI to the process's arguments, environment, streams and exit code. The code in
+// `program/` runs commands without depending on the process, so that tests can call it directly.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { codeOf, QuorateError } from "@quorate/contracts";
@@ -13,12 +13,13 @@ import { hasLocks, runCommand } from "./program/program.ts";
 import { checkAdapters } from "./service/compose.ts";
 import { nodeVersionProblem } from "./service/node-version.ts";
 
-/** How long a node that has stopped waits for the reader of its output. */
+/** How long to wait for output to be flushed after a node stops. */
 const NODE_FLUSH_MS = 1000;
 
 /**
- * Runs the command in the arguments of this process, and then ends the process with the exit code
- * of the command. Rejects with `QUORATE_OPTIONS_INVALID` or `QUORATE_STATE_INVALID`.
+ * Runs the command given in this process's arguments, then exits the process with the command's
+ * exit code. Rejects with `QUORATE_OPTIONS_INVALID` or `QUORATE_STATE_INVALID` if the options are
+ * invalid.
  *
  * @example
  * await runCli({ name: "shop", version: "1.0.0", state: { carts } });
@@ -45,13 +46,14 @@ export async function runCli<S extends State>(options: CliOptions<S>): Promise<n
   };
   const exitCode = await runCommand(argv, io, options);
   if (isNode) {
-    // The log of a node may have no reader.
+    // Don't wait indefinitely, because there might be nothing reading the node's log.
     await Promise.race([flushOutput(), delay(NODE_FLUSH_MS)]);
   } else {
     await flushOutput();
   }
   lockProcess?.beforeExit();
-  // An open socket, or the channel to a process manager, would keep the process alive.
+  // Exit explicitly, since an open socket or an IPC channel to a process manager would keep the
+  // process alive.
   process.exit(exitCode);
 }
 
@@ -67,17 +69,21 @@ async function startNode<S extends State>(
     const hint = "Use a newer version of Node.";
     throw new UsageError(problem, hint);
   }
-  // The other commands do not need the server, and start faster without it.
+  // Load the server lazily so that the other commands, which don't need it, start faster.
   const { runNode } = await import("./service/run-node.ts");
   const checked = loadConfig(file, flags, { adapters });
   const { warnings } = await checkAdapters(checked);
   return runNode({ ...options, state }, { ...checked, warnings });
 }
 
-/** Node still prints the exception and ends the process. Only the exit code changes. */
+/**
+ * Overrides the exit code after an uncaught exception. Node.js still prints the exception and exits
+ * as usual.
+ */
 function onCrash(replaceExitCode: (exitCode: number) => number): void {
   process.once("uncaughtExceptionMonitor", () => {
-    // If the program handles the exception, the process does not crash.
+    // If the application has its own handler for uncaught exceptions, the process isn't going to
+    // crash.
     if (process.listenerCount("uncaughtException") > 0) return;
     process.once("exit", (exitCode) => {
       process.exitCode = replaceExitCode(exitCode);
@@ -85,7 +91,10 @@ function onCrash(replaceExitCode: (exitCode: number) => number): void {
   });
 }
 
-/** The listeners stay after the first signal, because npx forwards Ctrl-C a second time. */
+/**
+ * Returns a signal that aborts on SIGINT or SIGTERM. The listeners stay installed after the first
+ * signal, because npx forwards Ctrl-C and we receive it twice.
+ */
 function catchInterrupt(): AbortSignal {
   const interrupt = new AbortController();
   for (const name of ["SIGINT", "SIGTERM"]) {
@@ -98,14 +107,16 @@ function catchInterrupt(): AbortSignal {
   return interrupt.signal;
 }
 
-/** Returns a signal that is aborted when the reader of stdout, such as `head`, has closed it. */
+/**
+ * Returns a signal that aborts when the process reading stdout, such as `head`, closes the pipe.
+ */
 function watchOutput(): AbortSignal {
   const reading = new AbortController();
   process.stdout.on("error", (error) => {
     if (codeOf(error) !== "EPIPE") throw error;
     reading.abort();
   });
-  // An error of stderr cannot be reported anywhere.
+  // Ignore errors on stderr, since there's nowhere left to report them.
   process.stderr.on("error", () => {});
   return reading.signal;
 }

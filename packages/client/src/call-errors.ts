@@ -1,10 +1,13 @@
-// The errors with which the client itself ends a call. `ERRORS.md` describes their codes.
+// Errors that the client raises itself, as opposed to those it receives from a node. The codes are
+// documented in `ERRORS.md`.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import { maxContentBytes } from "./protocol/frames.ts";
 
-/** Returns the error for a caller that starts calls faster than they end. */
+/**
+ * Returns the backpressure error for an application that starts calls faster than they complete.
+ */
 export function tooManyCalls(message: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
@@ -42,8 +45,9 @@ export function missingClusterId(endpoint: string): QuorateError {
 }
 
 /**
- * Returns the error with the outcome of the whole call. Its own outcome covers only one attempt, or
- * a prerequisite of the call.
+ * Returns `cause` with its outcome replaced by the outcome of the call as a whole. The original
+ * outcome only describes a single attempt or a prerequisite request, so it can't account for
+ * earlier attempts.
  */
 export function withOutcome(cause: QuorateError, outcome: Outcome): QuorateError {
   if (cause.outcome === outcome) return cause;

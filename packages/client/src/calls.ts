@@ -1,5 +1,5 @@
-// The state that all calls and watches of a client share: the cluster id, the connections, the
-// order of the endpoints, and one timer for all deadlines.
+// State shared by all of a client's calls and watches: the cluster ID, the connections, the order
+// in which to try endpoints, and a single timer that drives every deadline.
 
 import type { Clock, QuorateError, Random } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
@@ -15,14 +15,14 @@ import { clusterChanged } from "./protocol/cluster-changed.ts";
 import { type EncodedRequest, watchKind } from "./protocol/requests.ts";
 import { WatchRetries } from "./watch-retries.ts";
 
-/** The precision of deadlines and pauses. */
+/** The resolution of the shared timer, and therefore of all deadlines and backoff delays. */
 const TICK_MS = 25;
-/** The most calls that may be pending. */
+/** The maximum number of pending calls per client. */
 const MAX_CALLS = 20_000;
-/** The most calls that may search for a new leader in one tick. */
+/** The maximum number of calls that can probe for a new leader in each tick. */
 const MAX_SEARCHES = 4;
 
-/** The part of a `PendingCall` that the shared timer and `close` use. */
+/** The subset of `PendingCall` that the shared timer and `close` need. */
 type TrackedCall = {
   number: number;
   readonly wakeAtMs: number;
@@ -37,38 +37,41 @@ export class ClientCalls {
   readonly random: Random;
   readonly endpoints: Endpoints;
   /**
-   * The functions that end the open watches. With `AbortSignal.any` instead, Node would keep a
-   * dropped client in memory.
+   * Callbacks that end the open watches. We don't use `AbortSignal.any` for this, because Node.js
+   * would then never garbage-collect a client that the application has dropped.
    */
   readonly watches: Set<() => void> = new Set();
   readonly watchRetries: WatchRetries;
-  /** Carries the watches at HTTP endpoints. */
+  /** Multiplexes all watches on HTTP endpoints over a single response. */
   readonly watchStream: WatchStream;
-  /** The cluster of the first result. Every later request requires it. */
+  /** The cluster ID from the first result. All later requests are pinned to this cluster. */
   clusterId: string | undefined;
-  /** `QUORATE_CLUSTER_CHANGED`, once the client has reached another cluster and closed itself. */
+  /**
+   * Set to the `QUORATE_CLUSTER_CHANGED` error if the client closed itself after reaching a
+   * different cluster.
+   */
   failure: QuorateError | undefined;
-  /** The highest log index in any result. */
+  /** The highest log index seen in any result. */
   lastIndex = 0;
-  /** The highest term in any result. */
+  /** The highest term seen in any result. */
   lastTerm = 0;
-  /** The shortest window of idempotency keys that a node has reported over HTTP, in ms. */
+  /** The shortest idempotency key window that any node has reported over HTTP, in ms. */
   keyWindowMs: number | undefined;
-  /** A time that the cluster has reached, in its `elapsedMs`. See `CallStart`. */
+  /** A lower bound on the cluster's `elapsedMs` clock. See `CallStart`. */
   seenElapsedMs = 0;
-  /** True if a different node has responded as the leader since the last tick. */
+  /** True if a call has discovered a new leader since the last tick. */
   hasNewLeader = false;
   isClosed = false;
   readonly #settings: ConnectSettings;
   readonly #closing = new AbortController();
-  /** The connections by endpoint. Each is opened at its first use. */
+  /** Connections, keyed by endpoint and opened on first use. */
   readonly #connections = new Map<string, Connection>();
   readonly #pending = new RecentMap<TrackedCall>();
   #nextNumber = 0;
   #searches = 0;
   /**
-   * True if a command has had a result since the last tick. The leader is then only slow, and a
-   * search for another leader would add to the load.
+   * True if a command has completed since the last tick. That means the leader is slow rather than
+   * down, so probing for a new one would only add to the load.
    */
   #hasLeaderResponded = false;
   #cancelTick: (() => void) | undefined;
@@ -83,12 +86,15 @@ export class ClientCalls {
     this.watchStream = new WatchStream(this.clock, (...exchange) => this.#post(...exchange));
   }
 
-  /** Aborted when the client is closed. Its reason is `failure`, if there is one. */
+  /** Aborted when the client is closed, with `failure` as the reason if it's set. */
   get signal(): AbortSignal {
     return this.#closing.signal;
   }
 
-  /** Registers a new call. Ends the call if the client is closed or has too many calls. */
+  /**
+   * Registers a new call, or fails it immediately if the client is closed or has too many pending
+   * calls.
+   */
   add(call: TrackedCall): void {
     call.number = this.#nextNumber;
     this.#nextNumber += 1;
@@ -125,10 +131,11 @@ export class ClientCalls {
   }
 
   /**
-   * Stores the cluster id of the first result. Throws `QUORATE_CLUSTER_CHANGED` for a result of
-   * another cluster.
+   * Records the cluster ID from the first result, and throws `QUORATE_CLUSTER_CHANGED` if a later
+   * result comes from a different cluster.
    *
-   * Nodes check the id too, but they cannot check requests that were sent before the first result.
+   * Nodes also check the ID, but they can't do so for requests that were sent before the client
+   * learned it.
    */
   checkCluster(clusterId: string | undefined, endpoint: string): void {
     if (clusterId === undefined || clusterId === this.clusterId) return;
@@ -139,12 +146,16 @@ export class ClientCalls {
     for (const connection of this.#connections.values()) connection.requireCluster(clusterId);
   }
 
-  /** Closes the client with this error, because the node at `endpoint` is in another cluster. */
+  /**
+   * Closes the client with `error` after the node at `endpoint` turns out to belong to a different
+   * cluster.
+   */
   onClusterChanged(error: QuorateError, endpoint: string): void {
     if (this.isClosed) return;
     this.failure = error;
     this.isClosed = true;
-    // That node rejects all commands on this connection, so they have had no effect there.
+    // The node rejects every command on this connection, so we know that none of them took effect
+    // there.
     this.#connections.get(endpoint)?.abandon(error);
     this.close();
   }
@@ -155,17 +166,21 @@ export class ClientCalls {
     if (term > this.lastTerm) this.lastTerm = term;
   }
 
-  /** Returns true if one more call may search for a new leader in this tick, and counts it. */
+  /**
+   * Returns true if another call is allowed to probe for a new leader in this tick. Each request
+   * counts towards the `MAX_SEARCHES` limit.
+   */
   maySearch(): boolean {
     if (this.#hasLeaderResponded) return false;
     this.#searches += 1;
     return this.#searches <= MAX_SEARCHES;
   }
 
-  /** Ends all watches and calls. Later calls end as soon as they begin. */
+  /** Ends all watches and pending calls. Any calls made afterwards fail immediately. */
   close(): void {
     if (this.signal.aborted) return;
-    // Listeners may send a last request, such as the end of the session.
+    // Abort before setting `isClosed`, so that listeners can still send a final request, for
+    // example to close the session.
     this.#closing.abort(this.failure);
     this.isClosed = true;
     for (const end of this.watches) end();

@@ -1,12 +1,14 @@
-// The first step of a write. Gives each command an identity, by which a leader recognizes a retry,
-// so that the command takes effect once. `pending-call.ts` then finds the leader and retries.
+// The first step on the write path. Each command is given an identity that lets the leader
+// deduplicate retries, so that it takes effect exactly once. `pending-call.ts` then takes care of
+// finding the leader and retrying.
 //
-// The identity is a sequence number in the client's session (Thesis 6.3). A client with only HTTP
-// endpoints uses a random idempotency key instead: a page may close at any time, and would leave
-// its session behind.
+// The identity is normally a sequence number in the client's session (thesis 6.3). A client that
+// only has HTTP endpoints uses a random idempotency key instead, because a browser tab can close at
+// any time and would leak its session.
 //
-// Here, a batch is the list of calls of one `client.batch`, not the leader's batch in the log. A
-// bundle joins independent calls to save requests, and is invisible to the user: see `CallBundler`.
+// In this file, a *batch* is the list of calls passed to `client.batch`, not a batch in the
+// leader's log. A *bundle* combines independent calls into one request and is invisible to the
+// application (see `CallBundler`).
 
 import type { Call } from "@quorate/state";
 import {
@@ -43,12 +45,12 @@ import { Prerequisite } from "./prerequisite.ts";
 import type { ClientRequest } from "./protocol/requests.ts";
 import { randomKey } from "./random-key.ts";
 
-/** An encoded call, batch or bundle, with the caller's idempotency key if there is one. */
+/** An encoded call, batch or bundle, along with the application's idempotency key, if any. */
 type Command = Pick<CallRequest, "body" | "key" | "isBundle" | "isRetry" | "traceparents">;
 
 type Session = {
   readonly caller: CallerSession;
-  /** The number of commands that have a sequence number but no result yet. */
+  /** The number of commands that have been assigned a sequence number but haven't completed. */
   inFlight: number;
   usedAtMs: number;
 };
@@ -56,22 +58,33 @@ type Session = {
 const opening: CallKind = { name: "opening a session", needsLeader: true, effect: "none" };
 const keeping: CallKind = { name: "keeping a session", needsLeader: true, effect: "none" };
 const identifying: CallKind = { name: "finding the leader", needsLeader: true, effect: "none" };
-/** The timeout of the requests that acknowledge results or close a session. */
+/** The timeout for background requests that acknowledge results or close a session. */
 const KEEP_SESSION_TIMEOUT_MS = 5000;
-/** After this idle time, the session acknowledges its results, so that the nodes discard them. */
+/**
+ * How long a session can be idle before it acknowledges its results, which lets the nodes discard
+ * them.
+ */
 const ACKNOWLEDGE_AFTER_MS = 1000;
-/** The default `keyWindowMs` of the nodes. It applies if a proxy removes the header. */
+/**
+ * Matches the nodes' default `keyWindowMs`. Used as a fallback if a proxy strips the header that
+ * reports the actual value.
+ */
 const DEFAULT_KEY_WINDOW_MS = 60_000;
 
-/** Sends the commands of one client. */
+/** Sends a client's commands. */
 export class Commands {
   readonly #calls: ClientCalls;
   readonly #timeoutMs: number;
-  /** Undefined if the client has only HTTP endpoints. */
+  /**
+   * Undefined if the client only has HTTP endpoints, in which case it uses idempotency keys
+   * instead.
+   */
   readonly #sessions: Sessions | undefined;
-  /** Gets the cluster id from the leader, if no earlier result has contained it. */
+  /**
+   * Fetches the cluster ID from the leader if the client hasn't learned it from an earlier result.
+   */
   readonly #clusterIdRequest: Prerequisite;
-  /** Joins the commands of one turn of the event loop under one sequence number. */
+  /** Combines commands issued in the same event loop turn, so that they share a sequence number. */
   readonly #bundler: CallBundler;
 
   constructor(calls: ClientCalls, { endpoints, timeoutMs, clock }: ConnectSettings) {
@@ -82,7 +95,7 @@ export class Commands {
     this.#bundler = new CallBundler((request) => this.#sendBundle(request), clock);
   }
 
-  /** Sends one command, in a bundle if possible, and resolves with its result. */
+  /** Sends a command, bundled with others if possible, and resolves with its result. */
   call(call: Call, options: ClientCallOptions = {}, traceparent?: string): Promise<unknown> {
     const { timeoutMs = this.#timeoutMs, signal, idempotencyKey, onResult } = options;
     const canBundle =
@@ -94,7 +107,7 @@ export class Commands {
     return this.submit(call, options, traceparent);
   }
 
-  /** Sends a command or a batch as a request of its own, and resolves with its result. */
+  /** Sends a command or batch in its own request, and resolves with the result. */
   submit(
     call: Call | CallBatch,
     options: ClientCallOptions = {},
@@ -103,7 +116,7 @@ export class Commands {
     const { timeoutMs = this.#timeoutMs, signal, idempotencyKey, onResult } = options;
     const traceparents = traceparentsOf(traceparent);
     const command = { body: encodeBody(call), key: idempotencyKey, traceparents };
-    // Earlier commands that still wait for their bundle are sent first.
+    // Flush any commands that are waiting to be bundled, so that this one doesn't overtake them.
     this.#bundler.flush();
     const name = "path" in call ? call.path : "a batch";
     const kind: CallKind = { name, needsLeader: true, effect: "once" };
@@ -115,8 +128,9 @@ export class Commands {
   }
 
   /**
-   * Calls `send` as soon as the cluster id is known. Every request with an effect needs the id.
-   * Without it, one cluster could execute the first attempt, and its replacement the second.
+   * Calls `send` once the cluster ID is known. Any request with side effects has to include the ID.
+   * Otherwise, if the cluster were replaced between attempts, both the old and the new cluster
+   * could execute the request.
    */
   whenClusterKnown(pending: PendingCall, send: () => void): void {
     if (pending.isOver) return;
@@ -148,12 +162,17 @@ export class Commands {
   }
 }
 
-/** Opens a session for the first command, and a new session whenever the previous one has ended. */
+/**
+ * Opens a session when the first command is sent, and opens another whenever the current one ends.
+ */
 class Sessions {
   readonly #calls: ClientCalls;
   readonly #opening: Prerequisite;
   #session: Session | undefined;
-  /** Counts the sequence numbers issued. If it has not changed, the session was idle. */
+  /**
+   * The total number of sequence numbers issued. Comparing it over time tells us whether the
+   * session has been idle.
+   */
   #issued = 0;
   #cancelAcknowledgement: (() => void) | undefined;
 
@@ -171,8 +190,9 @@ class Sessions {
   }
 
   /**
-   * Returns the session and its next sequence number. Returns undefined if the command has ended,
-   * or if no session is open. In that case, `identity.send` is called once a session is open.
+   * Returns the current session and its next sequence number, or undefined if the command can't be
+   * sent. That happens if too many commands are outstanding, which fails this one, or if there's no
+   * session yet, in which case `identity.send` is called once one is open.
    */
   takeRequestId(pending: PendingCall, identity: CommandIdentity): [Session, RequestId] | undefined {
     const session = this.#session;
@@ -190,7 +210,7 @@ class Sessions {
     return [session, requestId];
   }
 
-  /** Releases a sequence number, so that the nodes may discard its result. */
+  /** Releases a sequence number so that the nodes can discard its cached result. */
   settle(session: Session, sequence: number, hasSessionEnded: boolean): void {
     if (hasSessionEnded && session === this.#session) this.#session = undefined;
     session.caller.settle(sequence);
@@ -199,10 +219,12 @@ class Sessions {
   }
 
   /**
-   * Closes the session if it was idle for half of its timeout, and otherwise marks it as used.
+   * Closes the session if it has been idle for more than half its timeout. Otherwise marks it as
+   * used.
    *
-   * The cluster may have expired such a session. If the first attempt of the next command then got
-   * no response, its outcome would be reported as unknown, although the command cannot have run.
+   * The cluster may already have expired an idle session. If we reused it and the next command's
+   * first attempt got no response, we'd have to report an unknown outcome even though the command
+   * couldn't have run.
    */
   closeIfIdle(nowMs: number): void {
     const session = this.#session;
@@ -219,7 +241,10 @@ class Sessions {
     this.#session = undefined;
   }
 
-  /** Each command acknowledges the earlier results. If no command follows, this timer does. */
+  /**
+   * Acknowledgements normally piggyback on the next command. This timer sends them separately if
+   * the client goes idle.
+   */
   #acknowledgeLater(session: Session): void {
     const { clock } = this.#calls;
     const issued = this.#issued;
@@ -233,17 +258,23 @@ class Sessions {
     });
   }
 
-  /** Sends a request and ignores its result. If the request is lost, the session expires later. */
+  /**
+   * Sends a best-effort request. Failures are safe to ignore, because the session will eventually
+   * expire anyway.
+   */
   #post(request: Request): void {
     const pending = new PendingCall(this.#calls, keeping, { timeoutMs: KEEP_SESSION_TIMEOUT_MS });
     pending.send(toClientRequest(request)).catch(() => {});
   }
 }
 
-/** A command that is identified by a sequence number in a session. */
+/** A command that's deduplicated by its session and sequence number. */
 class SessionCommand implements CommandIdentity {
   readonly canRenew = true;
-  /** The nodes keep the result until it is acknowledged, even if the command also has a key. */
+  /**
+   * Retries are always safe, because nodes keep the result until the client acknowledges it, even
+   * if the command also has an idempotency key.
+   */
   readonly retryWithinMs = Infinity;
   readonly hasRandomKey = false;
   start: CallStart | undefined;
@@ -289,7 +320,10 @@ class SessionCommand implements CommandIdentity {
   }
 }
 
-/** A command that is identified by the caller's idempotency key, or else by a random key. */
+/**
+ * A command that's deduplicated by idempotency key. A random key is generated if the application
+ * doesn't provide one.
+ */
 class KeyedCommand implements CommandIdentity {
   readonly hasRandomKey: boolean;
   start: CallStart;
@@ -308,12 +342,18 @@ class KeyedCommand implements CommandIdentity {
     this.#command = command;
   }
 
-  /** The caller's key must not change, because another process may retry the command with it. */
+  /**
+   * We can't replace a key that the application chose, because another process might retry the
+   * command with the same key.
+   */
   get canRenew(): boolean {
     return this.hasRandomKey;
   }
 
-  /** A retry after the key window would be rejected. Half of it allows for network delay. */
+  /**
+   * The leader rejects retries that arrive after the key window, so stop halfway through it to
+   * allow for network delays.
+   */
   get retryWithinMs(): number {
     return (this.#calls.keyWindowMs ?? DEFAULT_KEY_WINDOW_MS) / 2;
   }
@@ -330,7 +370,7 @@ class KeyedCommand implements CommandIdentity {
     return this.start.beganMs === this.#sentBeganMs ? undefined : this.#request();
   }
 
-  /** Does nothing, because keys expire on the nodes. */
+  /** There's nothing to release, because the nodes expire idempotency keys themselves. */
   release(): void {}
 
   #request(): ClientRequest {
@@ -350,7 +390,7 @@ function toClientRequest(request: Request): ClientRequest {
   return { type: "write", request: encodeRequest(request) };
 }
 
-/** Returns a query that only a leader with a majority serves. */
+/** Returns a no-op linearizable query, which only succeeds on a leader that has a quorum. */
 function emptyRead(timeoutMs: number): ClientRequest {
   const conditions = {
     consistency: "linearizable",

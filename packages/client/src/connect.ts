@@ -1,6 +1,6 @@
-// The public client: typed commands, queries and watches from outside the cluster. This file checks
-// the arguments of each call. Commands continue in `commands.ts`, watches in `query-watch.ts`, and
-// all other requests in `pending-call.ts`.
+// The public client API, which gives applications outside the cluster typed access to commands,
+// queries and watches. This file validates arguments, then hands commands to `commands.ts`, watches
+// to `query-watch.ts` and all other requests to `pending-call.ts`.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
@@ -39,17 +39,21 @@ const transferring: CallKind = {
   effect: "each time",
 };
 
-/** The type of a state. It may be written by hand, with only the parts that the client uses. */
+/**
+ * The type of a replicated state. It can be written by hand, and only needs to include the parts
+ * that the client uses.
+ */
 type StateType<S> = Pick<State, "adminCommands"> & {
   readonly [Name in keyof S]: Partial<Record<"tables" | "commands" | "queries", object>>;
 };
 
 /**
- * Returns a client of the cluster behind `endpoints`. It connects at the first call, finds the
- * leader and follows it. Throws `QUORATE_OPTIONS_INVALID`.
+ * Creates a client for the cluster at `endpoints`. The client connects on the first call, then
+ * finds the leader and follows it across failovers. Throws `QUORATE_OPTIONS_INVALID` if the options
+ * are invalid.
  *
- * The type parameter is the type of the whole state, such as `{ counters: typeof counters }`. It
- * gives the client its names and types; the state itself is not loaded.
+ * The type parameter describes the whole state, for example `{ counters: typeof counters }`. It's
+ * only used for type checking, so the client doesn't need to load the state's code.
  *
  * @example
  * import type { shop } from "./shop.ts";
@@ -62,46 +66,50 @@ export function connect<S extends StateType<S>>(options: ConnectOptions): StateC
 }
 
 /**
- * A client of a cluster with a replicated state, created by `connect`. Calls may run concurrently.
+ * A client for a cluster's replicated state, created by `connect`. It's safe to make concurrent
+ * calls.
  *
- * A client belongs to the cluster of its first result. If it reaches another cluster, such as a
- * restored one, all current and future calls and watches end with `QUORATE_CLUSTER_CHANGED`.
+ * The client is pinned to the cluster that returns its first result. If it later reaches a
+ * different cluster, such as one restored from a backup, all pending and future calls and watches
+ * fail with `QUORATE_CLUSTER_CHANGED`.
  */
 export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   /**
-   * The commands of the state. A call resolves with the command's result. It takes effect once,
-   * even if the leader fails.
+   * The state's commands. Each call resolves with the command's result and takes effect exactly
+   * once, even if the leader fails.
    *
-   * It rejects with the rejection of the command (see `rejectionOf`), or with an error of
-   * `@quorate/state`. If no result arrives in time, it rejects with `QUORATE_UNREACHABLE`,
-   * `QUORATE_NO_LEADER` or `QUORATE_PROPOSAL_TIMEOUT`.
+   * A call rejects if the command returns a rejection (see `rejectionOf`) or if `@quorate/state`
+   * reports an error. If it times out, it rejects with `QUORATE_UNREACHABLE`, `QUORATE_NO_LEADER`
+   * or `QUORATE_PROPOSAL_TIMEOUT`.
    */
   readonly call: Calls<S, ClientCallOptions>;
   /**
-   * Sends up to 1,000 calls as one request, with a result for each:
+   * Sends up to 1,000 calls in a single request and returns a result for each, for example
    * `batch((call) => [call.counters.add(…), …])`.
    */
   readonly batch: Batch<S, ClientCallOptions>;
   /**
-   * The queries of the state. A query sees every command that ended before it began. With
-   * `consistency: "stale"`, any node responds at once from a state that may be old.
+   * The state's queries. By default, a query sees every command that completed before it started.
+   * With `consistency: "stale"`, any node can answer immediately, but its data may be out of date.
    */
   readonly read: Reads<S, ClientReadOptions>;
   /**
-   * Watches a query: yields its current result, and then each result that differs. The first result
-   * includes every acknowledged write. A slow reader skips results, but always receives the latest.
+   * Watches a query, yielding its current result and then a new result whenever it changes. The
+   * first result reflects every acknowledged write. A slow consumer may skip intermediate results,
+   * but always receives the latest one.
    *
-   * A watch moves to another node if its node fails, and waits through every outage. The option
-   * `onStatus` reports such outages. A watch ends when the client is closed, and throws errors that
-   * are not retryable, such as `QUORATE_FORBIDDEN`.
+   * If its node fails, the watch moves to another, and it keeps retrying through outages. Use the
+   * `onStatus` option to be notified of them. The watch ends when the client is closed, and throws
+   * on non-retryable errors such as `QUORATE_FORBIDDEN`.
    */
   readonly watch: Watches<S, ClientWatchOptions>;
   /**
-   * Follows a table: yields its committed writes in order, one item for each call. Without `after`,
-   * a copy of the table comes first.
+   * Returns a change feed for a table, which yields committed writes in order, grouped by the call
+   * that made them. If you omit `after`, the feed starts with a copy of the table.
    *
-   * Like a watch, a feed moves to another node if its node fails. It skips and repeats nothing. It
-   * throws `QUORATE_CURSOR_EXPIRED` if the cluster no longer has the next writes.
+   * Like a watch, the feed moves to another node if its node fails, and it never skips or repeats a
+   * write. Throws `QUORATE_CURSOR_EXPIRED` if the cluster has already discarded the writes that
+   * come next.
    */
   readonly changes: Changes<S, ClientChangesOptions>;
   readonly #timeoutMs: number;
@@ -110,7 +118,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   readonly #closeHooks = new Set<() => Promise<void>>();
 
   /**
-   * Use `connect`.
+   * Use `connect` instead of calling this constructor directly.
    *
    * @internal
    */
@@ -122,7 +130,8 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     const sendBatch = traced(undefined, this.#commands.submit.bind(this.#commands));
     const sendCommand = traced(undefined, this.#commands.call.bind(this.#commands));
     const read = traced(undefined, this.#read.bind(this));
-    // Not `async`: its frame would stay in memory until the command is committed.
+    // This callback deliberately isn't `async`, because its frame would then stay in memory until
+    // the command commits.
     const commands = lazyCallers<ClientCallOptions>("call", (call, given) => {
       try {
         checkArgument(argumentSchemas.call, "options", given);
@@ -135,7 +144,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     const queries = lazyCallers<ClientReadOptions>("read", (call, given = {}) => read(call, given));
     const watches = lazyCallers("watch", this.#watch.bind(this));
     const feeds = lazyCallers("changes", this.#follow.bind(this));
-    // The proxies have every name.
+    // These casts are safe because the proxies accept any property name.
     this.call = commands as Calls<S, ClientCallOptions>;
     this.read = queries as Reads<S, ClientReadOptions>;
     this.watch = watches as Watches<S, ClientWatchOptions>;
@@ -147,41 +156,45 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   }
 
   /**
-   * Aborts when the client is closed. If the client has reached another cluster, the reason is
-   * `QUORATE_CLUSTER_CHANGED`.
+   * Aborted when the client is closed. If the client closed itself because it reached a different
+   * cluster, the reason is a `QUORATE_CLUSTER_CHANGED` error.
    */
   get signal(): AbortSignal {
     return this.#calls.signal;
   }
 
   /**
-   * Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read.
+   * Stops Vue from wrapping the client in a reactive proxy, which would break access to private
+   * fields.
    */
   get [Symbol.toStringTag](): string {
     return "StateClient";
   }
 
-  /** The id of the cluster to which this client belongs; undefined until its first result. */
+  /**
+   * The ID of the cluster that this client is pinned to. Undefined until the first result, unless
+   * the `clusterId` option is set.
+   */
   get clusterId(): string | undefined {
     return this.#calls.clusterId;
   }
 
   /**
-   * The highest log index in any result. A stale read with this `minIndex` includes all earlier
-   * calls of this client.
+   * The highest log index seen in any result. Pass it as `minIndex` to make a stale read reflect
+   * all of this client's earlier calls.
    */
   get lastIndex(): number {
     return this.#calls.lastIndex;
   }
 
-  /** The highest term in any result. */
+  /** The highest term seen in any result. */
   get lastTerm(): number {
     return this.#calls.lastTerm;
   }
 
   /**
-   * Returns the status of the node at this address. Rejects with `QUORATE_UNREACHABLE` if it does
-   * not respond within a second.
+   * Returns the status of the node at `endpoint`. Rejects with `QUORATE_UNREACHABLE` if the node
+   * doesn't respond within the timeout, which defaults to one second.
    */
   async status(endpoint: string, options: ClientRequestOptions = {}): Promise<StatusReport> {
     checkArgument(argumentSchemas.bounds, "options", options);
@@ -196,17 +209,17 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     };
     const pending = this.#begin(kind, options, STATUS_TIMEOUT_MS);
     const result = await pending.send({ type: "status" }).catch(rethrowAtCaller);
-    return unwrap(result) as StatusReport; // made by `@quorate/server`
+    return unwrap(result) as StatusReport; // produced by `@quorate/server`
   }
 
   /**
-   * Transfers leadership to the voter `to`, or else to the voter whose log is most complete.
-   * Resolves with the next leader. Calls wait during the transfer: for at most an election timeout,
-   * or longer if that voter has a slow link or disk.
+   * Transfers leadership to the voter `to`, or to the most up-to-date voter if `to` is omitted, and
+   * resolves with the new leader. Calls are delayed during the transfer for up to one election
+   * timeout, or longer if the target has a slow network or disk.
    *
-   * Rejects with `QUORATE_TRANSFER_REJECTED`, or with `QUORATE_TRANSFER_ABORTED` if the voter does
-   * not take over in time. A transfer that may have taken effect is not retried, and rejects with
-   * `outcome: "unknown"`.
+   * Rejects with `QUORATE_TRANSFER_REJECTED`, or with `QUORATE_TRANSFER_ABORTED` if the target
+   * doesn't take over in time. If an attempt may have taken effect, the transfer rejects with
+   * `outcome: "unknown"` instead of being retried.
    */
   async transferLeadership(to?: string, options: ClientRequestOptions = {}): Promise<Transferred> {
     checkArgument(argumentSchemas.memberId, "to", to);
@@ -214,12 +227,13 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     const pending = this.#begin(transferring, options);
     this.#commands.whenClusterKnown(pending, () => void pending.send({ type: "transfer", to }));
     const result = await pending.result.catch(rethrowAtCaller);
-    return unwrap(result) as Transferred; // made by `@quorate/server`
+    return unwrap(result) as Transferred; // produced by `@quorate/server`
   }
 
   /**
-   * Adds work that `close()` awaits while calls still work, such as releasing a lock. The hook must
-   * limit its own time. Its error is ignored. Returns a function that removes the hook.
+   * Registers a hook that `close()` awaits while the client can still make calls, for example to
+   * release a lock. The hook must enforce its own timeout, and any error it throws is ignored.
+   * Returns a function that unregisters the hook.
    */
   beforeClose(hook: () => Promise<void>): () => void {
     checkArgument(schema.callback, "hook", hook);
@@ -228,8 +242,8 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   }
 
   /**
-   * Awaits the hooks of `beforeClose`. Then ends all watches, and rejects all pending calls with
-   * `QUORATE_CLOSED`. Idempotent.
+   * Waits for the `beforeClose` hooks, then ends all watches and rejects all pending calls with
+   * `QUORATE_CLOSED`. It's safe to call this more than once.
    */
   async close(): Promise<void> {
     if (this.#closeHooks.size > 0 && !this.signal.aborted) {
@@ -251,8 +265,8 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
       maxAgeMs = Infinity,
     } = options;
     const { timeoutMs = this.#timeoutMs } = options;
-    // The node waits no longer than its client. It waits only half as long for `minIndex`, so
-    // that QUORATE_MEMBER_BEHIND arrives before the client gives up. The client then asks again.
+    // Pass the timeout on so that the node doesn't keep waiting after the client has given up. With
+    // `minIndex`, halve it so that QUORATE_MEMBER_BEHIND arrives in time for the client to retry.
     const conditions = {
       consistency,
       forward,
@@ -282,7 +296,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     return new QueryWatch(this.#calls, call, { ...options, onStatus }).results();
   }
 
-  /** Runs a change feed as a series of watches, which share one status. */
+  /** Implements a change feed as a series of watches that share a single status listener. */
   #follow({ path: table }: Call, options: ClientChangesOptions = {}): AsyncGenerator {
     checkArgument(argumentSchemas.changes, "options", options);
     const { onStatus: listener, ...others } = options;

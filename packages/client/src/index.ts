@@ -1,4 +1,4 @@
-// The public interface of @quorate/client.
+// The public API of @quorate/client.
 
 export { connect, type StateClient } from "./connect.ts";
 export type {

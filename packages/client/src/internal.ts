@@ -1,5 +1,5 @@
-// The search for the leader and HTTP requests with credentials, for Quorate's command line. These
-// exports trust their types, and follow semantic versioning.
+// Leader discovery and authenticated HTTP requests, exported for the `quorate` CLI. These exports
+// follow semantic versioning, but don't validate their arguments at run time.
 
 export { searchLeader } from "./leader-search.ts";
 export { fetchWith } from "./links/credentials.ts";

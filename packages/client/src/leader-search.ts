@@ -1,5 +1,5 @@
-// Finds the leader as a client does, but for requests of another protocol. The command line sends
-// its JSON requests about members and leadership this way.
+// Reuses the client's leader discovery and retry logic for requests that don't use the client
+// protocol. The CLI relies on this for its JSON membership and leadership requests.
 
 import { isQuorateError, type QuorateError } from "@quorate/contracts";
 import { encodeResult } from "@quorate/state/protocol";
@@ -9,22 +9,31 @@ import { completeConnectOptions } from "./options.ts";
 import { PendingCall } from "./pending-call.ts";
 import type { EncodedRequest } from "./protocol/requests.ts";
 
-/** A request that the caller sends itself, to the endpoints that the search selects. */
+/** A request that the caller sends itself, to whichever endpoints the search picks. */
 export type LeaderSearch<Result> = {
-  /** Names the request in errors. */
+  /** The name to use for the request in error messages. */
   readonly name: string;
   readonly endpoints: readonly string[];
-  /** True if the request must not be retried after an attempt that may have taken effect. */
+  /**
+   * True if the request has side effects, so it mustn't be retried after an attempt with an unknown
+   * outcome.
+   */
   readonly hasEffect: boolean;
-  /** No attempt begins after this time, in ms. */
+  /** How long to keep starting new attempts, in ms. */
   readonly timeoutMs: number;
-  /** The additional time for an attempt that is in flight after `timeoutMs`, in ms. */
+  /** How much longer to wait for an attempt that's still in flight after `timeoutMs`, in ms. */
   readonly graceMs: number;
-  /** Makes one attempt. After a retryable `QuorateError`, the search may try another endpoint. */
+  /**
+   * Sends the request to one endpoint. If it throws a retryable `QuorateError`, the search may try
+   * another.
+   */
   readonly attempt: (endpoint: string, signal: AbortSignal) => Promise<Result>;
 };
 
-/** Resolves with the result of the first attempt that succeeds. Rejects like a call of a client. */
+/**
+ * Resolves with the result of the first successful attempt, or rejects with the same errors as a
+ * client call.
+ */
 export async function searchLeader<Result>(search: LeaderSearch<Result>): Promise<Result> {
   const calls = new SearchCalls(search);
   try {
@@ -34,12 +43,15 @@ export async function searchLeader<Result>(search: LeaderSearch<Result>): Promis
   }
 }
 
-/** Runs a single `PendingCall`, and passes each of its attempts to `LeaderSearch.attempt`. */
+/** Runs a single `PendingCall`, delegating each attempt to `LeaderSearch.attempt`. */
 class SearchCalls<Result> extends ClientCalls {
   readonly #search: LeaderSearch<Result>;
   readonly #call: PendingCall;
   readonly #result = Promise.withResolvers<Result>();
-  /** The last error of a node, or else the last error of the network. */
+  /**
+   * The last error returned by a node, or a network error if no node has responded. Network errors
+   * are less informative, so they never overwrite an earlier error.
+   */
   #error: QuorateError | undefined;
 
   constructor(search: LeaderSearch<Result>) {
@@ -52,13 +64,15 @@ class SearchCalls<Result> extends ClientCalls {
   }
 
   async run(): Promise<Result> {
-    // The call needs a request to begin. `send` ignores the request, so any type will do.
+    // `PendingCall` needs a request in order to start. Our `send` override ignores it, so the type
+    // doesn't matter.
     await this.#call.send({ type: "status" });
     return this.#result.promise;
   }
 
   override send(endpoint: string, _request: EncodedRequest, receiver: Receiver): Sent {
-    // The call ends with an error that `send` throws.
+    // Don't start new attempts during the grace period. Throwing here fails the call with the last
+    // error.
     if (this.#error !== undefined && this.#call.leftMs < this.#search.graceMs) throw this.#error;
     const discarding = new AbortController();
     void this.#attempt(endpoint, receiver, discarding.signal);

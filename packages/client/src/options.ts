@@ -1,4 +1,4 @@
-// The options of `connect` and of each kind of call, with their checks and defaults.
+// Option types for `connect` and for each kind of call, along with their validation and defaults.
 
 import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
@@ -11,91 +11,103 @@ import { socketDial, type TlsOptions } from "./links/sockets.ts";
 import type { Dial } from "./protocol/channel.ts";
 import type { ReadConditions } from "./protocol/requests.ts";
 
-/** Options of `connect`. */
+/** Options for `connect`. */
 export type ConnectOptions = Credentials & {
   /**
-   * The addresses of one or more nodes.
+   * The addresses of one or more nodes, in any of these forms:
    *
-   * - Client ports: `tcp://127.0.0.1:8201` or `tls://…`.
-   * - HTTP, as in browsers: `http://127.0.0.1:8101` or `https://…`, with or without a path.
-   * - In a page, a path such as `/quorate` refers to the origin of the page.
+   * - A client port, such as `tcp://127.0.0.1:8201` or `tls://…`.
+   * - An HTTP address with an optional path, such as `http://127.0.0.1:8101` or `https://…`.
+   *   Browsers must use HTTP.
+   * - In a browser, a path such as `/quorate`, which is resolved against the page's origin.
    */
   readonly endpoints: readonly string[];
   /**
-   * The only cluster that this client may use. Default: the cluster of the first result.
+   * Pins the client to the cluster with this ID. By default, it's pinned to the cluster that
+   * returns its first result.
    *
-   * Set it to the `clusterId` of an earlier client if you reuse that client's indexes, revisions or
-   * idempotency keys.
+   * If you reuse log indexes, revisions or idempotency keys from an earlier client, set this to
+   * that client's `clusterId`.
    */
   readonly clusterId?: string | undefined;
-  /** Time for a call with all its attempts, in ms. Default 10 000. */
+  /** The timeout for each call, including retries, in ms. Defaults to 10,000. */
   readonly timeoutMs?: number;
-  /** Default: the global `fetch`. */
+  /** Sends requests to HTTP endpoints. Defaults to the global `fetch`. */
   readonly fetch?: FetchFunction;
-  /** Opens connections to `tcp://` and `tls://` endpoints. Default: the sockets of Node. */
+  /** Opens connections to `tcp://` and `tls://` endpoints. Defaults to Node.js sockets. */
   readonly dial?: Dial;
-  /** Default: the system's monotonic clock. */
+  /** The clock used for timeouts and retries. Defaults to the system's monotonic clock. */
   readonly clock?: Clock;
-  /** Default `Math.random`. */
+  /** The source of randomness for retry jitter. Defaults to `Math.random`. */
   readonly random?: Random;
 };
 
-/** Options of `connect` with their defaults. */
+/** `ConnectOptions` with the defaults filled in. */
 export type ConnectSettings = Required<Omit<ConnectOptions, keyof Credentials | "clusterId">> & {
   readonly clusterId: string | undefined;
   readonly credentials: Credentials;
 };
 
-/** The options that every request has. */
+/** Options common to all requests. */
 export type ClientRequestOptions = {
-  /** Time for the call with all its attempts, in ms. Default: `timeoutMs` of `connect`. */
+  /**
+   * The timeout for this call, including retries, in ms. Defaults to the `timeoutMs` passed to
+   * `connect`.
+   */
   readonly timeoutMs?: number;
-  /** Rejects the call with `QUORATE_ABORTED`. A command may still take effect. */
+  /**
+   * Aborting this signal rejects the call with `QUORATE_ABORTED`. An aborted command may still take
+   * effect.
+   */
   readonly signal?: AbortSignal;
 };
 
-/** Options of a command or a batch. */
+/** Options for a command or batch. */
 export type ClientCallOptions = ClientRequestOptions & {
   /**
-   * A string of 1 to 128 bytes, by which the cluster recognizes the call if your program retries
-   * it. The key is valid for `keyWindowMs` of the state's limits. The client's own retries need no
-   * key.
+   * A string of 1 to 128 bytes that lets the cluster deduplicate the call if your application
+   * retries it. The cluster remembers the key for the state's `keyWindowMs` limit. You don't need a
+   * key for the client's automatic retries.
    */
   readonly idempotencyKey?: string;
   /**
-   * Called before the call settles, with the position of its result in the log. `replayed` is true
-   * if the call had ended before, and this is its first result again.
+   * Called with the result's log position just before the call settles. `replayed` is true if the
+   * call had already completed and the cluster returned its original result.
    */
   readonly onResult?: (result: Pick<CallResult, "index" | "term" | "replayed">) => void;
 };
 
-/** Options of a query. By default it is linearizable, and the leader serves it. */
+/** Options for a query. By default, queries are linearizable and are served by the leader. */
 export type ClientReadOptions = ClientRequestOptions &
   Partial<Omit<ReadConditions, "timeoutMs">> & {
     /**
-     * Called before the query resolves, with the position of the state that was read and the level
-     * that the node has used. Without a valid lease, a `lease` query is `linearizable`.
+     * Called just before the query resolves, with the log position that was read and the
+     * consistency level that the node actually used. A `lease` query falls back to `linearizable`
+     * if the leader doesn't hold a valid lease.
      */
     readonly onResult?: (
       result: Pick<CallResult, "index" | "term"> & Pick<ReadConditions, "consistency">,
     ) => void;
   };
 
-/** Whether a node serves a watch or a feed. If not, `error` is the reason. */
+/**
+ * Whether a watch or change feed is currently being served by a node. If it isn't, `error` says
+ * why.
+ */
 export type WatchStatus =
   | { readonly isCurrent: true; readonly error?: undefined }
   | { readonly isCurrent: false; readonly error: QuorateError };
 
-/** Options of a watch. */
+/** Options for a watch. */
 export type ClientWatchOptions = WatchOptions & {
   /**
-   * Called after the first attempt, and then whenever `isCurrent` changes. If it throws, the watch
-   * ends with that error.
+   * Called after the first attempt and whenever `isCurrent` changes. If this callback throws, the
+   * watch ends with that error.
    */
   readonly onStatus?: ((status: WatchStatus) => void) | undefined;
 };
 
-/** Options of a change feed. */
+/** Options for a change feed. */
 export type ClientChangesOptions = ChangesOptions & ClientWatchOptions;
 
 const {
@@ -115,7 +127,8 @@ const {
 } = schema;
 
 const connectOptions = exactObject<ConnectOptions>({
-  // `tokenFor` checks the token, because the error of a schema would contain it.
+  // The token is validated by `tokenFor` instead, because a schema error would leak it in the
+  // message.
   token: () => undefined,
   insecure: optional(flag),
   endpoints: listOf(text),
@@ -147,7 +160,7 @@ const readOptions = exactObject<ClientReadOptions>({
   onResult: optional(callback),
 });
 
-/** The schemas of the arguments of a client's functions. Each argument may be undefined. */
+/** Schemas for the arguments to client methods. All of these arguments are optional. */
 export const argumentSchemas: Readonly<
   Record<"call" | "read" | "bounds" | "watch" | "changes" | "memberId", schema.Schema>
 > = {
@@ -161,7 +174,7 @@ export const argumentSchemas: Readonly<
   read: optional(readOptions),
   bounds: optional(exactObject<ClientRequestOptions>(bounds)),
   watch: optional(exactObject<ClientWatchOptions>({ ...bounds, onStatus: optional(callback) })),
-  // `followChanges` checks the other options.
+  // The remaining options are validated by `followChanges`.
   changes: optional(object({ onStatus: optional(callback) })),
   memberId: optional(
     is("the id of a node", (id) => typeof id === "string" && id !== "" && id.isWellFormed()),
@@ -169,7 +182,7 @@ export const argumentSchemas: Readonly<
 };
 
 /**
- * Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID` or
+ * Validates the options and fills in defaults. Throws `QUORATE_OPTIONS_INVALID` or
  * `QUORATE_TLS_FAILED/required`.
  */
 export function completeConnectOptions(options: ConnectOptions): ConnectSettings {
@@ -185,7 +198,8 @@ export function completeConnectOptions(options: ConnectOptions): ConnectSettings
     tls,
     dial = socketDial(tls),
   } = options;
-  // Report a malformed token or a missing TLS now, and not at the first call.
+  // Fail fast on a malformed token or an unencrypted endpoint, rather than waiting for the first
+  // call.
   for (const endpoint of endpoints) tokenFor(endpoint, options);
   return {
     endpoints,
@@ -200,8 +214,8 @@ export function completeConnectOptions(options: ConnectOptions): ConnectSettings
 }
 
 /**
- * Returns the normal form of an address, in which endpoints are compared. Throws
- * `QUORATE_OPTIONS_INVALID`.
+ * Normalizes an address so that endpoints can be compared as strings. Throws
+ * `QUORATE_OPTIONS_INVALID` if it isn't a valid endpoint.
  */
 export function endpointOf(address: string): string {
   const page: Record<string, string | undefined> = Object(Reflect.get(globalThis, "location"));

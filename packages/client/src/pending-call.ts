@@ -1,11 +1,12 @@
-// One request of a client, from its first attempt to its result. An attempt sends the request to
-// one node, through `links/`. A round tries one node after the other, and follows redirects to the
-// leader. The call pauses between rounds, and retries them until its deadline.
+// Drives a single client request from its first attempt through to its result. An *attempt* sends
+// the request to one node, using `links/`. A *round* tries each node in turn, following redirects
+// to the leader. The call backs off between rounds and keeps retrying until its deadline.
 //
-// Start at `send`. Every attempt begins in `#ask`, and its response arrives in `onResponse`.
+// Start reading at `send`. Every attempt is started by `#ask`, and its response is handled by
+// `onResponse`.
 //
-// A slow attempt stays open while the next node is tried as well (a hedged request). That is safe
-// for a command, because the leader recognizes its identity: see `commands.ts`.
+// If an attempt is slow, the call hedges by trying the next node while leaving the first attempt
+// open. This is safe for commands because the leader deduplicates them (see `commands.ts`).
 
 import { backoffMs } from "@quorate/connection";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
@@ -29,77 +30,101 @@ import {
   markReadAsRetry,
 } from "./protocol/requests.ts";
 
-/** The properties of a request that decide where it is sent, and whether it may be retried. */
+/** Determines how a request is routed and whether it can be retried. */
 export type CallKind = {
-  /** Names the request in errors, such as `counters.add`. */
+  /** The name to use for the request in error messages, such as `counters.add`. */
   readonly name: string;
-  /** True if only the leader serves the request. */
+  /** True if only the leader can serve the request. */
   readonly needsLeader: boolean;
   /**
-   * The effect of sending the request several times.
+   * What happens if the request is sent more than once:
    *
-   * - `none`: retrying it is harmless, as for a query or a request about a session.
-   * - `once`: a command, whose `CommandIdentity` lets the leader recognize a retry.
-   * - `each time`: every attempt may take effect, so an unknown outcome ends the call.
+   * - `none`: retries are harmless, as with queries and session management requests.
+   * - `once`: the request is a command, and the leader uses its `CommandIdentity` to deduplicate
+   *   retries.
+   * - `each time`: every attempt can take effect, so the call fails rather than retrying after an
+   *   unknown outcome.
    */
   readonly effect: "none" | "once" | "each time";
-  /** The nodes that can serve the request. Default: the endpoints of the client. */
+  /** The nodes that can serve the request. Defaults to the client's endpoints. */
   readonly endpoints?: Endpoints;
-  /** True if nodes of any cluster serve it. Its result does not bind the client to a cluster. */
+  /**
+   * True if a node in any cluster can serve the request. The result doesn't pin the client to that
+   * cluster.
+   */
   readonly isForAnyCluster?: boolean;
-  /** True if the command was part of a bundle that got no response. */
+  /** True if the command was previously sent in a bundle that got no response. */
   readonly isRetry?: boolean;
 };
 
-/** The sequence number or idempotency key by which a leader recognizes the retry of a command. */
+/**
+ * The sequence number or idempotency key that the leader uses to deduplicate retries of a command.
+ */
 export type CommandIdentity = {
-  /** True if the command may be sent under a new identity. False if the caller chose the key. */
+  /**
+   * Whether the command can be resent with a new identity. False if the application chose the
+   * idempotency key.
+   */
   readonly canRenew: boolean;
-  /** How long a retry is safe after an attempt that may have taken effect. */
+  /** How long it remains safe to retry after an attempt with an unknown outcome. */
   readonly retryWithinMs: number;
-  /** When the command began, if it has a key. */
+  /** When the command started. Only set for commands that have an idempotency key. */
   readonly start: CallStart | undefined;
-  /** True if no other call can have used its key. */
+  /** True if the key was randomly generated, so no other call can have used it. */
   readonly hasRandomKey: boolean;
-  /** Sends the command under a new identity. */
+  /** Sends the command with a new identity. */
   send(): void;
-  /** Returns the request for the next attempt, if it differs from the previous request. */
+  /** Returns the request to use for the next attempt, or undefined if it hasn't changed. */
   updatedRequest?(): ClientRequest | undefined;
-  /** Releases the current identity. Idempotent. */
+  /** Releases the current identity. It's safe to call this more than once. */
   release(hasSessionEnded: boolean): void;
 };
 
-/** When a call gives up. */
+/** The timeout and abort signal that determine when a call gives up. */
 export type CallBounds = { readonly timeoutMs: number; readonly signal?: AbortSignal | undefined };
 
-/** If a node has not responded after this time, plus 1 ms for each KiB, another node is tried. */
+/**
+ * How long to wait for a node before also trying another one. Each KiB in the request adds another
+ * 1 ms.
+ */
 const HEDGE_MS = 200;
-/** The bounds of the pause after a round in which all nodes were tried. */
+/** The minimum and maximum backoff between rounds. */
 const PAUSE = { minMs: 25, maxMs: 500 };
-/** The longest pause while an attempt is open. An election takes only about 300 ms. */
+/**
+ * The maximum backoff while an attempt is still open. It's kept short because an election only
+ * takes about 300 ms.
+ */
 const MAX_SEARCH_PAUSE_MS = 100;
-/** The first rounds of a small request pause for only one tick: an election may be about to end. */
+/**
+ * For their first few rounds, small requests are retried on the next tick without backing off,
+ * since an election may be about to finish.
+ */
 const QUICK = { rounds: 10, maxBytes: 64 * 1024 };
 
-/** Errors of a node that responds but is not the leader. */
+/** Error codes that mean the node is reachable but isn't the leader. */
 const aboutLeader = new Set(["QUORATE_NO_LEADER", "QUORATE_NOT_LEADER", "QUORATE_CLOSED"]);
-/** Errors of an overloaded node. The call pauses, because no other node could take it. */
+/**
+ * Error codes that mean the node is overloaded. No other node could serve the call, so it backs off
+ * instead of moving on.
+ */
 const overloaded = new Set(["QUORATE_BUSY", "QUORATE_RATE_LIMITED", "QUORATE_STORAGE_FULL"]);
 
 export class PendingCall {
-  /** Rejects with the final error of a node, or with an error that describes all attempts. */
+  /**
+   * Rejects with a node's non-retryable error, or with an error that summarizes all the attempts.
+   */
   readonly result: Promise<CallResult>;
   readonly startedAtMs: number;
   readonly deadlineMs: number;
-  /** When the client's timer must call `wake`. */
+  /** When the client's shared timer should next call `wake`. */
   wakeAtMs: number;
-  /** The key of this call in `ClientCalls`. */
+  /** This call's key in the `ClientCalls` map of pending calls. */
   number = 0;
-  /** True if the call has a result or an error. */
+  /** True once the call has succeeded or failed. */
   isOver = false;
-  /** The prerequisite whose result this call needs before it can be sent. */
+  /** The prerequisite request that has to complete before this call can be sent. */
   waitsFor: PendingCall | undefined;
-  /** Only commands have an identity. */
+  /** Only set for commands. */
   identity: CommandIdentity | undefined;
   readonly #calls: ClientCalls;
   readonly #endpoints: Endpoints;
@@ -107,20 +132,23 @@ export class PendingCall {
   readonly #signal: AbortSignal | undefined;
   #resolve: ((result: CallResult) => void) | undefined;
   #reject: ((error: unknown) => void) | undefined;
-  /** Undefined before `send`, and while the command waits for a new identity. */
+  /** Undefined until `send` is called, and while a command is waiting for a new identity. */
   #request: EncodedRequest | undefined;
-  /** The attempts under the current identity. */
+  /** The attempts made with the current identity. */
   readonly #attempts: Attempts<Attempt>;
-  /** The endpoints that have failed in this round. Created at the first failure. */
+  /** The endpoints that have failed in this round. Allocated lazily on the first failure. */
   #failed: Set<string> | undefined;
-  /** The last error of each endpoint. */
+  /** The most recent error from each endpoint. */
   #errors: Map<string, QuorateError> | undefined;
   #attemptCount = 0;
   #rounds = 0;
-  /** Set if a node has interrupted this query, which must then block no further node. */
+  /**
+   * Set if a node had to interrupt this query. We stop retrying at that point so that the query
+   * can't block any more nodes.
+   */
   #interruption: QuorateError | undefined;
   #quickRounds = 0;
-  /** The latest time at which the call had certainly not taken effect. */
+  /** The last time at which we knew for certain that the call hadn't taken effect. */
   #withoutEffectAtMs = 0;
 
   constructor(calls: ClientCalls, kind: CallKind, { timeoutMs, signal }: CallBounds) {
@@ -141,7 +169,7 @@ export class PendingCall {
     else if (!this.isOver) signal?.addEventListener("abort", this);
   }
 
-  /** Starts the first attempt, and returns `result`. Call it once for each identity. */
+  /** Starts the first attempt and returns `result`. Must be called once per identity. */
   send(request: ClientRequest): Promise<CallResult> {
     const { name, needsLeader } = this.#kind;
     this.#request = encodeRequest(request);
@@ -150,23 +178,28 @@ export class PendingCall {
     if (this.isOver) return this.result;
     if (needsLeader && sizeBytes <= QUICK.maxBytes) this.#quickRounds = QUICK.rounds;
     const first = this.#endpoints.first(needsLeader);
-    // Reading the clock is costly, so a call that has not waited uses its start time.
+    // Reading the clock is expensive, so reuse the start time if the call is being sent straight
+    // away.
     const hasWaited = this.waitsFor !== undefined || this.#attemptCount > 0;
     this.#ask(first, hasWaited ? undefined : this.startedAtMs);
     this.waitsFor = undefined;
-    // Spread the queries that any node can serve over all nodes.
+    // Use round-robin load balancing for queries that any node can serve.
     if (!needsLeader) this.#endpoints.putLast(first);
     return this.result;
   }
 
-  /** The time until the call gives up, in ms. */
+  /** The time remaining until the deadline, in ms. */
   get leftMs(): number {
     return this.deadlineMs - this.#calls.clock.now();
   }
 
-  /** Ends the call at its deadline. Before that, starts the next attempt. */
+  /**
+   * Called by the shared timer. Fails the call if its deadline has passed, and otherwise starts the
+   * next attempt.
+   */
   wake(nowMs: number): void {
-    // The prerequisite has ended, and is about to continue or end this call.
+    // The prerequisite has just finished and is about to resume or fail this call, so don't
+    // interfere.
     if (this.waitsFor?.isOver === true) return;
     if (nowMs >= this.deadlineMs) {
       const waiting = this.waitsFor ?? this;
@@ -181,20 +214,21 @@ export class PendingCall {
     }
   }
 
-  /** Sends the call to the new leader, without waiting for its open attempts. */
+  /** Sends the call to a newly discovered leader without waiting for open attempts to finish. */
   onNewLeader(): void {
     const leader = this.#endpoints.first(true);
     if (this.#kind.needsLeader && this.#mayAskAgain && !this.#isOpenAt(leader)) this.#ask(leader);
   }
 
   /**
-   * Handles the abort of the signal. The call is its own listener, which saves a closure per call.
+   * Handles the signal's `abort` event. The call acts as its own event listener to avoid allocating
+   * a closure per call.
    */
   handleEvent(): void {
     this.#cancel("QUORATE_ABORTED", this.#signal?.reason);
   }
 
-  /** Ends the call because its client was closed, or has reached another cluster. */
+  /** Fails the call because the client was closed or has reached a different cluster. */
   onClientClosed(): void {
     const { failure } = this.#calls;
     if (failure === undefined) this.#cancel("QUORATE_CLOSED");
@@ -211,7 +245,10 @@ export class PendingCall {
     this.end(new QuorateError({ code, message, hint, outcome, cause }));
   }
 
-  /** Ends the call without a result. The record of the attempts decides the error's outcome. */
+  /**
+   * Fails the call. The error's `outcome` is derived from all the attempts so far, not just from
+   * `cause`.
+   */
   end(cause: unknown): void {
     if (this.isOver) return;
     const outcome = this.#isOutcomeUnknown ? "unknown" : "none";
@@ -219,7 +256,9 @@ export class PendingCall {
     this.#reject?.(isQuorateError(cause) ? withOutcome(cause, outcome) : cause);
   }
 
-  /** Handles a response. An encoded error, such as a redirect, continues in `onFailure`. */
+  /**
+   * Handles a node's response. Encoded errors, including redirects, are passed on to `onFailure`.
+   */
   onResponse(attempt: Attempt, response: Uint8Array, clusterId: string | undefined): void {
     if (this.isOver) return;
     let result: CallResult;
@@ -232,15 +271,17 @@ export class PendingCall {
     try {
       this.#checkCluster(clusterId, attempt.endpoint);
     } catch (error) {
-      // The attempt stays in doubt, because some cluster has run it.
+      // Skip `onFailure` so that the attempt's outcome stays unknown, because some cluster did
+      // execute it.
       this.#continueAfter(attempt, asFailure(error, attempt));
       return;
     }
-    // Only Quorate's own rejections have a message. A rejection by the user's command is final,
-    // even if it has one of the codes below.
+    // Only Quorate's own rejections have a message. Rejections from application commands are always
+    // final, even if they happen to use one of the codes below.
     const rejection =
       result.type === "rejected" && result.message !== undefined ? errorOf(result) : undefined;
-    // The leader does not record these rejections, so an earlier attempt may still take effect.
+    // The leader doesn't record overload rejections, so an earlier attempt could still take effect.
+    // Treat this as a failed attempt rather than as the call's result.
     if (rejection !== undefined && overloaded.has(rejection.code)) {
       this.onFailure(attempt, rejection);
       return;
@@ -256,8 +297,9 @@ export class PendingCall {
     }
     const isDiscarded = rejection?.code === "QUORATE_RESULT_DISCARDED";
     if (isDiscarded && this.#retriesLateKey(attempt, result, rejection)) return;
-    // This leader's release lacks the command, but a later leader may have it. The rejection is
-    // recorded under the current identity, so the retry needs a new identity.
+    // The leader is running an application version that doesn't support this command, but a later
+    // leader might. The rejection has been cached under the current identity, so we need a new one
+    // to retry.
     if (rejection !== undefined && dependsOnRelease(result) && this.identity?.canRenew) {
       this.#renewAfterPause(attempt, rejection);
       return;
@@ -276,7 +318,10 @@ export class PendingCall {
     this.#continueAfter(attempt, error);
   }
 
-  /** Ends the call if the error is final. Otherwise pauses, or tries another node. */
+  /**
+   * Decides what to do after a failed attempt: fail the call if the error is final, and otherwise
+   * back off or try another node.
+   */
   #continueAfter({ endpoint }: Attempt, error: QuorateError): void {
     if (this.isOver) return;
     this.#failed ??= new Set();
@@ -285,7 +330,7 @@ export class PendingCall {
     this.#errors.set(endpoint, error);
     if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);
     if (error.code === "QUORATE_POISON_COMMAND") this.#interruption = error;
-    // The first attempt has no time limit, and may still get a response.
+    // Keep waiting, because the first attempt runs without a time limit and may still succeed.
     if (this.#interruption !== undefined && this.#attempts.open.length > 0) return;
     if (this.#interruption !== undefined || this.#isFinal(error)) {
       this.end(this.#interruption ?? error);
@@ -296,7 +341,8 @@ export class PendingCall {
       this.#pause();
       return;
     }
-    // Another call may have found a newer leader meanwhile.
+    // Only forget the leader if it's the node that failed, since another call may already have
+    // found its successor.
     if (this.#endpoints.leader === endpoint) this.#endpoints.leader = undefined;
     if (error.code === "QUORATE_UNREACHABLE") this.#endpoints.putLast(endpoint);
     const leader = leaderIn(error, endpoint);
@@ -304,20 +350,24 @@ export class PendingCall {
     else this.#askNext({ isHedge: false });
   }
 
-  /** True if an attempt without a response may have taken effect. */
+  /** True if an unanswered attempt may have taken effect. */
   get #isOutcomeUnknown(): boolean {
     return this.#kind.effect !== "none" && this.#attempts.outcome !== "none";
   }
 
-  /** False if another attempt could take effect in addition to an open attempt, or do harm. */
+  /**
+   * False if starting another attempt would be unsafe, because it could duplicate the effect of an
+   * open attempt or block another node.
+   */
   get #mayAskAgain(): boolean {
     if (this.#interruption !== undefined) return false;
     return this.#kind.effect !== "each time" || this.#attempts.open.length === 0;
   }
 
   /**
-   * True shortly before the deadline of a command that has certainly had no effect. An attempt that
-   * is open at the deadline would turn that certain failure into an unknown outcome.
+   * Returns true if the deadline is close and the command definitely hasn't taken effect. It's
+   * better to stop at that point, because an attempt that was still open at the deadline would turn
+   * a definite failure into an unknown outcome.
    */
   #isTooLateForRound(nowMs: number): boolean {
     if (this.#kind.effect === "none" || this.#isOutcomeUnknown) return false;
@@ -333,13 +383,16 @@ export class PendingCall {
     return this.#isOpenAt(endpoint) || this.#failed?.has(endpoint) === true;
   }
 
-  /** Returns true if a retry would fail in the same way, or could take effect a second time. */
+  /** Returns true if a retry would fail in the same way or could take effect twice. */
   #isFinal(error: QuorateError): boolean {
     if (!error.retryable) return true;
     return this.#kind.effect === "each time" && (this.#isOutcomeUnknown || isSpecificError(error));
   }
 
-  /** Returns true if the call continues after the leader has found it too late for its key. */
+  /**
+   * Handles a rejection saying that the call is too old for its idempotency key window. Returns
+   * true if the call is being retried.
+   */
   #retriesLateKey(attempt: Attempt, result: CallResult, rejection: QuorateError): boolean {
     const { start, hasRandomKey } = this.identity ?? {};
     if (start === undefined) return false;
@@ -357,13 +410,15 @@ export class PendingCall {
   #onSessionEnded(attempt: Attempt, error: QuorateError): void {
     this.#attempts.ruleOut(attempt);
     this.identity?.release(true);
-    // If an earlier attempt took effect, its result was discarded with the session.
+    // If an earlier attempt may have taken effect, we can't retry safely, because its cached result
+    // was discarded along with the session.
     if (this.#isOutcomeUnknown || this.identity === undefined) this.end(error);
     else this.#renewAfterPause(attempt, error);
   }
 
   /**
-   * Retries under a new identity. No attempt under the current identity may be able to take effect.
+   * Backs off and then retries with a new identity. The caller must ensure that no attempt with the
+   * current identity can take effect.
    */
   #renewAfterPause({ endpoint }: Attempt, rejection: QuorateError): void {
     this.#discardAttempts();
@@ -373,13 +428,15 @@ export class PendingCall {
     this.#errors = new Map([[endpoint, rejection]]);
     const waitMs = backoffMs(this.#rounds, { ...PAUSE, random: this.#calls.random });
     this.#rounds += 1;
-    // An attempt that is open at the deadline would turn a certain rejection into an unknown
-    // outcome.
+    // Give up if there isn't enough time left. An attempt that was still open at the deadline would
+    // turn a definite rejection into an unknown outcome.
     if (waitMs + HEDGE_MS >= this.leftMs) this.end(rejection);
     else this.#wakeIn(waitMs);
   }
 
-  /** Starts an attempt, unless a retry is no longer safe: see `CommandIdentity.retryWithinMs`. */
+  /**
+   * Starts an attempt, unless it's too late to retry safely (see `CommandIdentity.retryWithinMs`).
+   */
   #ask(endpoint: string, nowMs = this.#calls.clock.now()): void {
     if (this.#request === undefined) return;
     if (!this.#isOutcomeUnknown) this.#withoutEffectAtMs = nowMs;
@@ -397,15 +454,16 @@ export class PendingCall {
     try {
       attempt.sent = this.#calls.send(endpoint, request, attempt);
     } catch (error) {
-      // The platform has no sockets.
+      // Sending throws if the platform doesn't support sockets, in which case nothing was sent.
       this.#attempts.ruleOut(attempt);
       this.end(error);
     }
   }
 
   /**
-   * A command or query may have crashed or blocked a node that did not respond. The mark makes the
-   * next node run it under a time limit.
+   * Flags the request as a retry if an earlier attempt went unanswered. The command or query itself
+   * may have crashed or hung that node, so the flag tells the next node to run it with a time
+   * limit.
    */
   #markedIfRetry(request: EncodedRequest): EncodedRequest {
     const { history } = this.#attempts;
@@ -415,7 +473,9 @@ export class PendingCall {
     return { kind: request.kind, content };
   }
 
-  /** Tries the next node. `isHedge` is true if an open attempt may still get a response. */
+  /**
+   * Tries the next node. `isHedge` is true if an earlier attempt is still waiting for a response.
+   */
   #askNext({ isHedge }: { readonly isHedge: boolean }): void {
     const { needsLeader } = this.#kind;
     const first = this.#endpoints.first(needsLeader);
@@ -428,8 +488,9 @@ export class PendingCall {
       this.#pause();
       return;
     }
-    // If every call to a hanging leader searched for its successor, the calls would flood the other
-    // nodes. So only a few search, and the first that finds the leader wakes the rest.
+    // When the leader hangs, letting every pending call search for its successor would flood the
+    // other nodes. Instead only a few calls search, and the first to find the new leader wakes up
+    // the rest.
     if (isHedge && needsLeader && !this.#calls.maySearch()) {
       this.#wakeIn(MAX_SEARCH_PAUSE_MS);
       return;
@@ -437,7 +498,10 @@ export class PendingCall {
     this.#ask(next);
   }
 
-  /** Ends a round, because all nodes were tried or the leader is overloaded. */
+  /**
+   * Ends the current round and backs off. Called when every node has been tried or the leader is
+   * overloaded.
+   */
   #pause(): void {
     this.#failed = undefined;
     if (this.#quickRounds > 0 && this.#calls.maySearch()) {
@@ -467,19 +531,19 @@ export class PendingCall {
     this.#attempts.reset();
   }
 
-  /** Throws for a result that is not from the client's cluster. */
+  /** Throws if a result didn't come from the cluster that the client is pinned to. */
   #checkCluster(clusterId: string | undefined, endpoint: string): void {
     const { needsLeader, isForAnyCluster = false } = this.#kind;
     if (isForAnyCluster) return;
-    // A leader always has a cluster id. If a proxy removes it, the client cannot detect a replaced
-    // cluster.
+    // A leader always sends its cluster ID, so a proxy must have stripped it. Without the ID, the
+    // client couldn't detect that the cluster had been replaced.
     if (needsLeader && (clusterId ?? this.#calls.clusterId) === undefined) {
       throw missingClusterId(endpoint);
     }
     this.#calls.checkCluster(clusterId, endpoint);
   }
 
-  /** Returns the error that describes all attempts. */
+  /** Builds a timeout error that summarizes what happened at each endpoint. */
   #timeoutError(nowMs: number): QuorateError {
     const errors = [...(this.#errors?.values() ?? [])];
     const silent = this.#attempts.open.map(({ endpoint }) => `${endpoint} has not responded yet`);
@@ -491,7 +555,8 @@ export class PendingCall {
     if (this.#isOutcomeUnknown) {
       return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...fields });
     }
-    // The usual hint would advise a retry, which cannot succeed at these endpoints.
+    // The default hint suggests retrying, which won't help if all of these nodes have been removed
+    // from the cluster.
     const areAllRemoved = errors.every(({ details }) => details["isRemoved"] === true);
     const remedy = areAllRemoved ? errors[0]?.hint : undefined;
     const code = errors.some((error) => aboutLeader.has(error.code))
@@ -501,7 +566,7 @@ export class PendingCall {
   }
 }
 
-/** One request to one node. */
+/** A single attempt to send the call to a particular node. */
 class Attempt implements Receiver {
   readonly endpoint: string;
   sent: Sent | undefined;
@@ -526,14 +591,14 @@ function asFailure(error: unknown, { endpoint }: Attempt): QuorateError {
 }
 
 /**
- * Returns true if an error says more than that a node or the leader is missing, for example that a
- * limit was reached.
+ * Returns true if an error is more specific than "node unreachable" or "no leader", for example if
+ * a limit was exceeded.
  */
 function isSpecificError({ code }: QuorateError): boolean {
   return code !== "QUORATE_UNREACHABLE" && !aboutLeader.has(code);
 }
 
-/** Returns the endpoint of the leader that an error names, with the protocol of `asked`. */
+/** Extracts the leader's endpoint from a redirect error, using the same URL scheme as `asked`. */
 function leaderIn({ code, details }: QuorateError, asked: string): string | undefined {
   if (code !== "QUORATE_NOT_LEADER") return undefined;
   const address = details["address"];

@@ -1,5 +1,5 @@
-// A request that must succeed before other calls can be sent, such as the request that opens a
-// session. All waiting calls share one such request.
+// A request that has to succeed before other calls can be sent, such as opening a session.
+// Concurrent calls all wait on the same request instead of each sending their own.
 
 import { unwrap } from "@quorate/state/protocol";
 import type { ClientCalls } from "./calls.ts";
@@ -8,9 +8,9 @@ import type { ClientRequest } from "./protocol/requests.ts";
 
 type PrerequisiteParts = {
   readonly kind: CallKind;
-  /** Returns the request. `timeoutMs` is how long a node may take to respond to it. */
+  /** Builds the request. `timeoutMs` is how long the node has to respond. */
   readonly request: (timeoutMs: number) => ClientRequest;
-  /** Called before the waiting calls continue. */
+  /** Called with the result before the waiting calls resume. */
   readonly onResult?: (value: unknown) => void;
 };
 
@@ -18,7 +18,7 @@ export class Prerequisite {
   readonly #calls: ClientCalls;
   readonly #parts: PrerequisiteParts;
   #inFlight: PendingCall | undefined;
-  /** The waiting calls, each with the function that continues it. */
+  /** Maps each waiting call to the callback that resumes it. */
   readonly #waiting = new Map<PendingCall, () => void>();
 
   constructor(calls: ClientCalls, parts: PrerequisiteParts) {
@@ -27,9 +27,9 @@ export class Prerequisite {
   }
 
   /**
-   * Calls `retry` when the request succeeds, or ends `pending` with the error of the request.
+   * Calls `retry` once the request succeeds, or fails `pending` with the request's error.
    *
-   * `retry` is also called if the request has timed out and `pending` has time left. It must then
+   * `retry` is also called if the request times out before `pending` does, in which case it must
    * call `wait` again.
    */
   wait(pending: PendingCall, retry: () => void): void {

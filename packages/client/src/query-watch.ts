@@ -1,5 +1,5 @@
-// One watch of a client, as an async iterable. It moves to another node if its node fails, and
-// buffers only the latest result.
+// Implements a client-side watch as an async iterable. The watch fails over to another node if its
+// node goes down, and only buffers the latest result.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
@@ -10,24 +10,30 @@ import { lost, type Receiver, type Sent } from "./links/link.ts";
 import type { ClientWatchOptions, WatchStatus } from "./options.ts";
 import { encodeRequest, markReadAsRetry } from "./protocol/requests.ts";
 
-/** The bounds of the time that a node has for the first result, before the next node is tried. */
+/** The minimum and maximum time to wait for a node's first result before trying the next node. */
 const FIRST_RESULT = { minMs: 2000, maxMs: 16_000 };
 
-/** A period in which no node serves the watch. */
+/** A period during which no node is serving the watch. */
 type Outage = {
   sinceMs: number;
   attempts: number;
-  /** The number of attempts that ended without any response. */
+  /** The number of attempts that timed out without any response. */
   silences: number;
 };
 
-/** The results of a watch include every write that was acknowledged before its first `next`. */
+/**
+ * A watch on a query. Its results reflect every write that was acknowledged before the first call
+ * to `next`.
+ */
 export class QueryWatch implements Receiver {
   readonly #calls: ClientCalls;
   readonly #call: Call;
   readonly #options: ClientWatchOptions;
   readonly #query: Uint8Array;
-  /** The index of the latest result. The next node must have reached it. */
+  /**
+   * The log index of the latest result. After a failover, the new node must have reached this index
+   * so that results never go back in time.
+   */
   #index: number;
   #latest: { readonly value: unknown } | undefined;
   #ending: { readonly error: unknown } | undefined;
@@ -35,7 +41,7 @@ export class QueryWatch implements Receiver {
   #endpoint = "";
   #sent: Sent | undefined;
   #cancelTimer = (): void => {};
-  /** Undefined while a node responds. */
+  /** Undefined while a node is serving the watch. */
   #outage: Outage | undefined;
   readonly #stop = (): void => this.#end(this.#calls.failure);
 
@@ -48,8 +54,8 @@ export class QueryWatch implements Receiver {
   }
 
   /**
-   * Yields the current result, and then each result that differs. Ends when the signal is aborted
-   * or the client is closed. Throws `QUORATE_CLUSTER_CHANGED` if the client reaches another
+   * Yields the current result, then a new result whenever it changes, until the signal is aborted
+   * or the client is closed. Throws `QUORATE_CLUSTER_CHANGED` if the client reaches a different
    * cluster.
    */
   async *results(): AsyncGenerator {
@@ -67,8 +73,8 @@ export class QueryWatch implements Receiver {
         this.#changed = Promise.withResolvers();
         if (this.#ending?.error !== undefined) rethrowAtCaller(this.#ending.error);
         if (this.#ending !== undefined) return;
-        // The reader gets a copy. It may change that copy, and the next result is compared with the
-        // original.
+        // Yield a copy, because the consumer might mutate it and we need the original to compare
+        // with the next result.
         yield structuredClone(this.#latest?.value);
       }
     } finally {
@@ -84,7 +90,7 @@ export class QueryWatch implements Receiver {
       this.#cancelTimer();
       this.#outage = undefined;
       this.#index = result.index;
-      // The casts are safe, because `decodeResult` returns only `Data`.
+      // These casts are safe because `decodeResult` only returns `Data`.
       if (this.#latest === undefined || !isSameData(this.#latest.value as Data, value as Data)) {
         this.#latest = { value };
         this.#changed.resolve();
@@ -101,7 +107,7 @@ export class QueryWatch implements Receiver {
     }
   }
 
-  /** Continues at the next node after a pause. */
+  /** Backs off and then retries on the next node, unless the error isn't retryable. */
   onLost(cause: QuorateError): void {
     if (this.#ending !== undefined) return;
     if (cause.code === "QUORATE_CLUSTER_CHANGED") {
@@ -117,8 +123,8 @@ export class QueryWatch implements Receiver {
     endpoints.putLast(this.#endpoint);
     const outage = this.#currentOutage();
     const retry = (lateMs: number): void => {
-      // The timer is late if the device has slept. No node was tried in that time, so it does not
-      // count towards the timeout.
+      // The timer fires late if the device was asleep. We didn't try any nodes during that time, so
+      // don't count it towards the timeout.
       outage.sinceMs += lateMs;
       this.#ask();
     };
@@ -130,7 +136,10 @@ export class QueryWatch implements Receiver {
     watchStream.onWatchFailed(this.#endpoint, cause);
   }
 
-  /** Calls `onStatus`. If it throws, only this watch ends, and not the others on the connection. */
+  /**
+   * Calls `onStatus`, catching any exception so that it only ends this watch and not the others on
+   * the same connection.
+   */
   #report(status: WatchStatus): void {
     try {
       this.#options.onStatus?.(status);
@@ -148,9 +157,11 @@ export class QueryWatch implements Receiver {
     const { clock, endpoints, watchStream } = this.#calls;
     const first = encodeRequest({ type: "watch", call: this.#query, minIndex: this.#index });
     const outage = this.#currentOutage();
-    // The query may have blocked the previous node, so the next node runs it under a time limit.
+    // The query may have hung the previous node, so flag it as a retry to make the next node run it
+    // with a time limit.
     const request = outage.attempts === 0 ? first : markReadAsRetry(first);
-    // If all nodes are too slow, a fixed limit would abandon every attempt before its result.
+    // Double the timeout after each round without a response. If every node is slow, a fixed
+    // timeout would abandon every attempt before its result arrived.
     const rounds = Math.floor(outage.silences / endpoints.order.length);
     const limitMs = Math.min(FIRST_RESULT.minMs * 2 ** rounds, FIRST_RESULT.maxMs);
     const silentAtMs = clock.now() + limitMs;
@@ -163,7 +174,7 @@ export class QueryWatch implements Receiver {
     try {
       this.#sent = this.#calls.send(this.#endpoint, request, this);
     } catch (error) {
-      // The client has too many watches, or the platform has no sockets.
+      // Sending throws if the client has too many watches or the platform doesn't support sockets.
       if (isQuorateError(error)) this.onLost(error);
       else this.#end(error);
     }
@@ -176,7 +187,8 @@ export class QueryWatch implements Receiver {
 
   #end(error: unknown): void {
     this.#ending ??= { error };
-    // The `finally` of `results` is not sufficient, because the reader may never call `next` again.
+    // Clean up here rather than relying on the `finally` block in `results`, which won't run if the
+    // consumer never calls `next` again.
     this.#calls.watches.delete(this.#stop);
     this.#options.signal?.removeEventListener("abort", this.#stop);
     this.#leaveNode();
@@ -184,7 +196,7 @@ export class QueryWatch implements Receiver {
   }
 }
 
-/** Returns a listener that calls `onStatus` only when `isCurrent` changes. */
+/** Wraps `onStatus` so that it's only called when `isCurrent` changes. */
 export function changesOfStatus(
   onStatus: ClientWatchOptions["onStatus"],
 ): (status: WatchStatus) => void {

@@ -1,14 +1,17 @@
-// One timer for all watches of a client that wait for their next attempt. With a timer for each,
-// a page with 100 watches would send hundreds of requests a second while its nodes are down.
+// A single retry timer shared by all of a client's watches. If each watch had its own timer, a page
+// with 100 watches would send hundreds of requests per second while the cluster was down.
 
 import { backoffMs } from "@quorate/connection";
 import type { Clock, Random } from "@quorate/contracts";
 
 const PAUSE = { minMs: 25, maxMs: 500 };
-/** After this many attempts, the outage is longer than a failover, and the pauses grow further. */
+/**
+ * After this many attempts, the outage has lasted longer than a failover would, so we raise the
+ * maximum backoff.
+ */
 const LONG_OUTAGE = { attempts: 40, maxMs: 2000 };
 
-/** `lateMs` is how late the timer fired, for example because the device has slept. */
+/** `lateMs` is how late the timer fired, for example because the device was asleep. */
 type Retry = (lateMs: number) => void;
 
 export class WatchRetries {
@@ -23,8 +26,8 @@ export class WatchRetries {
   }
 
   /**
-   * Calls `retry` after a pause that grows with the number of failed `attempts`. If other watches
-   * are retried sooner, `retry` is called together with them.
+   * Schedules `retry` after a backoff that grows with the number of failed `attempts`. If other
+   * watches are due to retry sooner, this one joins them.
    */
   add(retry: Retry, attempts: number): { readonly atMs: number; readonly cancel: () => void } {
     this.#waiting.add(retry);

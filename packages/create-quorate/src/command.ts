@@ -1,4 +1,4 @@
-// The command line: its arguments, its questions, and its exit codes.
+// Implements the command line interface: argument parsing, interactive prompts and exit codes.
 
 import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
@@ -15,7 +15,10 @@ Creates a package in FOLDER, which must be new or empty. The default name is tha
 Templates (default: app):
 ${templateList}`;
 
-/** Prints an error that has a code, and sets the exit code. Throws any other error. */
+/**
+ * Prints the error and sets the exit code. Errors without a `code` are unexpected, so they're
+ * rethrown.
+ */
 export function reportError(error: unknown): void {
   const code = codeOf(error);
   if (code === undefined || !(error instanceof Error)) throw error;
@@ -25,7 +28,7 @@ export function reportError(error: unknown): void {
   process.exitCode = isUsageError ? 2 : 1;
 }
 
-/** Passes the choices of the user to `create`, and prints the next steps. */
+/** Collects the user's choices, passes them to `create`, and prints the next steps. */
 export async function runCommand(create: (wanted: NewPackage) => unknown): Promise<void> {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
@@ -51,10 +54,7 @@ export async function runCommand(create: (wanted: NewPackage) => unknown): Promi
   console.log(`Created ${folder}. Next:\n\n  cd ${folder}\n  npm install\n  npm test`);
 }
 
-/**
- * Asks a question in the terminal. Returns the default if the reply is empty, or if there is no
- * terminal.
- */
+/** Prompts the user. Returns the default if the answer is empty or stdin isn't a terminal. */
 async function ask(question: string, byDefault: string): Promise<string> {
   if (!process.stdin.isTTY) return byDefault;
   const terminal = createInterface({ input: process.stdin, output: process.stdout });

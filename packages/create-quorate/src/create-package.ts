@@ -1,5 +1,4 @@
-// Writes a new package: the files of a template, and a package.json that lists the packages which
-// these files import.
+// Scaffolds a new package by copying a template and generating a package.json from its imports.
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
@@ -8,17 +7,19 @@ import { QuorateError } from "@quorate/contracts";
 type Template = {
   readonly description: string;
   readonly isApp?: boolean;
-  /** Another template whose files it takes, unless it has its own file of the same name. */
+  /**
+   * A template to inherit files from. This template's own files override any with the same name.
+   */
   readonly basedOn?: string;
-  /** Dependencies that its sources do not import. */
+  /** Extra dependencies that the template's source files don't import. */
   readonly alsoNeeds?: readonly string[];
-  /** The range of Node versions, beginning with the oldest. Default: `>=22.12`. */
+  /** The supported Node.js versions, as a range with the oldest first. Defaults to `>=22.12`. */
   readonly node?: string;
-  /** Further flags of `node --test`. */
+  /** Extra flags for `node --test`. */
   readonly testFlags?: readonly string[];
 };
 
-/** The templates, by their folder in `templates`. */
+/** The available templates, keyed by their directory name under `templates`. */
 export const templates: Readonly<Record<string, Template>> = {
   app: {
     description: "A replicated service built with Quorate.",
@@ -30,14 +31,14 @@ export const templates: Readonly<Record<string, Template>> = {
     description: "A service built with Drizzle and Quorate's replicated SQLite.",
     isApp: true,
     basedOn: "app",
-    // Drizzle imports @libsql/client even if it gets another client.
+    // Drizzle imports @libsql/client even when it's given a different client.
     alsoNeeds: ["@libsql/client", "@quorate/cli"],
     node: "^24.16 || >=26.1",
   },
   storage: { description: "A log and snapshot storage adapter for Quorate.", node: ">=22.13" },
   transport: {
     description: "A transport adapter for Quorate.",
-    // Otherwise a run would never end after a test has found a leaked socket or timer.
+    // Without this flag, the test run would hang after a test detects a leaked socket or timer.
     testFlags: ["--test-force-exit"],
   },
   codec: { description: "A message codec for Quorate." },
@@ -56,10 +57,10 @@ const ownFolder = join(import.meta.dirname, "..");
 const PACKAGE_NAME = /^(@[a-z\d][a-z\d._-]*\/)?[a-z\d][a-z\d._-]*$/;
 const MAX_NAME_LENGTH = 214;
 const NODE_RANGE = ">=22.12";
-/** The versions of Node in the workflow of a new package. */
+/** The Node.js versions that a new package's CI workflow tests against. */
 const testedNodes = [22, 24, 26];
 /**
- * The templates store these files under other names. Otherwise npm and the compiler would apply
+ * Files that the templates store under a different name, so that npm and TypeScript don't apply
  * them to create-quorate itself.
  */
 const renamedFiles: Readonly<Record<string, string>> = {
@@ -70,8 +71,8 @@ const renamedFiles: Readonly<Record<string, string>> = {
 };
 
 /**
- * Writes the package. Throws `QUORATE_OPTIONS_INVALID` for an unknown template, an invalid name or
- * a folder that is not empty, and writes nothing in these cases.
+ * Creates the package. Throws `QUORATE_OPTIONS_INVALID` without writing anything if the template is
+ * unknown, the name is invalid or the directory isn't empty.
  */
 export function createPackage({
   folder,
@@ -108,7 +109,7 @@ export function createPackage({
   }
 }
 
-/** Returns true for a folder that contains nothing, or only a Git repository. */
+/** Returns true if `path` is a directory that's empty or only contains `.git`. */
 function isEmptyFolder(path: string): boolean {
   return statSync(path).isDirectory() && readdirSync(path).every((file) => file === ".git");
 }
@@ -144,21 +145,21 @@ function manifestOf(folder: string, template: Template, files: readonly File[]):
       test: ["tsc && node --test", ...testFlags, '"dist/test/*.js"'].join(" "),
       ...(isApp ? { start: "node dist/src/main.js" } : { prepublishOnly: "npm test" }),
     },
-    // An adapter has peer dependencies, so that it uses the contracts that the application has
-    // installed.
+    // Adapters use peer dependencies so that they share the application's copy of the contracts
+    // package.
     [isApp ? "dependencies" : "peerDependencies"]: rangesOf(inSources),
     devDependencies: rangesOf([...forDevelopment, "@types/node", "typescript"]),
   };
 }
 
-/** Returns the names of the packages that the files import, without the modules of Node. */
+/** Returns the names of the packages that the files import, excluding Node.js built-ins. */
 function importsOf(files: readonly File[]): readonly string[] {
   return files.flatMap(({ text }) => text.match(/(?<=from ")(@[\w-]+\/)?[\w-]+(?=["/])/g) ?? []);
 }
 
 /**
- * Returns the version range of each package. The ranges come from the package.json of
- * create-quorate, because the templates are tested with these versions.
+ * Looks up each package's version range in create-quorate's own package.json, because those are the
+ * versions that the templates are tested with.
  */
 function rangesOf(names: readonly string[]): object {
   const { dependencies, devDependencies } = JSON.parse(

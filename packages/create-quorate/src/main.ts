@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The program behind `npm create quorate`.
+// Entry point for `npm create quorate`.
 
 import { reportError, runCommand } from "./command.ts";
 import { createPackage } from "./create-package.ts";

@@ -1,5 +1,5 @@
-// Bundles the script and the styles of the page. This file runs only when the package is used from
-// its sources. For the published package, `build.ts` replaces it with the two resulting strings.
+// Bundles the dashboard's script and styles. This file only runs when the package is used from
+// source. In the published package, `build.ts` replaces it with the two resulting strings.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,7 +11,8 @@ const read = (file: string): string => readFileSync(pathOf(file), "utf8");
 const { output } = await build({
   input: pathOf("src/page/main.tsx"),
   write: false,
-  // Calls of `h` are shorter than those of the automatic runtime, which tsconfig.json selects.
+  // Ignore tsconfig.json, which selects the automatic JSX runtime. Plain `h` calls make a smaller
+  // bundle.
   tsconfig: false,
   transform: {
     jsx: { runtime: "classic", pragma: "preactH", pragmaFrag: "PreactFragment" },

@@ -1,20 +1,20 @@
-// The page as one HTML document. The document contains no data and loads no other file, so a server
-// can send it to a caller without a token, even as the body of a 401 response.
+// Serves the dashboard as a single HTML document. It doesn't contain cluster data or load other
+// files, so it's safe to send to unauthenticated clients, even as the body of a 401 response.
 
 import { createHash } from "node:crypto";
 import { markUrl } from "./mark.ts";
 
 /**
- * Returns the cluster page of a node, with its security headers. The page requests the routes
- * below `v1/` relative to its own address.
+ * Returns a response containing a node's dashboard, with security headers set. The dashboard
+ * fetches its data from the `v1/` routes, relative to its own URL.
  */
 export function pageResponse(): Promise<Response> {
   return createResponse("node");
 }
 
 /**
- * Returns the cluster page of the demo, with its security headers. The page reads a `Picture` from
- * `api/picture` and posts to `api/actions/{id}`.
+ * Returns a response containing the demo's dashboard, with security headers set. The dashboard
+ * fetches a `Picture` from `api/picture` and posts actions to `api/actions/{id}`.
  */
 export function demoPageResponse(): Promise<Response> {
   return createResponse("demo");
@@ -55,7 +55,7 @@ async function createResponse(source: "node" | "demo"): Promise<Response> {
   });
 }
 
-/** Returns the source expression with which a content security policy allows this inline text. */
+/** Returns the Content-Security-Policy hash source that allows the given inline script or style. */
 function hashSource(text: string): string {
   return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 }

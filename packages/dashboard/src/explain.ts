@@ -1,20 +1,20 @@
-// Tells an election as a list of steps, and why there is no leader.
+// Explains an election step by step, or explains why the cluster has no leader.
 
 import { formatCount, formatDuration, formatList, formatSentences } from "./format.ts";
 import { quorumOf, suspensionOf, troublesOf } from "./headline.ts";
 import { translated } from "./language.ts";
 import type { Election, Period, Picture } from "./picture.ts";
 
-/** How far an election has come. */
+/** How far an election has progressed. */
 export type Phase = "before" | "leaderless" | "asking" | "voting" | "leading";
 
-/** One line in the explanation of an election. */
+/** One line in an election's explanation. */
 export type Step = {
   readonly atMs?: number;
   readonly text: string;
   readonly note?: string;
   readonly kind?: "bad" | "won";
-  /** The state of the election after this step. A replay shows the steps that have one. */
+  /** The election's phase after this step. Replays skip steps that don't have a phase. */
   readonly phase?: Phase;
 };
 
@@ -136,7 +136,7 @@ const texts = translated(english, {
   lost: (count) => (count === 0 ? "，没有丢失" : `，丢失 ${count} 个`),
 });
 
-/** Returns the reasons why there is no leader now. */
+/** Returns steps that explain why there's currently no leader. */
 export function stepsWithoutLeader(picture: Picture): readonly Step[] {
   const { members, viewer, outsider, tolerates = 0 } = picture;
   const suspension = suspensionOf(picture);
@@ -168,14 +168,14 @@ export function stepsWithoutLeader(picture: Picture): readonly Step[] {
   return steps;
 }
 
-/** Returns the latest term that is known to have had a leader. */
+/** Returns the latest term that's known to have had a leader. */
 function latestTermWithLeader({ elections, lanes }: Picture): number | undefined {
   const leaderships = lanes.flatMap(({ changes }) => changes.filter((it) => it.role === "leader"));
   const terms = [...elections, ...leaderships].map(({ term }) => term);
   return terms.length === 0 ? undefined : Math.max(...terms);
 }
 
-/** Returns a step for the terms between the previous leader and the winner, if there are any. */
+/** Returns a step covering any leaderless terms between the previous leader and the winner. */
 export function lostTermsOf({ previousTerm, term }: Election): Step | undefined {
   return lostTermsSteps({ after: previousTerm, upTo: term - 1 })[0];
 }
@@ -185,7 +185,7 @@ function lostTermsSteps({ after, upTo }: { after: number | undefined; upTo: numb
   return [{ text: texts().lostTerms(after + 1, upTo), note: texts().lostTermsNote, kind: "bad" }];
 }
 
-/** Returns the steps from the loss of the old leader to the first write of the new one. */
+/** Returns an election's steps, from losing the old leader to the new leader's first write. */
 export function stepsOf(election: Election): readonly Step[] {
   const { leaderId, term, reason, startedAtMs, wonAtMs, asked } = election;
   const steps: Step[] = [];
@@ -204,7 +204,7 @@ export function stepsOf(election: Election): readonly Step[] {
   return [...steps, firstWriteStep(election)];
 }
 
-/** Returns the step in which the winner lost the old leader, unless that was planned. */
+/** Returns the step where the winner lost contact with the old leader, if that leader failed. */
 function lossSteps(election: Election): readonly Step[] {
   const { previousLeaderId = texts().oldLeader, reason, disconnectedAtMs } = election;
   if (disconnectedAtMs !== undefined) {
@@ -246,7 +246,7 @@ function whyNoVote(id: string, { rejections }: Election): string {
   return texts().rejected(id, texts().rejections.get(rejection.reason ?? "") ?? texts().noReason);
 }
 
-/** Returns why the winner of an election started it. */
+/** Describes why the winner started the election. */
 export function causeOf(election: Election): string {
   const { reason, leaderId, silentMs, disconnectedAtMs, startedAtMs } = election;
   const { previousLeaderId = texts().oldLeader } = election;
@@ -269,7 +269,7 @@ export function causeOf(election: Election): string {
   }
 }
 
-/** Among several voters, only a witness lets a node win with its own vote. */
+/** When there are several voters, a node can only win on its own vote if a witness allowed it. */
 function isByWitness({ leaderId, asked, votes }: Election): boolean {
   return asked.length > 0 && votes.every((id) => id === leaderId);
 }
@@ -283,14 +283,15 @@ function votesOf(election: Election): string {
 }
 
 /**
- * A period without writes. A node without a leader cannot tell whether other nodes accept writes,
- * so a local pause is only the viewer's period without a leader.
+ * A period with no writes. If `isLocal` is set, the period only covers the time this node had no
+ * leader, because it can't tell whether other nodes were accepting writes.
  */
 export type Pause = Period & { readonly isLocal?: boolean };
 
 /**
- * Returns the period in which an election interrupted writes, or the local pause if that is
- * unknown. Returns undefined if writes had not begun before the election.
+ * Returns the period during which an election blocked writes. If that's unknown, falls back to the
+ * time this node spent without a leader. Returns undefined if writes hadn't started before the
+ * election.
  */
 export function pauseOf(election: Election): Pause | undefined {
   const { writes, isFirst, committedAtMs, pauseMs, leaderless } = election;
@@ -305,8 +306,8 @@ export function lengthOf({ fromMs, untilMs }: Period): string {
 }
 
 /**
- * Returns how long writes paused and, in the demo, how many were lost. Only clients can count lost
- * writes, so the page of a node reports only the pause.
+ * Describes how long writes paused and, in the demo, how many were lost. Only clients can count
+ * lost writes, so a node's dashboard just reports the pause.
  */
 export function impactOf(election: Election): string | undefined {
   const { writes, isFirst } = election;
@@ -317,7 +318,7 @@ export function impactOf(election: Election): string | undefined {
   return writes ? paused + texts().lost(writes.lost) : paused;
 }
 
-/** Describes an election in one line for a terminal: its cause, the votes, and the pause. */
+/** Summarizes an election's cause, votes and write pause in one line, for terminal output. */
 export function describeElection(election: Election): string {
   const { leaderId, asked } = election;
   const parts = [causeOf(election)];

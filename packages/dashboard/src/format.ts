@@ -2,12 +2,12 @@
 
 import { language } from "./language.ts";
 
-/** Rounds a number and groups its digits, as in "12,345". */
+/** Rounds a number and adds thousands separators, as in "12,345". */
 export function formatNumber(value: number): string {
   return Math.round(value).toLocaleString("en");
 }
 
-/** Returns a number with its English noun, such as "1 node" or "3 nodes". */
+/** Formats a count followed by a singular or plural English noun, such as "1 node" or "3 nodes". */
 export function formatCount(
   value: number,
   singular: string,
@@ -31,12 +31,15 @@ export function formatList(names: readonly string[]): string {
   return language.get() === "en" ? new Intl.ListFormat("en-GB").format(names) : names.join("、");
 }
 
-/** Joins sentences. Chinese has no space after a full stop. */
+/** Joins sentences with spaces, except in Chinese, which doesn't put a space after a full stop. */
 export function formatSentences(sentences: readonly string[]): string {
   return sentences.join(language.get() === "en" ? " " : "");
 }
 
-/** Shortens a long name. Hosts differ at the end of their first label, or in their ports. */
+/**
+ * Shortens a long node name. Keeps the end of the first DNS label and the port, since that's where
+ * hostnames tend to differ.
+ */
 export function formatId(id: string): string {
   if (id.length <= 12) return id;
   const withoutDomain = id.replace(/\.[a-z][^:]*/i, "");

@@ -1,4 +1,5 @@
-// Turns a `Picture` into the headline of the page: who leads, and whether writes succeed.
+// Turns a `Picture` into the dashboard's headline, which says who the leader is and whether the
+// cluster is accepting writes.
 
 import { formatCount, formatList, formatSentences } from "./format.ts";
 import { translated } from "./language.ts";
@@ -8,7 +9,7 @@ import { wordFor } from "./words.ts";
 
 export type Headline = {
   readonly title: string;
-  /** Continues the title in a lighter colour. */
+  /** The rest of the title, shown in a lighter colour. */
   readonly rest?: string;
   readonly detail: string;
   readonly tone: "good" | "warning" | "bad";
@@ -83,20 +84,23 @@ const texts = translated(
 );
 
 /**
- * Returns the leader with the highest term. There can be several, because a leader that is cut off
- * keeps its role for a moment.
+ * Returns the leader with the highest term. More than one node can claim to be leader, because a
+ * partitioned leader takes a moment to step down.
  */
 export function leaderOf({ members }: Picture): Member | undefined {
   return members.filter(({ role }) => role === "leader").toSorted((a, b) => b.term - a.term)[0];
 }
 
-/** Returns the number of voters, and how many votes a leader needs. */
+/** Returns the number of voters and the number of votes needed to win an election. */
 export function quorumOf({ members }: Picture): { needed: number; voters: number } {
   const voters = members.filter(({ isLearner }) => !isLearner).length;
   return { needed: Math.floor(voters / 2) + 1, voters };
 }
 
-/** Returns the most important fact about the cluster, such as who leads or why writes wait. */
+/**
+ * Returns the most important fact about the cluster, such as who the leader is or why writes are
+ * blocked.
+ */
 export function headlineOf(picture: Picture): Headline {
   const { tolerates, conditions, rejection, viewer = "", outsider } = picture;
   const proof = proofHeadlineOf(picture);
@@ -118,7 +122,7 @@ export function headlineOf(picture: Picture): Headline {
   return { ...title, detail, tone };
 }
 
-/** Returns one sentence for each kind of trouble, such as "n1 and n2 are down." */
+/** Returns one sentence per kind of problem, such as "n1 and n2 are down." */
 export function troublesOf({ members, links }: Picture): readonly string[] {
   const groups = [...Map.groupBy(members, ({ trouble }) => trouble)];
   const sentences = groups.flatMap(([trouble, group]) => {
@@ -128,7 +132,7 @@ export function troublesOf({ members, links }: Picture): readonly string[] {
   return sentences.length === 0 && links.length > 0 ? [texts().networkFaults] : sentences;
 }
 
-/** Returns why the viewer takes part in no election, with the remedy. */
+/** If this node is suspended from elections, returns the reason and how to fix it. */
 export function suspensionOf({ conditions }: Picture): string | undefined {
   const codes = new Set(["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"]);
   return conditions.find(({ code = "", rejectsWrites }) => rejectsWrites && codes.has(code))
@@ -149,7 +153,7 @@ function proofHeadlineOf({ demo, members }: Picture): Headline | undefined {
 function outageHeadlineOf(picture: Picture, leader: Member | undefined): Headline {
   const { members, tolerates = 0, viewer, pairTrouble } = picture;
   const detailWith = (last: string): string => formatSentences([...troublesOf(picture), last]);
-  // The other nodes may have a leader that the viewer cannot reach.
+  // Only say that this node has no leader, since the others may have one that it can't reach.
   const noLeader = viewer === undefined ? texts().noLeader : texts().hasNoLeader(viewer);
   if (suspensionOf(picture) !== undefined) {
     return { title: noLeader, detail: texts().suspended, tone: "bad" };
@@ -172,7 +176,7 @@ function outageHeadlineOf(picture: Picture, leader: Member | undefined): Headlin
   return { title, detail: detailWith(texts().waitForElection), tone: "warning" };
 }
 
-/** Returns a sentence on how many more nodes may fail. */
+/** Returns a sentence saying how many more node failures the cluster can tolerate. */
 function describeTolerance(picture: Picture, hasTrouble: boolean): string {
   const { tolerates, viewer = "", pairTrouble } = picture;
   if (pairTrouble !== undefined) return describePairTrouble(pairTrouble);

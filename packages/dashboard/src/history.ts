@@ -1,33 +1,34 @@
-// Records the past of a cluster from repeated samples: the roles and the rate of writes in the last
-// minute, and the latest elections.
+// Builds up a cluster's recent history from periodic samples: node roles and write throughput for
+// the last minute, and the most recent elections.
 
 import type { Election, Lane, Member, Picture } from "./picture.ts";
 
 export const WINDOW_MS = 60_000;
 const KEPT_ELECTIONS = 20;
-/** If two samples are further apart than this, the roles between them count as unknown. */
+/** If two samples are further apart than this, roles are shown as unknown in between. */
 const MAX_SAMPLE_GAP_MS = 3000;
 
 type RoleOfMember = Pick<Member, "id" | "role" | "term" | "version">;
 
-/** The parts of a `Picture` that describe the past. */
+/** Accumulates the historical parts of a `Picture`. */
 export class History {
   lanes: Picture["lanes"] = [];
   bars: Picture["bars"] = [];
   elections: Picture["elections"] = [];
-  /** The id of the node's previous cluster, if the id changed while the page was open. */
+  /** The node's previous cluster ID, if it changed while the dashboard was open. */
   formerClusterId: string | undefined;
-  /** The display name of each id, including the former members that the elections mention. */
+  /**
+   * Display names by node ID. Former members are kept because past elections still refer to them.
+   */
   readonly names: Map<string, string> = new Map();
-  /** The time of the latest sample. */
   sampledAtMs = 0;
   #clusterId: string | undefined;
-  /** The sample with which the unfinished bar begins. */
+  /** The first sample in the bar that's still being accumulated. */
   #barStart: { readonly atMs: number; readonly total: number } | undefined;
 
   /**
-   * Discards the history if the cluster id has changed. Elections are sorted by term, so the high
-   * terms of the old cluster would hide the elections of the new cluster.
+   * Discards the history if the cluster ID has changed. Elections are sorted by term, so the old
+   * cluster's higher terms would otherwise hide the new cluster's elections.
    */
   enterCluster(clusterId: string | null): void {
     if (clusterId === null || clusterId === this.#clusterId) return;
@@ -38,17 +39,17 @@ export class History {
     this.elections = [];
   }
 
-  /** Returns true if the history lacks the time before `atMs`, as it does if a clock is set. */
+  /** Returns true if samples are missing just before `atMs`, or if the clock has jumped. */
   hasGapBefore(atMs: number): boolean {
     return atMs < this.sampledAtMs || atMs - this.sampledAtMs > MAX_SAMPLE_GAP_MS;
   }
 
   /**
-   * Records the roles of the members and the total number of writes at `atMs`, if that total is
-   * known. Drops data that is older than a minute.
+   * Records each member's role at `atMs`, along with the total write count if it's known. Drops
+   * data that's more than a minute old.
    */
   sample(atMs: number, members: readonly RoleOfMember[], total: number | undefined): void {
-    // The clock was set back. The old samples would lie in the future.
+    // If the clock jumped backwards, drop the old samples, which would now be in the future.
     if (atMs < this.sampledAtMs) this.#forgetMinute();
     const wasInterrupted = this.hasGapBefore(atMs);
     this.lanes = members.map((member) => this.#extendLane(member, atMs, wasInterrupted));
@@ -57,7 +58,9 @@ export class History {
     if (total !== undefined) this.#extendBars(atMs, total);
   }
 
-  /** Adds an election, replacing any election of the same term. Keeps the latest 20. */
+  /**
+   * Adds an election, replacing any existing one for the same term. Only the latest 20 are kept.
+   */
   addElection(reported: Election): void {
     const election = onOwnClock(reported);
     const others = this.elections.filter(({ term }) => term !== election.term);
@@ -86,7 +89,7 @@ export class History {
     const last = changes.at(-1);
     const hasChanged = last?.role !== role || (role === "leader" && last.term !== term);
     if (hasChanged) changes.push({ atMs, role, term });
-    // A role stays in the lane until its end leaves the window.
+    // Keep each role change until the period it covers has completely scrolled off the chart.
     const endOf = (position: number): number => changes[position + 1]?.atMs ?? atMs;
     return {
       id,
@@ -95,7 +98,7 @@ export class History {
     };
   }
 
-  /** Adds a bar if a full second has ended since the previous bar. */
+  /** Adds a throughput bar if the clock has crossed a second boundary since the previous bar. */
   #extendBars(atMs: number, total: number): void {
     if (this.#barStart === undefined || total < this.#barStart.total) {
       this.#barStart = { atMs, total };
@@ -110,7 +113,7 @@ export class History {
   }
 }
 
-/** Moves the times of an election from its winner's clock to the clock of the samples. */
+/** Converts an election's timestamps from the winner's clock to the clock used for samples. */
 function onOwnClock({ clockOffsetMs, ...election }: Election): Election {
   if (clockOffsetMs === undefined) return election;
   const { disconnectedAtMs, startedAtMs, wonAtMs, committedAtMs } = election;

@@ -1,3 +1,3 @@
-// The cluster page, as a response that any HTTP server can send.
+// Exports the dashboard as a `Response` that any HTTP server can send.
 
 export { pageResponse } from "./document.ts";

@@ -1,5 +1,5 @@
-// The parts of the cluster page that the demo uses to build its own `Picture`. They are not public:
-// they check no arguments and follow semantic versioning.
+// Dashboard internals that the demo uses to build its own `Picture`. They follow semantic
+// versioning, but they aren't part of the public API and don't validate their arguments.
 
 export { demoPageResponse } from "./document.ts";
 export { describeElection } from "./explain.ts";

@@ -1,6 +1,7 @@
-// Quorate's mark, for the cluster page and the site: three of five nodes are a quorum.
+// The Quorate logo, shared by the dashboard and the website. It shows a quorum of three nodes out
+// of five.
 
-/** The mark as a complete SVG document, 32 units wide and high. */
+/** The logo as a standalone SVG document with a 32 by 32 view box. */
 export const markSvg: string =
   '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32" ' +
   'fill="#0f8b7e" stroke="#0f8b7e" stroke-width="2">' +

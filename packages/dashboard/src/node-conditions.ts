@@ -1,5 +1,6 @@
-// Sorts the conditions that a node and its leader report. The page explains the usual conditions in
-// its own words, so their log lines become details, which the reader can open.
+// Decides how to display the conditions (active warnings) reported by a node and its leader. The
+// dashboard has its own explanations for the common ones, so their raw messages go in a collapsible
+// details section.
 
 import { translated } from "./language.ts";
 import { pairTroubleOf } from "./pair.ts";
@@ -17,7 +18,7 @@ const texts = translated(
   },
 );
 
-/** The headline and the ring show these conditions. */
+/** Conditions that the headline and the ring already convey. */
 const explainedCodes: ReadonlySet<string | undefined> = new Set([
   "QUORATE_NO_LEADER",
   "QUORATE_PEER_UNREACHABLE",
@@ -31,18 +32,19 @@ export function conditionsOf(
   formerClusterId: string | undefined,
 ): Pick<Picture, "rejection" | "conditions" | "details" | "lacksInitialVoters" | "pairTrouble"> {
   const reported = [...status.conditions, ...conditionsOfLeader(status, view)].map(withRemedy);
-  // Of all reasons why a node bootstraps no cluster, the page explains only a missing initial
-  // voter. Silent members do not show that reason: a node that has heard of a cluster never
-  // bootstraps another one.
+  // A node can refuse to bootstrap for several reasons, but the dashboard only explains a missing
+  // initial voter. We can't infer that reason from unresponsive members, because a node that has
+  // heard of an existing cluster won't bootstrap even if they all respond.
   const lacksInitialVoters = reported.some((condition) => condition.lacksInitialVoters);
-  // While there is a leader, the ring does not show the connections between followers.
+  // While there's a leader, the ring doesn't show connectivity between followers, so a fault that
+  // the leader doesn't see still needs its own warning.
   const isShown = (condition: Condition): boolean =>
     condition.lacksInitialVoters ??
     (explainedCodes.has(condition.code) && !hasOnlyLocalFault(condition.peer, status, view));
   const conditions = reported.filter((condition) => !isShown(condition));
   const details = reported.filter(isShown).map(({ detail }) => detail);
   const diagnosis = diagnosisOf(status);
-  // For a node that is not a member, the diagnosis has the command that adds it.
+  // If the node isn't a member, the diagnosis contains the command for adding it.
   if (status.membership === undefined) details.push(...diagnosis);
   else conditions.push(...diagnosis.map((detail) => ({ detail })));
   if (formerClusterId !== undefined) {
@@ -54,14 +56,15 @@ export function conditionsOf(
   return { rejection, conditions, details, lacksInitialVoters, pairTrouble };
 }
 
-/** The page shows a condition and its remedy as one paragraph. */
+/** Merges a condition's hint into its detail, so that they're displayed as one paragraph. */
 function withRemedy({ hint, ...condition }: Condition): Condition {
   if (hint === undefined) return condition;
   return { ...condition, detail: `${condition.detail}. To do: ${hint}` };
 }
 
 /**
- * Returns the leader's conditions that the viewer does not report itself, with the leader's name.
+ * Returns the leader's conditions that this node doesn't also report, prefixed with the leader's
+ * ID.
  */
 function conditionsOfLeader(
   status: NodeStatus,
@@ -74,7 +77,7 @@ function conditionsOfLeader(
     .map((condition) => ({ ...condition, detail: `${view.id}: ${condition.detail}` }));
 }
 
-/** Returns true if the viewer and its leader disagree on whether a member responds. */
+/** Returns true if this node and its leader disagree about whether a member is responding. */
 function hasOnlyLocalFault(peer: string | undefined, status: NodeStatus, view?: LeaderView) {
   const isSilentIn = ({ members }: Pick<LeaderView, "members">): boolean =>
     members.some(({ id, state }) => id === peer && state === "silent");
@@ -82,7 +85,7 @@ function hasOnlyLocalFault(peer: string | undefined, status: NodeStatus, view?: 
   return peer === status.id ? isSilentIn(view) : isSilentIn(status) && !isSilentIn(view);
 }
 
-/** Returns the lines of the diagnosis that do not already appear among the conditions. */
+/** Returns the diagnosis lines that don't duplicate one of the conditions. */
 function diagnosisOf({ diagnosis, diagnosisLines, conditions }: NodeStatus): readonly string[] {
   if (diagnosisLines === undefined) return diagnosis?.split("\n") ?? [];
   return diagnosisLines

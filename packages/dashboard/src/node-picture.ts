@@ -1,6 +1,6 @@
-// Builds a `Picture` from the reports of a single node. Only a leader has contact with every
-// member, so a follower passes on the view of its leader. A member about which neither reports
-// anything is `unknown`.
+// Builds a `Picture` from a single node's status reports. Only the leader is in contact with every
+// member, so followers relay the leader's view. A member is shown as `unknown` if neither node has
+// any information about it.
 
 import { formatBytes, formatCount } from "./format.ts";
 import type { History } from "./history.ts";
@@ -17,7 +17,9 @@ import type {
   Sample,
 } from "./picture.ts";
 
-/** Under load, even a healthy member has not applied the latest entries. */
+/**
+ * Lag up to this many entries is considered normal, since even healthy members trail under load.
+ */
 const USUAL_LAG_ENTRIES = 1000;
 
 const RANDOM_ID = /(?<![\w/-])[\da-f]{16}(?![\w/-])/g;
@@ -39,7 +41,7 @@ const texts = translated(
   },
 );
 
-/** Adds a status to the history, and returns the cluster as that node and its leader see it. */
+/** Records a status in the history and returns the cluster as seen by that node and its leader. */
 export function pictureOf(status: NodeStatus, history: History, reported?: LeaderView): Picture {
   const { id, timeMs, commitIndex, lastElection } = status;
   const view = leaderViewOf(status, reported);
@@ -75,8 +77,8 @@ export function pictureOf(status: NodeStatus, history: History, reported?: Leade
 }
 
 /**
- * Replaces every random id by its display name, in fields and in sentences. The history keeps the
- * ids, because a name changes when a second node starts on the same host.
+ * Replaces every randomly generated node ID with its display name, including inside messages. The
+ * history still stores IDs, because a name changes when a second node starts on the same host.
  */
 function withNames(picture: Picture, names: ReadonlyMap<string, string>): Picture {
   if ([...names].every(([id, name]) => id === name)) return picture;
@@ -87,8 +89,9 @@ function withNames(picture: Picture, names: ReadonlyMap<string, string>): Pictur
 }
 
 /**
- * Adds the samples of a node's last minute that precede `status`. If they overlap the history, they
- * replace it: the node's clock may have been set, and only the node can date its past again.
+ * Backfills the history with the samples that a node recorded in the minute before `status`. If
+ * they overlap the existing history they replace it, because the node's clock may have jumped and
+ * only the node can correct its own timestamps.
  */
 export function addPast(status: NodeStatus, samples: readonly Sample[], history: History): void {
   for (const sample of samples) {
@@ -102,7 +105,7 @@ export function addPast(status: NodeStatus, samples: readonly Sample[], history:
   }
 }
 
-/** Returns the member that a node's own status describes. */
+/** Builds a `Member` from a node's own status. */
 export function memberFromStatus(status: NodeStatus): Member {
   const { id, term, leaderId, leaderContactMs, electionTimeoutMs } = status;
   const role = ownRoleOf(status);
@@ -124,12 +127,15 @@ function pastRoleOf({ id, state }: MemberReport, { role, leaderId }: Sample): Ro
   return role === "leader" ? "follower" : "unknown";
 }
 
-/** A node that has just started has no commit index yet. Its first one is not a burst of writes. */
+/**
+ * Ignores the zero commit index of a node that has just started. Otherwise the jump to its real
+ * commit index would be charted as a burst of writes.
+ */
 function totalOf({ commitIndex }: Sample): number | undefined {
   return commitIndex === 0 ? undefined : commitIndex;
 }
 
-/** Returns the view of the viewer's current leader. A view from an earlier term is outdated. */
+/** Returns the current leader's view of the cluster, ignoring stale views from earlier terms. */
 function leaderViewOf(status: NodeStatus, reported: LeaderView | undefined) {
   const { id, role, term, leaderId, commitIndex, tolerates, members, conditions } = status;
   if (role === "leader") {
@@ -141,7 +147,7 @@ function leaderViewOf(status: NodeStatus, reported: LeaderView | undefined) {
   return isCurrent && !isLeaderSilent ? reported : undefined;
 }
 
-/** A node does not store its commit index. After a restart, only a leader can tell it. */
+/** The commit index isn't persisted, so a restarted node has to learn it from a leader. */
 function knowsCommitIndex({ leaderId, commitIndex, lastIndex }: NodeStatus): boolean {
   return commitIndex > 0 && (leaderId !== undefined || commitIndex >= lastIndex);
 }
@@ -168,13 +174,13 @@ function titleOf(status: NodeStatus): string {
   return parts.join(" · ");
 }
 
-/** Returns a cut link from the node that has observed the silence to each silent member. */
+/** Returns a broken link to each unresponsive member, starting at the node that noticed. */
 function cutLinksOf(from: string, members: readonly Member[]): readonly Link[] {
   const silent = members.filter(({ role }) => role === "away");
   return silent.map(({ id }) => ({ from, to: id, isCut: true, label: texts().noResponse }));
 }
 
-/** Returns one entry of `status.members` as the picture shows it. */
+/** Converts an entry in `status.members` to its view model. */
 function memberOf(
   own: NodeStatus["members"][number],
   status: NodeStatus,
@@ -186,7 +192,8 @@ function memberOf(
   const missingEntries = view && reported && countMissingEntries(reported, view);
   const trouble = troubles[state];
   if (id === status.id) {
-    // A leader that does not hear the viewer says so in its conditions. The viewer itself runs.
+    // This node is obviously running, so don't mark it unreachable just because the leader can't
+    // hear from it. The leader's conditions already report that problem.
     const progress = state === "silent" ? {} : { missingEntries, roundTripMs, trouble };
     return { ...memberFromStatus(status), version: status.version, isLearner: !voter, ...progress };
   }
@@ -194,7 +201,8 @@ function memberOf(
   const isForeign = [...status.conditions, ...(view?.conditions ?? [])].some(
     ({ code, peer }) => code === "QUORATE_CLUSTER_MISMATCH" && peer === id,
   );
-  // If the member responds, the mismatch comes from another node that uses the same id.
+  // If the member is responding, the cluster mismatch must come from a different node with the same
+  // ID.
   if (isForeign && (state === "silent" || state === "unknown")) {
     return { ...known, role: "away", trouble: "in another cluster" };
   }
@@ -214,7 +222,7 @@ const troubles = {
   replaced: "being rebuilt",
 } as const;
 
-/** Returns how many committed entries a member has not stored, or undefined if that is unknown. */
+/** Returns how many committed entries a member is missing, or undefined if that's unknown. */
 function countMissingEntries(
   { state, matchIndex }: MemberReport,
   { commitIndex }: LeaderView,

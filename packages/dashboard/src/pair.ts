@@ -1,4 +1,4 @@
-// The page's words for a pair: two voters, of which a witness lets one continue alone.
+// Status messages for two-node clusters, where a witness lets one of the two voters continue alone.
 
 import { translated } from "./language.ts";
 import type { NodeStatus, PairTrouble } from "./picture.ts";
@@ -22,7 +22,7 @@ export function describePairTrouble(trouble: PairTrouble): string {
   return texts()[trouble];
 }
 
-/** Returns undefined for a whole pair, and for any other cluster. */
+/** Returns what's wrong with a two-node cluster, or undefined if it's healthy or isn't a pair. */
 export function pairTroubleOf({
   conditions,
 }: Pick<NodeStatus, "conditions">): PairTrouble | undefined {

@@ -1,43 +1,53 @@
-// Everything that the page shows, as plain data. All points in time are milliseconds since 1970.
+// The dashboard's view model, as plain data. All timestamps are Unix milliseconds.
 
-/** The cluster at one moment. */
+/** The state of the cluster at one point in time. */
 export type Picture = {
   readonly timeMs: number;
   readonly title: string;
-  /** The node whose view this is. Absent in the demo, which reads all nodes. */
+  /** The node whose view is being shown. Unset in the demo, which polls every node. */
   readonly viewer?: string;
-  /** Set if the viewer has no data, or is not a member. It then cannot describe a cluster. */
+  /**
+   * Set if the viewing node has no data or isn't a member, in which case it can't describe the
+   * cluster.
+   */
   readonly outsider?: "empty" | "joining" | "removed" | undefined;
-  /** True if the viewer's copy of the data lacks more than the latest writes. */
+  /** True if the viewing node's replica is missing more than just the latest writes. */
   readonly isBehind?: boolean;
-  /** The length of the viewer's log. Set while the viewer cannot know how much is committed. */
+  /**
+   * The length of the viewing node's log. Only set while the node doesn't know its commit index.
+   */
   readonly storedEntries?: number | undefined;
-  /** True if the viewer would bootstrap a new cluster, but some initial voters do not respond. */
+  /**
+   * True if the viewing node is ready to bootstrap a cluster, but some initial voters aren't
+   * responding.
+   */
   readonly lacksInitialVoters?: boolean;
-  /** The leader, if it has told the viewer about the other members. */
+  /** The leader's ID, if the member information came from the leader. */
   readonly reporter?: string | undefined;
   readonly members: readonly Member[];
-  /** The directions between nodes that have a fault. */
+  /** The faulty links between nodes, with one entry per direction. */
   readonly links: readonly Link[];
   /**
-   * How many more voters may fail. Negative if there is no majority. Undefined if the viewer is a
-   * follower without a report of its leader.
+   * How many more voter failures the cluster can tolerate. Negative if there's no majority, and
+   * undefined if the viewing node is a follower that doesn't have a report from its leader.
    */
   readonly tolerates: number | undefined;
   readonly pairTrouble?: PairTrouble | undefined;
-  /** Why the leader rejects writes. */
+  /** The reason the leader is rejecting writes, if it is. */
   readonly rejection?: string | undefined;
-  /** The conditions that neither the headline nor the ring shows. */
+  /** Conditions that need their own warning because the headline and the ring don't convey them. */
   readonly conditions: readonly Condition[];
-  /** The nodes' own words on the conditions that the headline and the ring show. */
+  /** The nodes' raw messages for conditions that the headline and the ring already convey. */
   readonly details?: readonly string[];
-  /** Oldest first. */
+  /** Ordered from oldest to newest. */
   readonly elections: readonly Election[];
   readonly lanes: readonly Lane[];
-  /** Acknowledged writes in the demo, committed entries on a node. */
+  /**
+   * The number of acknowledged writes in the demo, or of committed entries on a node's dashboard.
+   */
   readonly total: number;
   readonly archive?: ArchiveProgress | undefined;
-  /** The growth of `total` in each completed second. */
+  /** How much `total` grew during each completed second. */
   readonly bars: readonly { readonly atMs: number; readonly count: number }[];
   readonly demo?: {
     readonly lost: number;
@@ -49,7 +59,7 @@ export type Picture = {
   };
 };
 
-/** One node of the picture. */
+/** A node, as displayed on the dashboard. */
 export type Member = {
   readonly id: string;
   readonly role: Role;
@@ -57,18 +67,18 @@ export type Member = {
   readonly version?: string | undefined;
   readonly isLearner?: boolean;
   readonly trouble?: Trouble | undefined;
-  /** The id of the member's leader. */
+  /** The ID of the leader that this member follows. */
   readonly follows?: string | undefined;
-  /** The number of committed entries that the member has not stored. */
+  /** The number of committed entries that the member hasn't stored yet. */
   readonly missingEntries?: number | undefined;
   readonly roundTripMs?: number | undefined;
-  /** The time since the member's last contact with the leader, and the longest election timeout. */
+  /** The time since the member last heard from the leader, and the maximum election timeout. */
   readonly timer?: { readonly elapsedMs: number; readonly timeoutMs: number } | undefined;
-  /** The address of the member's own cluster page. */
+  /** The URL of the member's own dashboard. */
   readonly url?: string | undefined;
 };
 
-/** A member's trouble, as the end of the sentence "n1 is …". */
+/** What's wrong with a member, worded to complete the sentence "n1 is …". */
 export type Trouble =
   | "unreachable"
   | "catching up"
@@ -79,7 +89,7 @@ export type Trouble =
   | "cut off"
   | "not responding";
 
-/** Why two voters with a witness are not whole. The last two have no leader. */
+/** Why a two-node cluster with a witness is degraded. In the last two states, there's no leader. */
 export type PairTrouble = "onOneDisk" | "witnessUnusable" | "waitsForPartner" | "waitsForEither";
 
 type DiagnosisLine = {
@@ -108,7 +118,7 @@ export type Period = { readonly fromMs: number; readonly untilMs: number };
 
 export type Role = "leader" | "candidate" | "follower" | "away" | "unknown";
 
-/** One direction between two members, and its fault in a few words. */
+/** A fault in one direction of the link between two members, with a short label describing it. */
 export type Link = {
   readonly from: string;
   readonly to: string;
@@ -116,7 +126,7 @@ export type Link = {
   readonly label: string;
 };
 
-/** The roles of a member over time, oldest first. Each role lasts until the next change. */
+/** A member's role changes, oldest first. Each role lasts until the next change. */
 export type Lane = {
   readonly id: string;
   readonly version?: string | undefined;
@@ -127,23 +137,23 @@ export type Lane = {
   }[];
 };
 
-/** A fault that the demo injected, or its repair. */
+/** A fault that the demo injected or repaired. */
 export type Incident = { readonly atMs: number; readonly text: string; readonly isFault: boolean };
 
 /**
- * A button of the demo. It acts on its `target`, which is a member ("n1") or a link ("n1–n2").
- * Without a target, it acts on the whole cluster.
+ * A button in the demo. It applies to its `target`, which is either a member ("n1") or a link
+ * ("n1–n2"), or to the whole cluster if there's no target.
  */
 export type Action = {
   readonly id: string;
   readonly label: string;
   readonly target?: string;
   readonly key?: string | undefined;
-  /** Repairs are shown whichever target is selected. */
+  /** Repair buttons are always shown, regardless of which target is selected. */
   readonly isRepair?: boolean;
 };
 
-/** The event `electionCompleted` of a node. The demo adds the last two fields. */
+/** A node's `electionCompleted` event. The demo adds the last two fields. */
 export type Election = {
   readonly term: number;
   readonly leaderId: string;
@@ -164,11 +174,11 @@ export type Election = {
   readonly leaderless?: Period | undefined;
   readonly clockOffsetMs?: number | undefined;
   readonly incidents?: readonly Incident[];
-  /** The pause in the writes, as the clients measured it. Null if they had not begun to write. */
+  /** The write pause as measured by clients, or null if they hadn't started writing yet. */
   readonly writes?: (Period & { readonly lost: number }) | null;
 };
 
-/** One member, as a node reports it. */
+/** A member's state, as reported by a node. */
 export type MemberReport = {
   readonly id: string;
   readonly state: "ok" | "behind" | "silent" | "replaced" | "unknown";
@@ -177,7 +187,7 @@ export type MemberReport = {
   readonly matchIndex?: number | undefined;
 };
 
-/** One sample of `GET /v1/status/minute`. */
+/** One sample from `GET /v1/status/minute`. */
 export type Sample = {
   readonly timeMs: number;
   readonly role: string;
@@ -187,7 +197,7 @@ export type Sample = {
   readonly members: readonly MemberReport[];
 };
 
-/** The fields of `GET /v1/status` that the page reads. */
+/** The `GET /v1/status` fields that the dashboard uses. */
 export type NodeStatus = Omit<Sample, "members"> & {
   readonly cluster: string;
   readonly name?: string;
@@ -214,7 +224,7 @@ export type NodeStatus = Omit<Sample, "members"> & {
   })[];
 };
 
-/** The field `leader` of `GET /v1/status/leader`. */
+/** The `leader` field in the response to `GET /v1/status/leader`. */
 export type LeaderView = {
   readonly id: string;
   readonly term: number;

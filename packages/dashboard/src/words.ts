@@ -1,4 +1,4 @@
-// The words for roles and troubles, which several views share.
+// Labels for node roles and problems, shared by several views.
 
 import { translated } from "./language.ts";
 import type { Role, Trouble } from "./picture.ts";

@@ -1,7 +1,7 @@
-// Checks the arguments of public functions. The error has the same code as in the other Quorate
-// packages, but is defined here because this package has no dependencies.
+// Argument validation for public functions. The error uses the same code as the other Quorate
+// packages, but is defined here so that this package doesn't need any dependencies.
 
-/** Throws `QUORATE_ARGUMENT_INVALID` with `rule` as its message, unless `isValid` is true. */
+/** Throws `QUORATE_ARGUMENT_INVALID` with `rule` as the message if `isValid` is false. */
 export function checkArgument(isValid: boolean, rule: string): void {
   if (!isValid) {
     throw Object.assign(new Error(rule), { code: "QUORATE_ARGUMENT_INVALID", outcome: "none" });

@@ -1,6 +1,6 @@
-// `checkHistory`, the entry to the checker. It pairs events into operations and splits them by key
-// (pairing.ts), searches each key for a valid order (search/), and explains a violation
-// (counterexample.ts).
+// Implements `checkHistory`, the checker's entry point. It pairs events into operations and groups
+// them by key (pairing.ts), searches for a valid order for each key (search/), and explains any
+// violation it finds (counterexample.ts).
 
 import { checkArgument, isObject } from "./arguments.ts";
 import { type Counterexample, explain } from "./counterexample.ts";
@@ -10,34 +10,42 @@ import { pairOperations, type Part, partsOf } from "./pairing.ts";
 import { Decision } from "./search/decision.ts";
 import { buildProblem } from "./search/problem.ts";
 
-/** The limits of a check. A history that exceeds them is undecided, which is not a pass. */
+/**
+ * Resource limits for a check. If a limit is exceeded, the verdict is `undecided`, which you
+ * shouldn't treat as a pass.
+ */
 export type CheckOptions = {
-  /** Search steps over all keys, above 0. Default: no limit. */
+  /**
+   * The maximum number of search steps across all keys. Must be at least 1. Unlimited by default.
+   */
   readonly maxSteps?: number;
-  /** Time for the search in ms, from 0. Default 60,000. */
+  /** The time limit for the search, in milliseconds. Must not be negative. Defaults to 60,000. */
   readonly maxMs?: number;
-  /** Estimated memory of the searches of all keys together, in bytes, above 0. Default 1 GiB. */
+  /**
+   * The limit on estimated memory use across all keys, in bytes. Must be at least 1. Defaults to 1
+   * GiB.
+   */
   readonly maxBytes?: number;
   /**
-   * Additional time for shrinking a counterexample in ms, from 0. With 0, the counterexample is not
-   * shrunk. Default 5000.
+   * Extra time to spend shrinking a counterexample, in milliseconds, or 0 to disable shrinking.
+   * Must not be negative. Defaults to 5000.
    */
   readonly shrinkMs?: number;
-  /** Returns the time in ms. Default: `performance.now`. */
+  /** Returns the current time in milliseconds. Defaults to `performance.now`. */
   readonly now?: () => number;
 };
 
-/** The part of a result that every verdict has. */
+/** Statistics that are included in every result, whatever the verdict. */
 export type CheckDetails = {
-  /** Operations in the history, including those that the model ignores. */
+  /** The number of operations in the history, including any that the model ignores. */
   readonly operations: number;
-  /** Keys in the history; 1 for a history without keys. */
+  /** The number of distinct keys in the history, or 1 if it doesn't use keys. */
   readonly keys: number;
-  /** Time taken, in ms. */
+  /** How long the check took, in milliseconds. */
   readonly ms: number;
 };
 
-/** The verdict, with a counterexample if the history is not linearizable. */
+/** The checker's verdict, along with a counterexample if the history isn't linearizable. */
 export type CheckResult =
   | (CheckDetails & { readonly verdict: "linearizable" })
   | (CheckDetails & {
@@ -46,9 +54,9 @@ export type CheckResult =
     })
   | (CheckDetails & {
       readonly verdict: "undecided";
-      /** The limit that ended the search first. */
+      /** The limit that stopped the search. */
       readonly limit: "steps" | "time" | "memory";
-      /** How many keys were not decided. */
+      /** The number of keys that were still undecided when the search stopped. */
       readonly undecidedKeys: number;
     });
 
@@ -56,11 +64,11 @@ const firstSliceSteps = 2000;
 const longestSliceSteps = 32_000;
 
 /**
- * Checks whether a history is linearizable for a model. Throws `HistoryError` if the history is
- * malformed.
+ * Checks whether a history is linearizable with respect to a model. Throws `HistoryError` if the
+ * history is malformed.
  *
- * The keys are searched in turns, so a violation on one key is found even if another key takes
- * long. The first violation ends the check.
+ * Keys are searched round-robin, so one slow key won't prevent a violation from being found on
+ * another. The check stops at the first violation.
  */
 export function checkHistory<State>(
   history: readonly HistoryEvent[],
@@ -113,8 +121,8 @@ function searchInTurns<State>(
     for (const part of slice === firstSliceSteps ? parts : running.keys()) {
       if (steps >= maxSteps) return undecided("steps");
       if (!hasTime()) return undecided("time");
-      // A part is prepared only at its first turn. Most parts are decided in that turn, so few are
-      // in memory at the same time.
+      // Don't build a part's search until its first turn. Most parts are decided within that turn,
+      // so only a few need to be in memory at once.
       const decision = running.get(part) ?? new Decision(buildProblem(model, part.relevant));
       const stepsBefore = decision.steps;
       const verdict = decision.run(Math.min(slice, maxSteps - steps));
@@ -133,7 +141,7 @@ function searchInTurns<State>(
 }
 
 /**
- * Abandons the largest search if all searches together exceed `maxBytes`. Its key stays undecided.
+ * If total memory use exceeds `maxBytes`, abandons the largest search and leaves its key undecided.
  * The other searches continue, because they may still find a violation.
  */
 function giveUpLargest(running: Map<Part, Decision>, maxBytes: number): void {

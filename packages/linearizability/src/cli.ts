@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// The command `linearizability`. It reads a history file, prints the verdict, and reports the
-// verdict in its exit code.
+// The `linearizability` CLI. It reads a history file, prints the verdict, and sets the exit code to
+// match.
 
 import { isUtf8 } from "node:buffer";
 import { readFileSync, readlinkSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -44,10 +44,11 @@ const checkers = new Map([
   ["expiring-lock", checkerOf(lock({ expires: true }))],
 ]);
 
-/** Invalid arguments of the command. The usage is printed after the message. */
+/** Thrown for invalid command-line arguments. The usage text is printed after the message. */
 class UsageError extends Error {}
 
-// A closed pipe, as with `| head`, must not change the exit code.
+// Ignore write errors so that a closed pipe (from `| head`, for example) doesn't change the exit
+// code.
 process.stdout.on("error", () => {});
 
 try {
@@ -62,7 +63,7 @@ try {
   process.exitCode = exitCodes.badInput;
 }
 
-/** Returns the exit code. */
+/** Runs the command and returns its exit code. */
 function run(): number {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
@@ -130,20 +131,22 @@ function checkerOf<State>(
     checkHistory(parseHistory(text, model, { independent }), model, { maxMs });
 }
 
-/** Reads a file as UTF-8. The name `-` means standard input. */
+/** Reads a file as UTF-8, or reads standard input if `file` is `-`. */
 function readText(file: string): string {
   const bytes = readFileSync(file === "-" ? 0 : file);
   if (isUtf8(bytes)) return bytes.toString();
-  // Find the invalid line. In UTF-8, the newline byte is never part of another character, so each
-  // line can be checked alone. Latin-1 preserves every byte.
+  // Find the invalid line so that we can report it. Decoding as Latin-1 preserves every byte, and
+  // each line can be validated separately because the newline byte never appears inside a
+  // multi-byte UTF-8 character.
   const lines = bytes.toString("latin1").split("\n");
   const invalidAt = lines.findIndex((line) => !isUtf8(Buffer.from(line, "latin1")));
   throw new HistoryError(invalidAt + 1, "not UTF-8");
 }
 
 /**
- * Replaces a file atomically, so that a crash or a full disk leaves the old content and not half a
- * page. A symbolic link is followed and kept. A device or a pipe is written to directly.
+ * Replaces a file atomically, so that a crash or a full disk leaves the old contents intact rather
+ * than a half-written page. If the path is a symlink, its target is replaced. Devices and pipes are
+ * written to directly.
  */
 function writeOutputFile(path: string, text: string): void {
   const found = statSync(path, { throwIfNoEntry: false });
@@ -169,7 +172,8 @@ function followLinks(path: string): string {
       const next = readlinkSync(target);
       target = isAbsolute(next) ? next : `${dirname(target)}/${next}`;
     } catch {
-      // The path is not a link, or does not exist yet. The write reports any other error.
+      // The path either isn't a symlink or doesn't exist yet. Any other error will surface when we
+      // write the file.
       break;
     }
   }

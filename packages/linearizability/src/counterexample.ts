@@ -1,5 +1,6 @@
-// Explains why a history is not linearizable. A counterexample has a few operations that contradict
-// each other, and the longest valid order of them, which shows where the search is stuck.
+// Explains why a history isn't linearizable. A counterexample consists of a few operations that
+// contradict each other, plus their longest valid partial order, which shows where the search gets
+// stuck.
 
 import { actionText, type HistoryKey, type Operation } from "./history.ts";
 import { canonicalText, type Json } from "./json.ts";
@@ -10,49 +11,58 @@ import { buildProblem, type Searched } from "./search/problem.ts";
 import { Search } from "./search/search.ts";
 import { shrink } from "./shrink.ts";
 
-/** An operation of a counterexample, with its description. */
+/** An operation in a counterexample, along with a human-readable description. */
 export type NamedOperation = { readonly operation: Operation; readonly text: string };
 
-/** One step of a valid partial order. */
+/** One step in a valid partial order. */
 export type OrderStep = {
-  /** Index into the counterexample's operations. */
+  /** An index into the counterexample's `operations`. */
   readonly operation: number;
   /** A description of the state after this step. */
   readonly state: string;
 };
 
-/** Operations on one key that no order explains. */
+/** A set of operations on one key whose results can't be explained by any order. */
 export type Counterexample = {
-  /** Name of the model. */
+  /** The name of the model that the history was checked against. */
   readonly model: string;
-  /** The key; `undefined` in a history without keys. */
+  /** The key that the operations apply to, or `undefined` if the history doesn't use keys. */
   readonly key: HistoryKey | undefined;
   /**
-   * The operations in the order of their calls. They are not linearizable by themselves. Besides
-   * the operations that contradict each other, the list has the operations that the longest order
-   * needs, and a write for each value that was read.
+   * The operations in call order, which aren't linearizable even on their own. In addition to the
+   * operations that contradict each other, this includes any that the longest order depends on, and
+   * a write for each value that was read.
    */
   readonly operations: readonly NamedOperation[];
-  /** The number of omitted operations on the key. The contradiction holds with or without them. */
+  /**
+   * How many other operations on this key were left out. The contradiction holds with or without
+   * them.
+   */
   readonly omitted: number;
-  /** Whether no further single operation can be omitted. False if shrinking ran out of time. */
+  /**
+   * True if no single operation can be removed without losing the contradiction. False if shrinking
+   * ran out of time.
+   */
   readonly isMinimal: boolean;
   /** A description of the state before the first operation. */
   readonly initialState: string;
   /** The longest valid order that was found. */
   readonly order: readonly OrderStep[];
-  /** The index of the operation that returned first among the operations outside `order`. */
+  /** The index of the earliest-returning operation that isn't in `order`. */
   readonly stuckAt: number;
-  /** The indexes of the operations that could come next, including `stuckAt`. All are dead ends. */
+  /**
+   * The indexes of the operations that could come next, including `stuckAt`. Each one leads to a
+   * dead end.
+   */
   readonly candidates: readonly number[];
 };
 
 const stepsForLongest = 10_000;
 
-/** More optional operations than this would bury the contradiction. */
+/** Showing more optional operations than this would make the contradiction hard to spot. */
 const mostShown = 12;
 
-/** Finds the counterexample in a part that is not linearizable. */
+/** Builds a counterexample for a part of the history that's known not to be linearizable. */
 export function explain<State>(
   model: Model<State>,
   part: Part,
@@ -87,9 +97,9 @@ export function explain<State>(
 }
 
 /**
- * Adds the writes that explain observed values. If no shown operation can have produced a value
- * that another observed, the latest operation that can is added. Without it, a reader would suspect
- * the wrong operation.
+ * Adds the writes that account for observed values. If an operation observed a value that none of
+ * the displayed operations could have produced, this adds the latest one that could. Otherwise the
+ * value would seem to come from nowhere, and the user would blame the wrong operation.
  */
 function withSources<State>(
   model: Model<State>,
@@ -110,8 +120,8 @@ function withSources<State>(
 }
 
 /**
- * Returns the optional operations that the longest order needs. Returns none if there are so many
- * that they would hide the contradiction.
+ * Returns the optional operations that the longest order depends on, or an empty array if there are
+ * so many that they'd obscure the contradiction.
  */
 function usedOptional<State>(
   model: Model<State>,
@@ -135,8 +145,8 @@ function usedOptional<State>(
 }
 
 /**
- * Returns the longest valid order that a short search finds. It ignores most hints of the model,
- * because they end the search early, and a longer order explains more.
+ * Returns the longest valid order that a short search can find. Most of the model's hints are
+ * disabled because they prune the search early, and a longer order makes for a better explanation.
  */
 function longestOrder<State>(
   model: Model<State>,
@@ -172,6 +182,6 @@ function describeAction<State>(model: Model<State>, operation: Operation): strin
 }
 
 function describeState<State>(model: Model<State>, state: State): string {
-  // The cast holds because a model without `describeState` must have JSON states.
+  // The cast is safe because a model that doesn't define `describeState` must use JSON states.
   return model.describeState?.(state) ?? canonicalText(state as Json);
 }

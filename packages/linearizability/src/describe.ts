@@ -1,4 +1,4 @@
-// Formats a counterexample as plain text. html.ts draws the same counterexample as a picture.
+// Formats a counterexample as plain text. See html.ts for the graphical version.
 
 import { checkArgument } from "./arguments.ts";
 import type { Counterexample } from "./counterexample.ts";
@@ -6,7 +6,10 @@ import type { Operation } from "./history.ts";
 
 const longestList = 40;
 
-/** Returns a description of the operations, the longest valid order, and where it is stuck. */
+/**
+ * Describes a counterexample as text, listing its operations, their longest valid order, and the
+ * point where that order gets stuck.
+ */
 export function describeCounterexample(counterexample: Counterexample): string {
   checkArgument(
     Array.isArray(counterexample?.operations),
@@ -15,7 +18,7 @@ export function describeCounterexample(counterexample: Counterexample): string {
   return [...describeOperations(counterexample), ...describeOrder(counterexample)].join("\n");
 }
 
-/** Returns the process and time span of an operation, such as `process 3, events 12 to 15`. */
+/** Describes an operation's process and time span, for example `process 3, events 12 to 15`. */
 export function describeCall({ process, called, returned }: Operation): string {
   if (returned === undefined) return `process ${process}, from event ${called} on`;
   return `process ${process}, events ${called} to ${returned}`;

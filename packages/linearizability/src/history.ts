@@ -1,61 +1,68 @@
-// The parts of a history: recorded events, and the operations that they form.
+// Types for the events recorded in a history, and for the operations that those events are paired
+// into.
 
 import { canonicalText, type Json } from "./json.ts";
 
-/** Identifies one object among several. The number 3 and the string "3" are different keys. */
+/**
+ * Identifies an object in a history that covers several. Note that the number 3 and the string "3"
+ * are different keys.
+ */
 export type HistoryKey = string | number;
 
-/** One recorded event. The order of events in a history is the order in which they happened. */
+/** A single recorded event. A history must list events in the order they happened. */
 export type HistoryEvent = {
-  /** The client, an integer from 0. A process has at most one operation open. */
+  /**
+   * A non-negative integer that identifies the client. A process can only have one operation open
+   * at a time.
+   */
   readonly process: number;
   /**
-   * After `fail`, the operation had no effect. After `info`, it may take effect at any later time,
-   * or never.
+   * `fail` means that the operation had no effect. `info` means that the outcome is unknown, so the
+   * operation may take effect at any later time, or never.
    */
   readonly type: "invoke" | "ok" | "fail" | "info";
-  /** The name of the function, such as `read`. The model defines the valid names. */
+  /** The function name, such as `read`. The model determines which names are valid. */
   readonly f: string;
-  /** The object that the operation is on. Absent if the history has only one object. */
+  /** The object that the operation applies to. Omit this if the history only covers one object. */
   readonly key?: HistoryKey;
   /**
-   * Input on `invoke`, result on `ok`, in a shape that the model defines. Ignored on `fail` and
-   * `info`.
+   * The input for an `invoke` event or the result for an `ok` event, in a format defined by the
+   * model. Ignored for `fail` and `info` events.
    */
   readonly value?: Json;
-  /** A timestamp in nanoseconds. It has no influence on the verdict. */
+  /** A timestamp in nanoseconds. It doesn't affect the verdict. */
   readonly time?: number;
 };
 
-/** How an operation ended, as far as its caller knows. */
+/** How an operation ended, from the client's point of view. */
 export type Completion =
   | { readonly kind: "ok"; readonly value: Json | undefined }
   | { readonly kind: "fail" }
   | { readonly kind: "unknown" };
 
-/** The effect of an operation, without its time and process. */
+/** What an operation did, regardless of when it ran or which process invoked it. */
 export type Action = {
   readonly f: string;
   readonly input: Json | undefined;
   readonly completion: Completion;
 };
 
-/** One operation of a history. */
+/** An invocation paired with its completion. */
 export type Operation = Action & {
   readonly process: number;
   readonly key: HistoryKey | undefined;
-  /** Position of the `invoke` in the history, from 1. */
+  /** The 1-based position of the `invoke` event in the history. */
   readonly called: number;
-  /** Position of the `ok` or `fail`; `undefined` if the outcome is unknown. */
+  /** The position of the `ok` or `fail` event, or `undefined` if the outcome is unknown. */
   readonly returned: number | undefined;
 };
 
-/** Thrown for a malformed history. */
+/** Thrown when a history is malformed. */
 export class HistoryError extends Error {
   override readonly name = "HistoryError";
   readonly code = "HISTORY_INVALID";
   readonly outcome = "none";
-  /** Line of the file, or position of the event, from 1. */
+  /** The 1-based line number in the file, or the event's position if the history is an array. */
   readonly line: number;
   readonly reason: string;
 
@@ -66,7 +73,10 @@ export class HistoryError extends Error {
   }
 }
 
-/** Returns a string that is the same for two actions if and only if they are equal. */
+/**
+ * Returns a canonical string for an action. Two actions have the same string if and only if they're
+ * equal.
+ */
 export function actionText({ f, input, completion }: Action): string {
   const result =
     completion.kind === "ok" ? `ok:${canonicalText(completion.value)}` : completion.kind;

@@ -1,5 +1,5 @@
-// Draws a counterexample as an HTML page, with a lane for each process and a bar for each
-// operation. Marks show the longest valid order and where it is stuck.
+// Renders a counterexample as an HTML timeline, with a lane for each process and a bar for each
+// operation. Markers show the longest valid order and where it gets stuck.
 
 import { checkArgument } from "./arguments.ts";
 import type { Counterexample } from "./counterexample.ts";
@@ -10,7 +10,10 @@ const columnWidth = 90;
 const left = 100;
 const top = 40;
 
-/** Returns a complete HTML page, without scripts or external resources. */
+/**
+ * Renders a counterexample as a self-contained HTML page that doesn't use scripts or external
+ * resources.
+ */
 export function drawCounterexample(counterexample: Counterexample): string {
   checkArgument(
     Array.isArray(counterexample?.operations),
@@ -20,8 +23,8 @@ export function drawCounterexample(counterexample: Counterexample): string {
   const ofKey = key === undefined ? "" : `, key ${JSON.stringify(key)}`;
   const title = `Not linearizable: ${model}${ofKey}`;
   const processes = ascending(operations.map(({ operation }) => operation.process));
-  // Each call and return gets a column of equal width. On a true time axis, one long gap would
-  // squeeze all bars together.
+  // Space calls and returns evenly rather than to scale. With a real time axis, one long gap would
+  // squash all the bars together.
   const positions = ascending(
     operations.flatMap(({ operation: { called, returned = called } }) => [called, returned]),
   );

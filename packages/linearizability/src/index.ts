@@ -1,4 +1,4 @@
-// The public interface of @quorate/linearizability.
+// The public API of `@quorate/linearizability`.
 
 export { checkHistory, type CheckDetails, type CheckOptions, type CheckResult } from "./check.ts";
 export type { Counterexample, NamedOperation, OrderStep } from "./counterexample.ts";

@@ -1,6 +1,6 @@
-// The values of histories: JSON, compared by content.
+// Helpers for the JSON values in a history, which are compared structurally.
 
-/** A JSON value, as inputs and results of operations carry it. */
+/** A JSON value, used for operation inputs and results. */
 export type Json =
   | null
   | boolean
@@ -10,8 +10,8 @@ export type Json =
   | { readonly [name: string]: Json };
 
 /**
- * Returns a string that is the same for two values if and only if they are deeply equal. Property
- * names are sorted, and `-0` equals `0`.
+ * Serializes a value so that two values produce the same string if and only if they're deeply
+ * equal. Property names are sorted, and `-0` is treated as `0`.
  */
 export function canonicalText(value: Json | undefined): string {
   if (value === undefined) return "undefined";
@@ -23,7 +23,8 @@ export function canonicalText(value: Json | undefined): string {
 }
 
 /**
- * Whether lists and objects are nested at most `depth` deep, so that recursion over them is safe.
+ * Returns true if arrays and objects are nested no more than `depth` levels deep, so that it's safe
+ * to recurse into the value.
  */
 export function isNestedAtMost(value: unknown, depth: number): boolean {
   if (typeof value !== "object" || value === null) return true;
@@ -31,15 +32,18 @@ export function isNestedAtMost(value: unknown, depth: number): boolean {
 }
 
 /**
- * Returns whether all numbers are within ±2^53. Larger numbers are rounded when they are parsed, so
- * two different numbers could compare as equal.
+ * Returns true if every number in the value is within ±2^53. Larger numbers are rounded during
+ * parsing, which could make two different numbers compare as equal.
  */
 export function hasExactNumbers(value: unknown): boolean {
   if (typeof value === "number") return Math.abs(value) <= Number.MAX_SAFE_INTEGER;
   return typeof value !== "object" || value === null || Object.values(value).every(hasExactNumbers);
 }
 
-/** Narrows a JSON value to an array. `Array.isArray` does not narrow read-only arrays. */
+/**
+ * Narrows a JSON value to an array. This is needed because `Array.isArray` doesn't narrow readonly
+ * arrays.
+ */
 export function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }

@@ -1,93 +1,116 @@
-// The type of a model, which specifies how an object behaves when operations run one at a time. The
-// built-in models are in models/.
+// Defines the `Model` type, which specifies how an object behaves when operations run one at a
+// time. The built-in models are in models/.
 
 import type { Action, HistoryKey, Operation } from "./history.ts";
 import { canonicalText, isList, type Json } from "./json.ts";
 
 /**
- * The sequential behaviour of an object.
+ * The sequential specification of an object.
  *
- * All functions must be pure, and `step` must not modify a state. The checker treats two operations
- * with equal `f`, `input` and `completion` as interchangeable.
+ * Every function must be pure, and `step` must not mutate the state. The checker treats operations
+ * as interchangeable if they have the same `f`, `input` and `completion`.
  */
 export type Model<State> = {
-  /** The name of the model in counterexamples. */
+  /** The name to show for this model in counterexamples. */
   readonly name: string;
   /** The state before the first operation. */
   readonly initial: State;
   /**
-   * Returns the state after the action takes effect in `state`, or `undefined` if the action's
-   * completion is impossible in that state.
+   * Applies an action to `state` and returns the new state, or `undefined` if the action couldn't
+   * have completed the way it did in that state.
    *
-   * If the completion is `"unknown"`, every result is acceptable. A `fail` must leave the state
+   * If the completion is `"unknown"`, any result is acceptable. A `fail` must leave the state
    * unchanged.
    */
   readonly step: (state: State, action: Action) => State | undefined;
   /**
-   * Whether the checker may drop an action because it neither changes nor reveals the state, such
-   * as a read of unknown outcome. Default: true for every `fail`.
+   * Returns true if the checker can drop an action because it neither changes nor reveals the
+   * state, such as a read with an unknown outcome. By default, every `fail` is ignored.
    */
   readonly ignores?: (action: Action) => boolean;
-  /** Whether an action never changes the state. This makes the search faster. Default: false. */
+  /**
+   * Returns true if an action never changes the state, which speeds up the search. By default, no
+   * action is treated as read-only.
+   */
   readonly isReadOnly?: (action: Action) => boolean;
   /**
-   * Returns the part that an operation belongs to. Each part is checked alone. Default: the key.
+   * Returns the part of the history that an operation belongs to. Each part is checked
+   * independently. By default, operations are partitioned by key.
    */
   readonly partition?: (operation: Operation) => HistoryKey | undefined;
   /**
-   * Returns a value that is equal for two states if and only if they are the same state. Default:
-   * the state as JSON, with sorted property names.
+   * Returns an identifier for a state. Two states must have the same identifier if and only if
+   * they're equal. Defaults to the state as JSON, with property names sorted.
    */
   readonly identify?: (state: State) => string | number;
-  /** Returns why a call's function or input is invalid, or `undefined` if the call is valid. */
+  /**
+   * Validates a call's function name and input. Returns an error message, or `undefined` if the
+   * call is valid.
+   */
   readonly problemWithCall?: (f: string, input: Json | undefined) => string | undefined;
-  /** Returns why the value of an `ok` is invalid, or `undefined` if it is valid. */
+  /**
+   * Validates the value of an `ok` event. Returns an error message, or `undefined` if the value is
+   * valid.
+   */
   readonly problemWithResult?: (
     f: string,
     input: Json | undefined,
     result: Json | undefined,
   ) => string | undefined;
-  /** Describes an action, such as `write 1`. Default: function, input and result as JSON. */
+  /**
+   * Formats an action for display, for example `write 1`. By default, shows the function name, with
+   * the input and result as JSON.
+   */
   readonly describeAction?: (action: Action) => string;
-  /** Describes a state. Default: the state as JSON. */
+  /** Formats a state for display. Defaults to the state as JSON. */
   readonly describeState?: (state: State) => string;
-  /** Returns facts that shorten the search of one part. A wrong hint causes wrong verdicts. */
+  /**
+   * Returns hints that speed up the search for one part of the history. An incorrect hint can cause
+   * an incorrect verdict.
+   */
   readonly hints?: (operations: readonly Operation[]) => Hints<State>;
 };
 
-/** Facts about the operations of one part. Each is optional, and must hold without exception. */
+/**
+ * Facts about one part's operations that let the checker prune its search. Every hint is optional,
+ * but any that you provide must always be correct.
+ */
 export type Hints<State> = {
   /**
-   * Returns the only state in which an action of known outcome can take effect, or `undefined` if
-   * there are several. A read that returned 3 requires the state 3.
+   * Returns the only state in which an action with a known outcome can take effect, or `undefined`
+   * if there's more than one. For example, a read that returned 3 requires the state to be 3.
    */
   readonly requires?: (action: Action) => State | undefined;
-  /** Whether an action can change some other state into `state`. */
+  /** Returns true if the action could turn some other state into `state`. */
   readonly mayProduce?: (action: Action, state: State) => boolean;
   /**
-   * Whether `action` could depend on `state`, which an operation of unknown outcome has just
-   * produced. If no pending action could, the search does not try that operation.
+   * Returns true if `action` could depend on `state`, which has just been produced by an operation
+   * with an unknown outcome. The search skips that operation if no pending action could depend on
+   * it.
    */
   readonly mayMatter?: (action: Action, state: State) => boolean;
   /**
-   * Returns the state after an action that overwrites the state, such as a write. Returns
-   * `undefined` if the result depends on the previous state.
+   * Returns the new state if the action overwrites the state unconditionally, as a write does.
+   * Returns `undefined` if the new state depends on the previous one.
    */
   readonly sets?: (action: Action) => State | undefined;
   /**
-   * Maps states that no operation of the part can ever distinguish to one representative. The
-   * search then tries only one of the orders that lead to these states. Default: the state itself.
+   * Maps states that the part's operations can never tell apart to a single representative, so that
+   * the search only explores one of the orders leading to them. By default, each state represents
+   * itself.
    */
   readonly standIn?: (state: State) => State;
   /**
-   * Whether `to` equals `from`, or may be reached from it without an action that `sets` a state.
+   * Returns true if `to` equals `from`, or might be reachable from it without an action that
+   * overwrites the state (see `sets`).
    */
   readonly isReachable?: (from: State, to: State) => boolean;
   /**
-   * Yields the subsets of `pending` that lead from one state to another. Use it only if operations
-   * of unknown outcome commute and can always take effect, like additions to a counter.
+   * Yields each subset of `pending` that takes the state from `from` to `to`. Only provide this
+   * hint if operations with unknown outcomes commute and can always take effect, like additions to
+   * a counter.
    *
-   * A long enumeration should yield `undefined` now and then, so that the search can check its
+   * A long enumeration should periodically yield `undefined`, so that the search can check its
    * limits.
    */
   readonly bridge?: (
@@ -98,8 +121,8 @@ export type Hints<State> = {
 };
 
 /**
- * Returns a problem if a read is invoked with `[key, null]`. Such a history has many keys, and
- * would get a wrong verdict if it were checked as one object.
+ * Returns an error message if a read is invoked with `[key, null]`. That input means the history
+ * covers multiple keys, so checking it as a single object would give the wrong verdict.
  */
 export function problemWithReadInput(f: string, input: Json | undefined): string | undefined {
   if (!isList(input) || input.length !== 2 || input[1] !== null) return undefined;
@@ -109,7 +132,7 @@ export function problemWithReadInput(f: string, input: Json | undefined): string
   );
 }
 
-/** Returns a problem unless the result repeats the input or is absent. */
+/** Returns an error message if the result is present but doesn't match the input. */
 export function problemWithEcho(
   f: string,
   input: Json | undefined,

@@ -1,8 +1,9 @@
-// Pairs each invocation with its completion to form an operation, and rejects impossible
-// events.
+// Pairs each invocation with its completion to form an operation, rejecting events that are out of
+// sequence or invalid.
 //
-// Also splits the operations into parts, usually by key. A history is linearizable if and only if
-// each part is (locality, Herlihy and Wing), and small parts are much cheaper to search.
+// This file also splits the operations into parts, usually one per key. A history is linearizable
+// if and only if every part is (Herlihy and Wing's locality property), and small parts are much
+// cheaper to search.
 
 import {
   type Action,
@@ -18,12 +19,17 @@ const deepest = 100;
 
 type Shapes = Pick<Model<never>, "problemWithCall" | "problemWithResult">;
 
-/** An operation that has not completed yet, its index in `operations`, and the line of its call. */
+/**
+ * An operation that hasn't completed yet, with its index in `operations` and the line it was
+ * invoked on.
+ */
 type Open = { readonly operation: Operation; readonly index: number; readonly line: number };
 
-/** Builds operations from events, one event at a time. */
+/** Incrementally builds operations from a stream of events. */
 export class Pairing {
-  /** In the order of their calls. An operation has an unknown outcome until it is completed. */
+  /**
+   * The operations so far, in call order. An operation's outcome is `unknown` until it completes.
+   */
   readonly operations: Operation[] = [];
   readonly #shapes: Shapes;
   readonly #open = new Map<number, Open>();
@@ -33,7 +39,10 @@ export class Pairing {
     this.#shapes = shapes;
   }
 
-  /** Takes the next event. Throws `HistoryError` with `line` if it does not fit. */
+  /**
+   * Adds the next event. Throws a `HistoryError` for `line` if the event is invalid or out of
+   * sequence.
+   */
   add(event: HistoryEvent, line: number): void {
     const { process, type, f, key, value } = event;
     const open = this.#open.get(process);
@@ -93,8 +102,8 @@ function problemWithValue({ type, value }: HistoryEvent): string | undefined {
 }
 
 /**
- * Returns the operations of a history. Throws `HistoryError` with the position of the first invalid
- * event.
+ * Pairs a history's events into operations. Throws a `HistoryError` with the position of the first
+ * invalid event.
  */
 export function pairOperations(
   events: readonly HistoryEvent[],
@@ -105,16 +114,19 @@ export function pairOperations(
   return pairing.operations;
 }
 
-/** The operations on one key. */
+/** The part of a history that applies to a single key. */
 export type Part = {
   readonly key: HistoryKey | undefined;
-  /** All operations, in the order of their calls. */
+  /** All of the part's operations, in call order. */
   readonly all: readonly Operation[];
-  /** The operations that the model does not ignore. */
+  /** The operations that the model doesn't ignore. */
   readonly relevant: readonly Operation[];
 };
 
-/** Splits operations by the model's partition; parts come in the order of their first calls. */
+/**
+ * Splits operations into parts using the model's `partition` function. Parts are ordered by their
+ * first call.
+ */
 export function partsOf<State>(
   operations: readonly Operation[],
   model: Model<State>,
@@ -129,7 +141,7 @@ export function partsOf<State>(
   }));
 }
 
-/** Whether the model ignores an operation; see `Model.ignores`. */
+/** Returns true if the model ignores the action. See `Model.ignores`. */
 export function isIgnored<State>(model: Model<State>, action: Action): boolean {
   return model.ignores?.(action) ?? action.completion.kind === "fail";
 }

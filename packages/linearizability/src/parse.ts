@@ -1,4 +1,4 @@
-// Parses a history file in the JSON format of Jepsen, and stops at the first error.
+// Parses a history file in Jepsen's JSON format, stopping at the first error.
 
 import { checkArgument, isObject } from "./arguments.ts";
 import { type HistoryEvent, HistoryError, type HistoryKey } from "./history.ts";
@@ -6,11 +6,11 @@ import { isList, type Json } from "./json.ts";
 import type { Model } from "./model.ts";
 import { Pairing } from "./pairing.ts";
 
-/** How the values of a file are written. */
+/** Describes how values are encoded in a history file. */
 export type ParseOptions = {
   /**
-   * Whether every value is `[key, value]`, as Jepsen's `independent` writes operations on several
-   * keys. Default false.
+   * Set this if every value is a `[key, value]` pair, which is how Jepsen's `independent` module
+   * records operations on multiple keys. Defaults to false.
    */
   readonly independent?: boolean;
 };
@@ -19,16 +19,19 @@ type Fields = Readonly<Record<string, Json | undefined>>;
 type Complain = (name: string, rule: string) => never;
 
 const eventTypes = ["invoke", "ok", "fail", "info"] as const;
-/** Jepsen records its injected faults under this process. They are not operations on the object. */
+/**
+ * Jepsen records injected faults under this process name. Those events aren't operations on the
+ * object, so we skip them.
+ */
 const nemesis = "nemesis";
 
 /**
- * Parses a history from JSON lines, or from one JSON array of events. Empty lines, unknown fields
- * and the events of Jepsen's nemesis are skipped. With a model, functions and values are checked
- * against that model.
+ * Parses a history from either JSON Lines or a single JSON array of events. Blank lines, unknown
+ * fields and Jepsen's nemesis events are skipped. If you pass a model, function names and values
+ * are validated against it.
  *
- * Throws `HistoryError` with the reason and the line. For an array, `line` is the position of the
- * event.
+ * Throws a `HistoryError` with the reason and line number if the history is invalid. If the input
+ * is an array, `line` is the event's position in the array.
  */
 export function parseHistory(
   text: string,
@@ -46,7 +49,7 @@ export function parseHistory(
     if (!isObject(parsed) || Array.isArray(parsed)) {
       throw new HistoryError(line, "not a JSON object: an event is one object per line");
     }
-    const fields = parsed as Fields; // JSON.parse returned an object.
+    const fields = parsed as Fields;
     if (fields["process"] === nemesis) continue;
     const event = readEvent(fields, line, independent);
     pairing.add(event, line);
@@ -55,10 +58,13 @@ export function parseHistory(
   return events;
 }
 
-/** Yields the values of the file with their lines, or with their positions in a list. */
+/**
+ * Yields each JSON value in the file along with its line number, or its position if the file is an
+ * array.
+ */
 function* readValues(text: string): Iterable<readonly [unknown, number]> {
   if (text.trimStart().startsWith("[")) {
-    // The cast holds because valid JSON that begins with a bracket is an array.
+    // The cast is safe because valid JSON that starts with `[` is always an array.
     const list = parseJson(text, 1) as readonly unknown[];
     for (const [index, each] of list.entries()) yield [each, index + 1];
   } else {
@@ -101,7 +107,10 @@ function readEvent(fields: Fields, line: number, independent: boolean): HistoryE
   };
 }
 
-/** Splits `[key, value]`. A completion may omit the pair, because its invocation has the key. */
+/**
+ * Splits a `[key, value]` pair. A completion can leave out the pair, because the key is known from
+ * the invocation.
+ */
 function splitValue({ type, value: pair }: Fields, complain: Complain): Fields {
   if (isList(pair) && pair.length === 2) return { key: pair[0], value: pair[1] };
   if (type === "invoke" || (type === "ok" && pair !== undefined)) {

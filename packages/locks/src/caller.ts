@@ -1,18 +1,20 @@
-// The node or client through which locks and jobs reach the cluster.
+// Describes the node or client that locks and jobs use to talk to the cluster.
 
 import type { Logger } from "@quorate/contracts";
 import type { Calls, Reads, Watches } from "@quorate/state";
 import type { definition, LocksState } from "./state/definition.ts";
 
-/** The options that locks pass to a call or a read. */
+/** The options that this package passes to calls and reads. */
 export type CallOptions = { readonly timeoutMs?: number; readonly signal?: AbortSignal };
 
-/** A node or a client whose state contains `locks: locks.state`. */
+/** A node or client whose state includes `locks: locks.state`. */
 export type LocksCaller = CallerOf<{ readonly locks: LocksState }>;
 
-/** The same node or client, with the commands and queries that only this package sends. */
+/**
+ * Like `LocksCaller`, but also exposes the commands and queries that are internal to this package.
+ */
 export type InternalCaller = CallerOf<{ readonly locks: typeof definition }> & {
-  // Only a node has these two.
+  // These two members exist on nodes but not on clients.
   readonly monitor?: { readonly logger?: Logger | undefined };
   observeWrite?(writing: Promise<unknown>): Promise<unknown>;
 };
@@ -21,10 +23,13 @@ type CallerOf<State> = {
   readonly call: Calls<State, CallOptions>;
   readonly read: Reads<State, CallOptions>;
   readonly watch: Watches<State>;
-  /** Aborts when the node or client has stopped. */
+  /** Aborts when the node or client stops. */
   readonly signal: AbortSignal;
-  /** The id of a node. It is the default name of the owner. */
+  /** The node ID, if this is a node. Used as the default owner name. */
   readonly id?: string;
-  /** Adds a hook that `close()` awaits. A node passes a signal that aborts at its time limit. */
+  /**
+   * Registers a hook for `close()` to await. Nodes pass the hook a signal that aborts when the
+   * shutdown timeout expires.
+   */
   readonly beforeClose?: (hook: (signal?: AbortSignal) => Promise<void>) => unknown;
 };

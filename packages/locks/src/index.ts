@@ -1,10 +1,11 @@
-// Leader election, locks with fencing tokens, and jobs that run once.
+// Leader election, distributed locks with fencing tokens, and scheduled jobs that run only once
+// across the cluster.
 //
-//   locks.ts      The API.
-//   state/        The replicated state: the rules of locks and jobs, which the leader runs.
-//   leases/       The caller's side of a lock: waiting, renewing, and aborting the signal in time.
-//   jobs/         The caller's side of a job: requests a due time, and runs the work under a lease.
-//   schedulers/   Guards that read due times from node-cron, Croner, NestJS or a plain timer.
+//   locks.ts      The public API.
+//   state/        The replicated state, and the lock and job commands that run on the leader.
+//   leases/       The client side of a lock: waiting, renewing, and aborting before expiry.
+//   jobs/         The client side of a job: claiming a due time and running under a lease.
+//   schedulers/   Guards that get due times from node-cron, Croner, NestJS or a plain timer.
 
 export type { LocksCaller } from "./caller.ts";
 export type { JobOptions, JobRun, RunOptions, Work } from "./jobs/options.ts";

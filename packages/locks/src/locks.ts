@@ -1,5 +1,6 @@
-// The API of locks, leadership and jobs. It is the same on a node of the cluster and on a client.
-// The methods check the user's arguments, and leave the work to leases/ and jobs/.
+// The public API for locks, leader election and jobs, which works the same way on cluster nodes and
+// on clients. These methods validate their arguments and delegate the real work to leases/ and
+// jobs/.
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
 import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -15,70 +16,74 @@ import { state } from "./state/definition.ts";
 import * as inputs from "./state/inputs.ts";
 import type { JobInfo, JobPage, LockInfo, LockPage } from "./state/queries.ts";
 
-/** The options of `locks`. */
+/** Options for `locks`. */
 export type LocksOptions = {
-  /** The name of this process that operators see. Default: the id of the node, or "client". */
+  /**
+   * The name shown to operators for locks held by this process. Defaults to the node ID, or
+   * "client" on a client.
+   */
   readonly owner?: string;
   /**
-   * The share of `ttlMs` by which the signal of a lock aborts early, from 0 to 0.5. This margin
-   * covers late timers and clocks of different speed. Default 0.1.
+   * How early a lock's signal aborts, as a fraction of `ttlMs` between 0 and 0.5. This safety
+   * margin allows for late timers and clock drift. Defaults to 0.1.
    */
   readonly maxClockDrift?: number;
-  /** Default: the system's clock. */
+  /** Defaults to the system clock. */
   readonly clock?: Clock;
 };
 
-/** The options of one lock. */
+/** Options for an individual lock. */
 export type LockOptions = {
   /**
-   * How long the lock stays held after its holder has died, from 100 ms to 24 hours. Default
-   * 10 000.
+   * How long the lock stays held if its holder dies, in milliseconds. Must be between 100 ms and 24
+   * hours. Defaults to 10,000.
    */
   readonly ttlMs?: number;
-  /** Ends the wait for the lock. For `lead`, it also ends the leadership. */
+  /** Cancels the wait for the lock. With `lead`, aborting the signal also gives up leadership. */
   readonly signal?: AbortSignal;
 };
 
-/** The options of `acquire`. */
+/** Options for `acquire`. */
 export type AcquireOptions = LockOptions & {
   /**
-   * The longest wait in ms. The cluster always gets at least a second for its first response, so 0
-   * still acquires a free lock. Default: no limit.
+   * The maximum time to wait for the lock, in milliseconds. The cluster is always given at least
+   * one second for its first response, so a value of 0 can still acquire a free lock. By default,
+   * there's no limit.
    */
   readonly waitMs?: number | undefined;
 };
 
-/** The options of `every`. */
+/** Options for `every`. */
 export type EveryOptions = Omit<PeriodOptions, "name"> & {
-  /** Ends the schedule on this node. A run in progress continues. */
+  /** Stops scheduling the job on this node. A run that's already in progress isn't affected. */
   readonly signal?: AbortSignal;
 };
 
-/** A lock that is held, and renewed until it is released or lost. */
+/** A held lock. It's renewed automatically until it's released or lost. */
 export type Lock = AsyncDisposable & {
   readonly name: string;
   /**
-   * The fencing token: a safe integer that is larger than every earlier token. Send it with each
-   * write, so that the receiver can reject writes with lower tokens.
+   * The fencing token, a safe integer greater than every token issued before it. Include it with
+   * each write, so that the receiver can reject writes that carry a lower token.
    */
   readonly token: number;
   /**
-   * Aborts when the lock ends. Its reason has the code `QUORATE_LOCK_LOST`, `QUORATE_CLOSED`,
-   * `QUORATE_ABORTED` or `QUORATE_CLUSTER_CHANGED`.
+   * Aborts when the lock is no longer held. The abort reason's code is `QUORATE_LOCK_LOST`,
+   * `QUORATE_CLOSED`, `QUORATE_ABORTED` or `QUORATE_CLUSTER_CHANGED`.
    */
   readonly signal: AbortSignal;
   /**
-   * Passes the lock to the next waiter. Idempotent, and never rejects: if the cluster is
-   * unreachable, the lock expires.
+   * Releases the lock to the next waiter. This is idempotent and never rejects. If the cluster is
+   * unreachable, the lock is left to expire.
    */
   readonly release: () => Promise<void>;
 };
 
-/** How long `tryAcquire` retries temporary failures, such as an expired session. */
+/** How long `tryAcquire` keeps retrying transient failures, such as an expired session. */
 const TRY_RETRY_MS = 1000;
 /**
- * The longest pause of the timer of `every`. It limits the delay of a run after the wall clock was
- * set, or after the machine was suspended.
+ * The longest that `every` sleeps before checking the time again. This limits how late a run can be
+ * after the wall clock is adjusted or the host is suspended.
  */
 const MAX_SLEEP_MS = 10_000;
 const { exactObject, is, optional } = schema;
@@ -108,8 +113,8 @@ const schemas = {
 };
 
 /**
- * Returns the locks of a node, a database or a client. Its state must contain `locks: locks.state`.
- * Throws `QUORATE_ARGUMENT_INVALID`.
+ * Returns the locks API for a node, database or client, whose state must include `locks:
+ * locks.state`. Throws `QUORATE_ARGUMENT_INVALID` if an argument is invalid.
  *
  * @example
  * const lock = await locks(node).acquire("import", { ttlMs: 10_000 });
@@ -125,24 +130,26 @@ export function locks(
 ): Locks {
   return new Locks(nodeOf(caller), options);
 }
-/** The definition of the replicated state. */
+/**
+ * The replicated state definition for locks and jobs. Add it to your state as `locks: locks.state`.
+ */
 locks.state = state;
 
 /**
- * Locks, leadership and jobs.
+ * Provides distributed locks, leader election and scheduled jobs.
  *
- * The name of a lock has 1 to 256 characters, and the name of a job has 1 to 240. All methods
- * reject invalid arguments with `QUORATE_ARGUMENT_INVALID`.
+ * Lock names must be 1 to 256 characters long, and job names 1 to 240. All methods reject invalid
+ * arguments with `QUORATE_ARGUMENT_INVALID`.
  */
 export class Locks {
   /**
-   * The clock from which the guards of schedulers read the time.
+   * The clock that scheduler guards use to read the time.
    *
    * @internal
    */
   readonly clock: Clock;
   /**
-   * The default of `onError`, for the guards of schedulers.
+   * The default `onError` handler for scheduler guards.
    *
    * @internal
    */
@@ -159,7 +166,8 @@ export class Locks {
     });
     checkArgument(schemas.locks, "options", options);
     const { owner = caller.id ?? "client", clock = systemClock, maxClockDrift = 0.1 } = options;
-    // `locks.state` has all commands of the definition. Only its type hides some of them.
+    // This cast is safe because `locks.state` includes the internal commands at run time, even
+    // though its type hides them.
     const internalCaller = caller as InternalCaller;
     const activity = new Activity(clock, activityOf(internalCaller, clock));
     this.clock = clock;
@@ -168,23 +176,23 @@ export class Locks {
     this.#runner = new Runner(this.#parts);
   }
 
-  /**
-   * Keeps Vue from wrapping this object in a proxy, through which private fields are not
-   * accessible.
-   */
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "Locks";
   }
 
-  /** Without this method, Chai and Vitest would call `inspect` to print this object. */
+  /**
+   * Without this, Chai and Vitest would mistake our `inspect` method for a custom formatter and
+   * call it when printing the object.
+   */
   [Symbol.for("chai/inspect")](): string {
     return "Locks";
   }
 
   /**
-   * Waits for a lock in the order of arrival, even while the cluster is unreachable. Locks are not
-   * reentrant. Rejects with `QUORATE_WAIT_TIMEOUT`, `QUORATE_ABORTED`, `QUORATE_CLOSED`, or a
-   * permanent error of the node or client.
+   * Acquires a lock, waiting for it if necessary, even while the cluster is unreachable. Waiters
+   * are served in FIFO order, and locks aren't reentrant. Rejects with `QUORATE_WAIT_TIMEOUT`,
+   * `QUORATE_ABORTED`, `QUORATE_CLOSED`, or a permanent error from the node or client.
    */
   async acquire(name: string, options: AcquireOptions = {}): Promise<Lock> {
     checkArgument(inputs.text, "name", name);
@@ -198,8 +206,8 @@ export class Locks {
   }
 
   /**
-   * Returns the lock, or undefined if another owner holds it. If the cluster does not respond, it
-   * rejects like any other call.
+   * Acquires a lock without queueing for it, and returns undefined if another owner holds it. Like
+   * any other call, this rejects if the cluster doesn't respond.
    */
   async tryAcquire(name: string, options: LockOptions = {}): Promise<Lock | undefined> {
     checkArgument(inputs.text, "name", name);
@@ -208,11 +216,11 @@ export class Locks {
   }
 
   /**
-   * Yields a lock each time this process becomes the leader for a name. The leadership lasts until
-   * it is lost or released, even if the body of the loop finishes earlier.
+   * Runs a leader election for `name`, yielding a lock each time this process becomes the leader.
+   * Leadership lasts until the lock is lost or released, even if the loop body finishes first.
    *
-   * The loop ends when `signal` aborts, or when the node or client is closed. It throws if the node
-   * fails, or if the client reaches another cluster.
+   * The loop ends when `signal` aborts or the node or client is closed. It throws if the node
+   * fails, or if the client finds itself connected to a different cluster.
    */
   async *lead(name: string, options: LockOptions = {}): AsyncGenerator<Lock, void, undefined> {
     checkArgument(inputs.text, "name", name);
@@ -239,9 +247,10 @@ export class Locks {
   }
 
   /**
-   * Runs `work` on one node in each period of `everyMs`, beginning with the current period.
-   * Periods are counted from 1970 in UTC. The schedule ends when `signal` aborts, or when the node,
-   * the client or this object is closed. Throws `QUORATE_ARGUMENT_INVALID`.
+   * Runs `work` on one node every `everyMs` milliseconds, starting with the current period. Periods
+   * are aligned to the Unix epoch (UTC). Scheduling stops when `signal` aborts, or when the node,
+   * client or this `Locks` instance is closed. Throws `QUORATE_ARGUMENT_INVALID` if an argument is
+   * invalid.
    *
    * @example
    * locks(node).every("cleanup", { everyMs: 60_000 }, cleanUp);
@@ -266,12 +275,13 @@ export class Locks {
   }
 
   /**
-   * Runs `work`, unless a node has started this due time of the job or a later due time.
-   * Resolves with true if the work ran on this node. Once `close()` was called, it resolves
-   * with false.
+   * Runs `work` unless some node has already started the job for this due time or a later one.
+   * Resolves to true if `work` ran on this node. After `close()` has been called, it resolves to
+   * false.
    *
-   * Rejects with the error of `work`, with `QUORATE_CLOCK_AHEAD`, or with `QUORATE_JOB_BLOCKED`. If
-   * the cluster does not respond for `ttlMs`, it rejects like any other call.
+   * Rejects with the error thrown by `work`, or with `QUORATE_CLOCK_AHEAD` or
+   * `QUORATE_JOB_BLOCKED`. If the cluster doesn't respond within `ttlMs`, it rejects like any other
+   * call.
    */
   async runOnce(name: string, options: RunOptions, work: Work): Promise<boolean> {
     checkArgument(inputs.jobName, "name", name);
@@ -281,8 +291,9 @@ export class Locks {
   }
 
   /**
-   * Returns a page of the locks that are held, each as `inspect` returns it. The lock of a job's
-   * run has the name `JOB@DUE_TIME`. A page with long queues may have fewer locks than `limit`.
+   * Returns a page of currently held locks, in the same format as `inspect`. Locks held by job runs
+   * are named `JOB@DUE_TIME`. A page may contain fewer than `limit` locks if they have long wait
+   * queues.
    */
   async list(options: inputs.ListOptions = {}): Promise<LockPage> {
     checkArgument(schemas.list, "options", options);
@@ -290,7 +301,10 @@ export class Locks {
     return this.#checkLeasesAfter(this.#parts.caller.read.locks.list({ prefix, after, limit }));
   }
 
-  /** Returns a page of the jobs, each as `inspectJob` returns it, with `name` and `state`. */
+  /**
+   * Returns a page of jobs, in the same format as `inspectJob` but with additional `name` and
+   * `state` fields.
+   */
   async listJobs(options: inputs.ListOptions = {}): Promise<JobPage> {
     checkArgument(schemas.list, "options", options);
     const { prefix, after, limit } = options;
@@ -298,9 +312,8 @@ export class Locks {
   }
 
   /**
-   * Returns the owner of a lock, its token, its remaining time and the waiting owners. Returns
-   * undefined if the lock is free. The remaining time does not decrease while the cluster has no
-   * leader.
+   * Returns a lock's owner, token, remaining TTL and waiters, or undefined if the lock is free. The
+   * remaining TTL doesn't count down while the cluster has no leader.
    */
   async inspect(name: string): Promise<LockInfo | undefined> {
     checkArgument(inputs.text, "name", name);
@@ -308,8 +321,9 @@ export class Locks {
   }
 
   /**
-   * Returns the latest due time of a job, its runs in progress and its last 32 incomplete runs.
-   * Returns undefined if the job never ran. `blockedForMs` is present if the job needs `resetJob`.
+   * Returns a job's latest due time, its active runs and its last 32 incomplete runs, or undefined
+   * if the job has never run. If `blockedForMs` is set, the job needs to be unblocked with
+   * `resetJob`.
    */
   async inspectJob(name: string): Promise<JobInfo | undefined> {
     checkArgument(inputs.text, "name", name);
@@ -317,10 +331,10 @@ export class Locks {
   }
 
   /**
-   * Unblocks a job whose latest due time is more than a minute in the future, because a clock was
-   * wrong. The job continues with its next due time, and due times that started too early start
-   * again. Returns false, and changes nothing, if the job is not blocked. A service requires the
-   * role `admin`.
+   * Unblocks a job whose latest due time is more than a minute in the future because of an
+   * incorrect clock. The job resumes at its next due time, and any runs that started too early will
+   * run again. If the job isn't blocked, this does nothing and returns false. Requires the `admin`
+   * role when called on a service.
    */
   async resetJob(name: string): Promise<boolean> {
     checkArgument(inputs.text, "name", name);
@@ -328,11 +342,12 @@ export class Locks {
   }
 
   /**
-   * Takes a lock from its holder, whose signal aborts. Returns false if the lock was free. A
-   * service requires the role `admin`.
+   * Takes a lock away from its holder and causes the holder's signal to abort. Returns false if the
+   * lock was free. Requires the `admin` role when called on a service.
    *
-   * The lock passes on when the holder releases it, or when its time to live is over. With
-   * `immediately` it passes on at once, possibly before the holder's signal aborts.
+   * The next waiter gets the lock once the holder releases it or its TTL expires. With
+   * `immediately`, the lock is handed over straight away, possibly before the holder's signal has
+   * aborted.
    */
   async revoke(
     name: string,
@@ -345,12 +360,12 @@ export class Locks {
   }
 
   /**
-   * Closes the locks and jobs of this object. The `close()` of a node or client does the same.
-   * Idempotent.
+   * Shuts down this instance's locks and jobs. This is idempotent, and also happens automatically
+   * when you close the node or client.
    *
-   * No further job starts, and running jobs get `timeoutMs` (default 10 000) to finish. Then all
-   * signals abort, waiters leave their queues, and all locks are released. The releases take at
-   * most another second.
+   * No new runs are started, and those in progress are given `timeoutMs` (10,000 by default) to
+   * finish. After that, all signals abort, waiters leave their queues, and all locks are released.
+   * Releasing the locks takes at most one more second.
    */
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     checkArgument(schemas.close, "options", options);
@@ -397,7 +412,7 @@ export class Locks {
   }
 }
 
-/** Ends a lease when the user's signal aborts. Returns a function that removes this link. */
+/** Ends the lease when the user's signal aborts. Returns a function that removes the listener. */
 function link(lease: Lease, signal: AbortSignal | undefined): () => void {
   const abort = () => lease.end("QUORATE_ABORTED", "aborted by the caller's signal");
   if (signal?.aborted === true) abort();

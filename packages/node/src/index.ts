@@ -1,4 +1,5 @@
-// Runs a node with a replicated state, on the adapters that you pass. Begin with `startNode`.
+// Runs a node with replicated state on top of the adapters that you provide. The entry point is
+// `startNode`.
 
 export { startNode } from "./start-node.ts";
 export type { CloseHook, CloseOptions } from "./state/closing.ts";

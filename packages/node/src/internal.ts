@@ -1,5 +1,5 @@
-// The parts that only Quorate's own packages use. They trust their arguments, and follow semantic
-// versioning.
+// Exports intended only for Quorate's own packages. They don't validate their arguments, but they
+// do follow semantic versioning.
 
 export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
 export { queryWatcher } from "./state/watch.ts";

@@ -1,11 +1,14 @@
-// The calls that the nodes of a replicated state send to each other. Raft carries them.
+// Defines the RPCs that the nodes of a replicated state send to each other through the Raft layer.
 
 import type { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "@quorate/raft";
 import { decodeJson, encodeJson } from "@quorate/raft/internal";
 
-/** The first byte of a call. The types from 0x40 on belong to the second engine and to Raft. */
+/**
+ * The first byte of a call identifies its type. Values from 0x40 up are reserved for the database
+ * engine and Raft.
+ */
 export const callTypes = {
   forwarded: 0x01,
   leaderReport: 0x02,
@@ -15,12 +18,15 @@ export const callTypes = {
   stateHash: 0x06,
 } as const;
 
-/** Sends a call to another node. Rejects with an unknown outcome if no response arrives in time. */
+/**
+ * Sends calls to other nodes. If no response arrives in time, a call rejects with an unknown
+ * outcome.
+ */
 export type PeerCalls = {
   call(to: NodeId, data: Uint8Array, options: CallOptions): Promise<Uint8Array>;
 };
 
-/** The handler of each type receives the whole call, including the type. */
+/** Handlers keyed by call type. Each one receives the whole call, including the type byte. */
 export type CallHandlers = {
   readonly [type: number]: (data: Uint8Array) => Uint8Array | void | Promise<Uint8Array>;
 };
@@ -34,8 +40,9 @@ type JsonRequest = {
 };
 
 /**
- * Sends a request to a node: its type, and `about` as JSON. Resolves with the response, or with
- * undefined if no JSON that matches the schema arrives in time.
+ * Sends a peer a request made up of a type byte and `about` encoded as JSON. Resolves with the
+ * decoded response, or with undefined if the peer doesn't respond in time or the response doesn't
+ * match the schema.
  */
 export async function ask<Result>(
   peers: PeerCalls,
@@ -43,16 +50,19 @@ export async function ask<Result>(
 ): Promise<Result | undefined> {
   const request = jsonCall(type, about);
   const response = await peers.call(to, request, { timeoutMs }).catch(() => undefined);
-  // `decodeJson` validates the value.
+  // The cast is safe because `decodeJson` validates the value against the schema.
   return response && (decodeJson(response, expected) as Result | undefined);
 }
 
-/** Returns the bytes of a call: its type, and `about` as JSON. */
+/** Encodes a call as a type byte followed by `about` as JSON. */
 export function jsonCall(type: number, about: unknown): Uint8Array {
   return Uint8Array.from([type, ...(about === undefined ? [] : encodeJson(about))]);
 }
 
-/** Reads `about` of a `jsonCall`. Returns undefined unless it matches the schema. */
+/**
+ * Decodes the `about` payload of a `jsonCall`. Returns undefined if the payload doesn't match the
+ * schema.
+ */
 export function aboutOf(call: Uint8Array, expected: schema.Schema): unknown {
   return decodeJson(call.subarray(1), expected);
 }

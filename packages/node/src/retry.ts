@@ -1,5 +1,5 @@
-// Retries a request after temporary failures, such as an election or a lost message. Reads use
-// `retry`. The call layer has a loop of its own, with the same timing.
+// Retries requests after transient failures, such as an election or a lost message. Reads use
+// `retry`, while the call layer has its own retry loop with the same timing.
 
 import { type Clock, isQuorateError } from "@quorate/contracts";
 import { aborted, type TimeSlicer } from "@quorate/contracts/internal";
@@ -7,33 +7,43 @@ import type { CallOptions } from "@quorate/raft";
 import { DEFAULT_TIMEOUT_MS, outcomeUnknown } from "@quorate/raft/internal";
 import type { LeaderChanges } from "./leader-changes.ts";
 
-/** The time for the first attempt. It doubles after each attempt that has used all of it. */
+/** The timeout for the first attempt. It doubles each time an attempt times out. */
 export const FIRST_ATTEMPT_MS = 500;
-/** The most time for one attempt. A lost message delays a call by the time of one attempt. */
+/**
+ * The maximum timeout for a single attempt, which bounds how long one lost message can delay a
+ * call.
+ */
 export const MAX_ATTEMPT_MS = 8_000;
 const FIRST_PAUSE_MS = 10;
 const MAX_PAUSE_MS = 200;
 
-/** Returns the pause before the next attempt, after this many earlier pauses. */
+/**
+ * Returns the exponential backoff delay for the next attempt, given the number of earlier pauses.
+ */
 export function pauseMsAfter(pauses: number): number {
   return Math.min(FIRST_PAUSE_MS * 2 ** pauses, MAX_PAUSE_MS);
 }
 
-/** Where and how long to retry. `isOpen` returns false when further attempts are useless. */
+/**
+ * Controls how long to keep retrying. `isOpen` returns false once further attempts can't succeed.
+ */
 type RetryOptions = {
   readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly clock: Clock;
   readonly isOpen: () => boolean;
   readonly leaderChanges: LeaderChanges;
-  /** Without it, the retries of a burst would block the node, and so cause their next failure. */
+  /**
+   * Spreads retries out over time. Otherwise a burst of retries would block the event loop and
+   * cause the same requests to fail again.
+   */
   readonly slicer: TimeSlicer;
 };
 
 /**
- * Retries an attempt until it succeeds, fails with an error that is not retryable, or the deadline
- * passes. Rejects with the last error. The outcome of that error is `unknown` if an earlier attempt
- * may have taken effect.
+ * Calls `attempt` until it succeeds, fails with a non-retryable error, or runs past the deadline.
+ * Rejects with the last error, whose outcome is `unknown` if any earlier attempt may have taken
+ * effect.
  */
 export async function retry<T>(
   { clock, isOpen, leaderChanges, slicer, timeoutMs = DEFAULT_TIMEOUT_MS, signal }: RetryOptions,
@@ -62,7 +72,8 @@ export async function retry<T>(
       if (clock.now() >= startMs + attemptMs) {
         attemptMs = Math.min(2 * attemptMs, MAX_ATTEMPT_MS);
       }
-      // The first rejection may name the leader, which can be asked at once.
+      // Skip the backoff after the first failure, because the rejection may have identified the
+      // leader.
       const hasNewLeader = tries === 0 || leaderChanges.count !== leadersBefore;
       const pauseMs = hasNewLeader ? 0 : pauseMsAfter(tries);
       const isLast =

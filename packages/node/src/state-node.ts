@@ -1,6 +1,6 @@
-// The object that `startNode` returns: typed calls, reads and watches that work on every node,
-// whichever node leads. It checks the arguments and passes the work to the layers below: calls to
-// calls/, reads to @quorate/raft, watches and closing to state/.
+// Defines the object that `startNode` returns. It provides typed calls, reads and watches that work
+// on any node, regardless of which one is the leader. It validates arguments and delegates the
+// rest: calls go to calls/, reads to @quorate/raft, and watches and shutdown to state/.
 
 import {
   type ChecksummedSnapshot,
@@ -76,11 +76,12 @@ import { rescueSnapshot } from "./state/rescue-snapshot.ts";
 import type { StateRaft } from "./state/state-raft.ts";
 import { queryWatcher } from "./state/watch.ts";
 
-/** Options of a call. */
+/** Options for calling a command. */
 export type StateCallOptions = CallOptions & {
   /**
-   * Lets the cluster recognise the call if another process retries it within `keyWindowMs` of the
-   * state's limits. A string of 1 to 128 bytes. `call` needs no key for its own retries.
+   * A string of 1 to 128 bytes that lets the cluster deduplicate the call if another process
+   * retries it within the `keyWindowMs` state limit. You don't need a key for the retries that
+   * `call` makes itself.
    */
   readonly idempotencyKey?: string;
 };
@@ -94,84 +95,86 @@ const callOptions = schema.exactObject<StateCallOptions>({
   idempotencyKey: schema.optional(keySchema),
 });
 const watchOptions = schema.exactObject(boundFields);
-/** Each attempt of a read gets its own timeout, so `RaftNode.query` checks all other options. */
+/**
+ * Only `timeoutMs` is validated here, because each read attempt replaces it with its own timeout.
+ * `RaftNode.query` validates the other options.
+ */
 const readOptions = schema.object({ timeoutMs: boundFields.timeoutMs });
 
-/** Sees a write in the context of its caller, and returns a promise with the same result. */
+/** Observes a write in its caller's async context, and returns a promise for the same result. */
 type WriteObserver = <Result>(writing: Promise<Result>) => Promise<Result>;
 
-/** The part of a node that a database uses. It does not depend on the node's tables. */
+/** The subset of `StateNode` that a database uses, which doesn't depend on the node's tables. */
 export type DatabaseNode = Omit<
   StateNode<State>,
   "call" | "batch" | "read" | "watch" | "changes" | "state"
 >;
 
-/** A running node of a cluster with a replicated state. `startNode` creates it. */
+/** A running node in a cluster with replicated state. Use `startNode` to create one. */
 export class StateNode<S extends State> implements AsyncDisposable {
   /**
-   * The commands of the state. A call resolves with the command's result when it is committed. It
-   * takes effect once, even if the leader fails meanwhile.
+   * Runs the state's commands. A call resolves with the command's result once it has been
+   * committed, and takes effect exactly once even if the leader fails in the meantime.
    *
-   * A call rejects with the rejection of the command (see `rejectionOf`), or with an error of
+   * A call can reject with the command's own rejection (see `rejectionOf`) or with an error from
    * `@quorate/state`. If no leader responds in time, it rejects with `QUORATE_NO_LEADER` or
    * `QUORATE_PROPOSAL_TIMEOUT`.
    */
   readonly call: Calls<S, StateCallOptions>;
   /**
-   * Sends up to 1,000 calls as one request, with a result for each:
+   * Sends up to 1,000 calls in a single request and returns a result for each. For example:
    * `batch((call) => [call.counters.add(…), …])`.
    */
   readonly batch: Batch<S, StateCallOptions>;
   /**
-   * The queries of the state. A read sees every call that ended before the read began. With
-   * `consistency: "stale"`, it responds at once from this node's state.
+   * Runs the state's queries. A read sees every call that completed before the read started. With
+   * `consistency: "stale"`, it's answered immediately from this node's local state instead.
    */
   readonly read: Reads<S, QueryOptions>;
   /**
-   * The queries of the state as watches. A watch yields the present result, and then every result
-   * that differs. The first result includes every acknowledged write.
+   * Watches the state's queries. A watch yields the current result, followed by a new result
+   * whenever it changes. The first result reflects every acknowledged write.
    *
-   * A watch ends when the node is closed. It throws `QUORATE_STALE_TOO_OLD` when the leader no
-   * longer confirms that this node is up to date.
+   * A watch ends when the node is closed. It throws `QUORATE_STALE_TOO_OLD` if the leader stops
+   * confirming that this node is up to date.
    */
   readonly watch: Watches<S>;
   /**
-   * The tables of the state as change feeds. A feed yields every committed write in order, with one
-   * item for each call. Without `after`, it begins with a copy that includes every acknowledged
+   * Change feeds for the state's tables. A feed yields every committed write in order, one item per
+   * call. If you omit `after`, it starts with a copy of the table that reflects every acknowledged
    * write.
    *
-   * A feed ends and throws like a watch. It also throws `QUORATE_CURSOR_EXPIRED` if it cannot
-   * continue without a gap.
+   * A feed ends and throws in the same cases as a watch. It also throws `QUORATE_CURSOR_EXPIRED` if
+   * it can't continue without skipping changes.
    */
   readonly changes: Changes<S>;
   readonly id: NodeId;
   readonly cluster: string;
-  /** The definitions by name. */
+  /** The state definitions, keyed by name. */
   readonly state: S;
-  /** The Raft node underneath, for the status, events and membership changes. */
+  /** The underlying Raft node. Use it for status, events and membership changes. */
   readonly raft: StateRaft;
   /**
-   * This node's copy of the state, for its hash, its size, and watches with indexes.
+   * This node's replica of the state, which exposes its hash, its size, and watches that report log
+   * indexes.
    *
    * @internal
    */
   readonly machine: ReplicatedState;
-  /** The addresses of the members. */
+  /** The network addresses of the cluster's members. */
   readonly addresses: AddressBook;
-  /** Recent events, connection errors and measurements. See `healthOf` and `registerMetrics`. */
+  /** Recent events, connection errors and metrics. See `healthOf` and `registerMetrics`. */
   readonly monitor: NodeMonitor;
-  /**
-   * The address of the port that the option `admin` has opened, such as `http://127.0.0.1:8101`.
-   */
+  /** The URL of the server started by the `admin` option, such as `http://127.0.0.1:8101`. */
   adminUrl: string | undefined;
   /**
-   * The directory of the node's files, if the log storage or the program has reported it.
+   * The node's data directory, if the log storage or the application has reported one.
    *
    * @internal
    */
   dataDirectory: string | undefined;
   /**
-   * The handlers for the calls of other nodes.
+   * Handlers for incoming calls from other nodes.
    *
    * @internal
    */
@@ -267,33 +270,35 @@ export class StateNode<S extends State> implements AsyncDisposable {
     };
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "StateNode";
   }
 
-  /** Aborted when the node is closed or has failed. After a failure, the reason is the error. */
+  /** Aborted when the node is closed or fails. If it failed, the abort reason is the error. */
   get signal(): AbortSignal {
     return this.#parts.ending.signal;
   }
 
   /**
-   * Resolves when the cluster accepts calls from this node, and the node has its final role.
+   * Resolves once the cluster accepts calls from this node and the node has reached its final role.
    *
-   * After a start on an empty disk, that is when the node has caught up and its vote counts
-   * again. In a rolling update, wait for it before the next node stops. With the option `voters`,
-   * a learner is ready only while all voters respond and no voter is leaving.
+   * If the node started with an empty data directory, this means that it has caught up and its vote
+   * counts again. During a rolling restart, wait for this before you stop the next node. With the
+   * `voters` option, a learner is only ready while every voter is responding and none is leaving.
    *
-   * Waits without limit, unless `timeoutMs` is given. After that time it rejects with
-   * `QUORATE_NO_LEADER` or `QUORATE_MEMBER_BEHIND`. It rejects with `QUORATE_RELEASE_OUTDATED` if
-   * this release lacks a breaking migration that has begun. Rejects with `QUORATE_STATE_INVALID` if
-   * it has evidently changed the stored name of a table.
+   * Waits indefinitely unless you pass `timeoutMs`, in which case it rejects with
+   * `QUORATE_NO_LEADER` or `QUORATE_MEMBER_BEHIND` when the timeout expires. It rejects with
+   * `QUORATE_RELEASE_OUTDATED` if this release is missing a breaking migration that has already
+   * started, and with `QUORATE_STATE_INVALID` if this release has clearly changed a table's stored
+   * name.
    *
-   * With `timeoutMs`, a follower is also ready while it can read and the leader's application is
-   * blocked. So one slow statement does not fail the probes of all nodes.
+   * With `timeoutMs`, a follower that can serve reads also counts as ready while the leader's
+   * application is blocked, so that one slow statement doesn't fail the readiness probe on every
+   * node.
    *
-   * If the node is closed, it rejects with `QUORATE_CLOSED`, but only after `close()` has resolved.
-   * So a handler of SIGTERM can exit first.
+   * If the node is closed, this rejects with `QUORATE_CLOSED`, but only after `close()` has
+   * resolved, so that a SIGTERM handler has a chance to exit first.
    */
   async ready(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);
@@ -301,13 +306,14 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Runs the migrations of this node's release in their order, in slices between other calls.
-   * Each step takes effect once, even if several nodes call this, or if it is called again.
+   * Runs this release's migrations in order, in small slices interleaved with other calls. Each
+   * step takes effect exactly once, even if you call this repeatedly or from several nodes.
    *
-   * Waits for a leader that has the steps: without limit, or `timeoutMs` for each slice. Rejects
-   * with `QUORATE_MIGRATION_BLOCKED` unless all nodes report that they have a `breaking` step,
-   * and otherwise like `call`. The slices before an error stay in effect, so its `outcome` is
-   * then `"unknown"`. Call it again to continue.
+   * Waits for a leader whose release includes the steps, either indefinitely or for up to
+   * `timeoutMs` per slice. Rejects with `QUORATE_MIGRATION_BLOCKED` if a step is `breaking` and not
+   * every node reports having it. Other errors are the same as for `call`. Slices that completed
+   * before an error aren't rolled back, so in that case the error's `outcome` is `"unknown"`. Call
+   * this method again to resume.
    */
   async migrate(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);
@@ -326,7 +332,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Shows a write of the program to the observers. HTTP would otherwise report the outcome `none`.
+   * Passes an application write to the write observers. Without this, the HTTP layer would report
+   * the outcome as `none` even though a write was made.
    *
    * @internal
    */
@@ -335,15 +342,16 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Asks the leader why it rejects writes, for example because of a full disk. Resolves with an
-   * empty list if the leader accepts writes, and with undefined if no leader responds.
+   * Asks the leader for any reasons it's rejecting writes, such as a full disk. Resolves with an
+   * empty list if the leader is accepting writes, or with undefined if no leader responds.
    *
    * @internal
    */
   async writeRejections(): Promise<readonly string[] | undefined> {
     const report = await this.#reports.request();
     if (report === undefined) return undefined;
-    // A leader that has just handed over sends no view. That must not fail a readiness probe.
+    // A node that has just transferred leadership doesn't send a view, which shouldn't cause a
+    // readiness probe to fail.
     const conditions = report.view?.conditions ?? [];
     const rejections = conditions.filter(({ rejectsWrites }) => rejectsWrites === true);
     return rejections.map(({ detail }) => detail);
@@ -360,7 +368,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Like `call`, for a request of the database's engine. It also resolves with a rejection.
+   * Like `call`, but sends a request to the database engine. A rejected request resolves with the
+   * rejection instead of throwing.
    *
    * @internal
    */
@@ -373,8 +382,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Reports that a condition has begun. Without `until`, the caller's diagnostics must list it in
-   * the health.
+   * Reports the start of a condition. If `until` is omitted, the caller's diagnostics must include
+   * the condition in the health report.
    *
    * @internal
    */
@@ -388,7 +397,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Resolves when this node's state is as recent as a read with these options requires.
+   * Resolves once this node's state is fresh enough to serve a read with the given options.
    *
    * @internal
    */
@@ -397,29 +406,31 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * The fast path of `catchUp`: returns true if this node's state is recent enough already.
+   * The fast path for `catchUp`. Returns true if this node's state is already fresh enough.
    *
    * @internal
    */
   tryAdmitLocalRead(consistency: Consistency): boolean {
-    // `catchUp` throws the error of an outdated release.
+    // If this release is outdated, fall back to `catchUp`, which throws the appropriate error.
     if (this.machine.outdated !== undefined) return false;
     this.machine.noteRead();
     return this.raft.tryAdmitLocalRead(consistency);
   }
 
   /**
-   * Runs an encoded request, such as the result of `encodeCall` of `@quorate/state`. The request is
-   * neither forwarded nor retried. This method is for servers that redirect their callers to the
-   * leader. Other programs use `call`, which works on every node.
+   * Runs an encoded request, such as one produced by `encodeCall` in `@quorate/state`, without
+   * forwarding or retrying it. This is meant for servers that redirect their clients to the leader.
+   * Other applications should use `call`, which works on any node.
    *
-   * Resolves when the result is committed; `unwrap` decodes it. The bytes must not change until
-   * then. Rejects like `RaftNode.propose`, or with `QUORATE_INPUT_INVALID/malformedBytes`.
+   * Resolves once the result is committed; use `unwrap` to decode it. Don't modify `data` until
+   * then. Rejects with the same errors as `RaftNode.propose`, or with
+   * `QUORATE_INPUT_INVALID/malformedBytes`.
    *
    * @internal
    */
   runRequest(data: Uint8Array, options?: ClientOptions): Promise<Proposed<CallResult>> {
-    // Not `async`: its frame would stay in memory until the call is committed.
+    // This method deliberately isn't `async`, because its stack frame would stay in memory until
+    // the call commits.
     try {
       return this.#calls.clients.submit(decodeRequest(data), options);
     } catch (error) {
@@ -428,8 +439,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Takes a snapshot now, which shortens the log. Resolves with the latest snapshot, which may be a
-   * newer snapshot from the leader. Resolves with undefined if this node has no snapshot store.
+   * Takes a snapshot immediately so that the log can be compacted. Resolves with the latest
+   * snapshot, which may be a newer one received from the leader, or with undefined if this node
+   * doesn't have a snapshot store.
    */
   async takeSnapshot(): Promise<StoredSnapshot | undefined> {
     await this.raft.takeSnapshot();
@@ -439,10 +451,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Like `takeSnapshot`, but also opens the snapshot for reading. The caller must iterate over its
-   * `chunks`, because the snapshot is closed only when that iteration ends.
+   * Like `takeSnapshot`, but also opens the snapshot for reading. You must iterate over `chunks`,
+   * because the snapshot isn't closed until the iteration ends.
    *
-   * It also works after `QUORATE_STORAGE_LOST`, with the state that this node has applied.
+   * This still works after `QUORATE_STORAGE_LOST`, in which case the snapshot contains the state
+   * that this node has applied.
    */
   async openSnapshot(): Promise<SnapshotSource<ChecksummedSnapshot> | undefined> {
     try {
@@ -456,8 +469,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     try {
       return await sourceOf(reader, this.#parts.clock);
     } catch (error) {
-      // The operator must learn of the corruption, and the incident makes a database repair its
-      // pages.
+      // Report the corruption as an incident, which both alerts the operator and prompts a database
+      // to repair its pages.
       if (isQuorateError(error) && error.code === "QUORATE_SNAPSHOT_CORRUPT") {
         this.reportIncident(conditionOf(error));
       }
@@ -466,12 +479,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Adds work that `close()` awaits while calls still work, such as releasing a lock. Returns a
-   * function that removes the hook.
+   * Registers a hook that `close()` waits for while the node can still make calls, for example to
+   * release a lock. Returns a function that removes the hook.
    *
-   * All hooks run concurrently. Their signal aborts after nine tenths of the time limit, or if the
-   * node fails. After the abort, they have half of the remaining time. An error of a hook becomes
-   * the incident `QUORATE_CLOSE_HOOK_FAILED`.
+   * Hooks run concurrently. Their signal aborts when 90% of the close timeout has elapsed, or if
+   * the node fails. After the abort, they get half of the remaining time to clean up. If a hook
+   * throws, the error is reported as a `QUORATE_CLOSE_HOOK_FAILED` incident.
    */
   beforeClose(hook: CloseHook): () => void {
     checkArgument(schema.callback, "hook", hook);
@@ -479,7 +492,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Adds work that every `close()` awaits after the node has stopped, even after a failure.
+   * Registers cleanup that every `close()` call waits for after the node has stopped, even if the
+   * node failed.
    *
    * @internal
    */
@@ -488,7 +502,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Closes the node at once, with `failure` as the reason of its signal.
+   * Closes the node immediately and aborts its signal with `failure` as the reason.
    *
    * @internal
    */
@@ -498,9 +512,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Hands over the leadership and, with the option `voters`, the vote. Calls still work afterwards.
-   * This is the first step of `close()`, and cannot be undone. Resolves when it is done, when no
-   * other node can take over, or when the time is over.
+   * Transfers leadership to another node and, if the `voters` option is set, hands over this node's
+   * vote too. You can still make calls afterwards. This is the first step of `close()` and can't be
+   * undone. Resolves when the handover completes, when no other node can take over, or when the
+   * timeout expires.
    */
   async drain(options: CloseOptions = {}): Promise<void> {
     checkArgument(optionsOf.close, "options", options);
@@ -508,11 +523,13 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Awaits the hooks of `beforeClose`, the hand-over and, with the option `voters`, the removal of
-   * this node. Then it stops the node, rejects all pending calls, and uploads the last writes to
-   * the archive. If the time ends first, it reports `QUORATE_ARCHIVE_BEHIND`. Idempotent.
+   * Shuts the node down gracefully. It first waits for the `beforeClose` hooks, the handover and,
+   * if the `voters` option is set, this node's removal from the cluster. It then stops the node,
+   * rejects all pending calls and uploads the remaining writes to the archive, reporting
+   * `QUORATE_ARCHIVE_BEHIND` if the timeout expires first. It's safe to call more than once.
    *
-   * `close({ timeoutMs: 0 })` stops at once, even if an earlier `close` still waits.
+   * `close({ timeoutMs: 0 })` stops the node immediately, even if an earlier `close` call is still
+   * waiting.
    */
   async close(options: CloseOptions = {}): Promise<void> {
     checkArgument(optionsOf.close, "options", options);
@@ -548,8 +565,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     try {
       this.#checkCall(options);
       const { timeoutMs = DEFAULT_TIMEOUT_MS, signal, idempotencyKey } = options;
-      // The calls of a bundle share one request, which cannot be aborted or keyed for a single
-      // call.
+      // Bundled calls share a single request, so a call that has its own abort signal or
+      // idempotency key must be sent separately.
       const canShare = signal === undefined && idempotencyKey === undefined;
       return canShare
         ? this.#bundler.call(call, timeoutMs, traceparent)
@@ -579,7 +596,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   #checkCall(options: StateCallOptions): void {
     checkArgument(callOptions, "options", options);
-    // The leader may accept the call, but this release would misread the result.
+    // Even if the leader accepted the call, an outdated release would misinterpret the result.
     if (this.machine.outdated !== undefined) throw this.machine.outdated;
   }
 

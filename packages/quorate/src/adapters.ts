@@ -1,5 +1,5 @@
-// Chooses the adapters for `start`. It takes the stores and the transport from the options, and
-// otherwise uses files, and TCP with msgpack.
+// Chooses the storage and transport adapters for `start`. Unless the options say otherwise, a node
+// stores its data in files and talks to its peers using msgpack over TCP.
 
 import { resolve } from "node:path";
 import type { Codec, TransportWithoutCodec } from "@quorate/contracts";
@@ -9,24 +9,27 @@ import { files } from "@quorate/storage-file";
 import { DatabaseFolder } from "@quorate/storage-file/internal";
 import type { OwnOptions } from "./options.ts";
 
-/** The value of `data` for a private node without files. */
+/** The special `data` value that starts a standalone, in-memory node. */
 export const IN_MEMORY = ":memory:";
 export const DEFAULT_DATA = "./data";
 
-/** Returns the option `storage` for `startNode`. */
+/** Returns the `storage` option to pass to `startNode`. */
 export function storageOf({ storage, data = DEFAULT_DATA }: OwnOptions): OwnOptions["storage"] {
   if (storage !== undefined) return storage;
   if (data !== IN_MEMORY) new DatabaseFolder(data).checkUnmarked();
   return defaultStores(data);
 }
 
-/** Returns the stores for a value of the option `data`. */
+/** Returns the default log and snapshot stores for the given `data` option. */
 export function defaultStores(data: string): NodeStores {
   if (data !== IN_MEMORY) return files(resolve(data));
   return { storage: memoryLogStorage(), snapshots: { store: memorySnapshotStore() } };
 }
 
-/** Returns the option `transport` for `startNode`. Loads a default adapter only if it is used. */
+/**
+ * Returns the `transport` option to pass to `startNode`. The default adapters are only imported if
+ * they're needed.
+ */
 export async function transportOf(
   options: OwnOptions,
 ): Promise<Exclude<OwnOptions["transport"], TransportWithoutCodec>> {
@@ -38,13 +41,13 @@ export async function transportOf(
 }
 
 async function codecFor({ codec }: OwnOptions): Promise<Codec> {
-  // The cast is safe, because a transport rejects any value that is not a codec.
+  // This cast is safe because the transport validates its codec at run time.
   if (codec !== undefined) return codec as Codec;
   const { msgpackCodec } = await import("@quorate/codec-msgpack");
   return msgpackCodec();
 }
 
-/** True for a transport that was created without a codec, such as `nats({ servers })`. */
+/** Returns true if a transport was created without a codec, as in `nats({ servers })`. */
 export function needsCodec(transport: unknown): transport is TransportWithoutCodec {
   return typeof Object(transport).withCodec === "function";
 }

@@ -1,5 +1,5 @@
-// The option `admin`: an HTTP port that opens and closes with its node. The server is loaded only
-// if the option is set.
+// Implements the `admin` option, an HTTP port that opens and closes along with the node. The server
+// code is only loaded if the option is set.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
 import { isLoopback, parseHostPort } from "@quorate/contracts/adapter-kit";
@@ -12,13 +12,16 @@ import { type AdminOptions, type OwnOptions, parseAddress, type StartOptions } f
 type Admin = AdminOptions & { readonly host: string; readonly port: number };
 type Advertising = Pick<StartOptions<State>, "advertise" | "members">;
 
-/** Returns any form of the option with a host and a port. */
+/** Normalizes the `admin` option to an object with a host and port. */
 export function adminOptionsOf(admin: OwnOptions["admin"]): Admin | undefined {
   if (typeof admin !== "object") return parseAddress(admin);
   return { ...admin, host: admin.host ?? "127.0.0.1", port: admin.port ?? 8101 };
 }
 
-/** Rejects a wrong or unprotected port before the node has created a file or joined its cluster. */
+/**
+ * Rejects an invalid or unprotected admin port up front, before the node creates any files or joins
+ * its cluster.
+ */
 export async function checkAdmin(options: OwnOptions): Promise<void> {
   const admin = adminOptionsOf(options.admin);
   if (admin === undefined) return;
@@ -38,8 +41,8 @@ export async function checkAdmin(options: OwnOptions): Promise<void> {
 }
 
 /**
- * Returns the options that tell the other nodes where the port is. The page and the commands then
- * find all nodes through one of them.
+ * Returns options that advertise the admin port to the rest of the cluster, so that the dashboard
+ * and CLI can discover every node from any one of them.
  */
 export function advertiseAdmin(admin: Admin, options: OwnOptions & Advertising): Advertising {
   const { id = "", members, advertise } = options;
@@ -56,41 +59,48 @@ export function advertiseAdmin(admin: Admin, options: OwnOptions & Advertising):
   return { members: { ...members, [id]: { http: http.replace("{host}", ownHost), ...own } } };
 }
 
-/** Opens the port. It closes when the node is closed or fails. `signal` aborts the start. */
+/**
+ * Opens the admin port and arranges for it to close when the node closes or fails. Aborting
+ * `signal` cancels startup.
+ */
 export async function serveAdmin<S extends State>(
   node: StateNode<S>,
   admin: Admin,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  // Through our own entry point. With the package's name, esbuild leaves the server uninitialised
-  // in a program that also imports `quorate/server`.
+  // Import the server through our own entry point. If we used the package name, esbuild would leave
+  // it uninitialized in applications that also import `quorate/server`.
   const { serve } = await import("./server.ts");
   const { host, port, hosts = [], limits = {}, tls, ...others } = admin;
   const http = { host, port, hosts, limits, option: "admin", ...(tls !== undefined && { tls }) };
   const service = await closingOnAbort(node, signal, () => serve(node, { ...others, http }));
   if (signal?.aborted === true) {
-    // The node has closed while the port opened, so it would never run the hooks below.
+    // The node was closed while the port was opening, so the hooks below would never run.
     await service.stopServing();
     throw aborted(signal.reason, "none");
   }
-  // Requests in flight still need the node. But a node that stops at once runs no hooks.
+  // Stop serving before the node closes, because in-flight requests still need it. An immediate
+  // shutdown skips the `beforeClose` hooks, so register an `afterClose` hook as well.
   node.beforeClose(() => service.stopServing());
   node.afterClose(() => service.stopServing());
-  // A failed node must not keep its process alive, or its platform would never restart it. Any
-  // error of this step reaches the caller of `close()`.
+  // Close the port if the node fails. Otherwise the port would keep the process alive and the
+  // supervisor would never restart it. Errors can be ignored here because `close()` reports them.
   const closePort = (): void => void service.stopServing().catch(() => {});
   if (node.signal.aborted) closePort();
   node.signal.addEventListener("abort", closePort);
   node.adminUrl = service.url;
 }
 
-/** `serve` waits up to 30 s for a port that is in use, unless its node stops. */
+/**
+ * Runs `open`, closing the node if `signal` is aborted. If the port is in use, `serve` waits up to
+ * 30 s for it, and stopping the node is what cuts that wait short.
+ */
 async function closingOnAbort<S extends State, Service>(
   node: StateNode<S>,
   signal: AbortSignal | undefined,
   open: () => Promise<Service>,
 ): Promise<Service> {
-  // `launch` awaits the same close, and reports its failure.
+  // It's safe to ignore errors here, because `launch` awaits the same shutdown and reports them.
   const close = (): void => void node.close({ timeoutMs: 0 }).catch(() => {});
   signal?.addEventListener("abort", close);
   try {
@@ -98,7 +108,8 @@ async function closingOnAbort<S extends State, Service>(
     return await open();
   } catch (error) {
     if (signal?.aborted === true) throw aborted(signal.reason, "none");
-    // The busy port must not hide the failure that has ended the wait.
+    // If the node failed while we were waiting, report that failure rather than the port being in
+    // use.
     throw node.raft.currentStatus().state === "failed" ? node.signal.reason : error;
   } finally {
     signal?.removeEventListener("abort", close);

@@ -1,5 +1,6 @@
-// Turns the location of an archive into its adapter. A location is `s3://bucket/prefix`,
-// `file:///directory` or the path of a directory. No error quotes a URL, which may have a secret.
+// Creates an archive adapter from a location, which can be `s3://bucket/prefix`,
+// `file:///directory` or a directory path. URLs may contain secrets, so they're never included in
+// error messages.
 
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -15,7 +16,10 @@ type S3Package = { readonly s3Archive: (url: string) => Archive };
 
 const FORMS = "write it as s3://BUCKET/PREFIX, file:///DIRECTORY or the path of a directory";
 
-/** Creates the adapter, and sends no request. Rejects with `QUORATE_OPTIONS_INVALID`. */
+/**
+ * Creates the adapter for a location without contacting the archive. Rejects with
+ * `QUORATE_OPTIONS_INVALID` if the location is invalid or the S3 package can't be loaded.
+ */
 export async function archiveAt(text: string): Promise<Archive> {
   const location = parseLocation(text);
   if (location.type === "s3") {
@@ -25,7 +29,10 @@ export async function archiveAt(text: string): Promise<Archive> {
   return directoryArchive(location.path);
 }
 
-/** Returns what the checks of the options can know about an archive without loading a module. */
+/**
+ * Describes an archive well enough to validate the options, without having to load its adapter
+ * module.
+ */
 export function describeArchive(
   archive: string | Archive | AdapterModule,
 ): Pick<Archive, "name" | "whyNoWitness"> {
@@ -34,14 +41,18 @@ export function describeArchive(
   return location.type === "directory" ? directoryArchive(location.path) : { name: location.url };
 }
 
-/** Returns true if a location is meant as a URL. A single letter is a drive of Windows. */
+/**
+ * Returns true if a location looks like it's meant to be a URL. A single letter before the colon is
+ * treated as a Windows drive rather than a scheme.
+ */
 export function isUrl(text: string): boolean {
   return /^[a-z][a-z\d+]+:|.{2}:\/\//i.test(text);
 }
 
 /**
- * Throws `QUORATE_OPTIONS_INVALID`. A mistyped URL must not become a directory: the archive would
- * look healthy, and would be lost with its machine.
+ * Parses an archive location, throwing `QUORATE_OPTIONS_INVALID` if it's invalid. A mistyped URL
+ * must never be treated as a local directory, because the archive would appear healthy but would be
+ * lost along with the host.
  */
 export function parseLocation(text: string): Location {
   if (text.trim() === "") throw invalid("archive is empty", FORMS);
@@ -54,7 +65,8 @@ export function parseLocation(text: string): Location {
     const hint = `${FORMS}. For a server that is compatible with S3, add ?endpoint=https://HOST`;
     throw invalid("archive is a URL that begins with neither s3:// nor file://", hint);
   }
-  // A secret key may contain slashes, so a parser of URLs would miss it.
+  // Look for credentials with a regular expression, because a URL parser would miss a secret key
+  // that contains slashes.
   if (/^s3:\/\/([^/]*|.*:.*)@/.test(text)) {
     const hint = "remove them, and set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
     throw invalid("archive is a URL with credentials, which logs and ps would show", hint);
@@ -70,7 +82,10 @@ function pathOf(url: string): string {
   }
 }
 
-/** The name is a parameter, because a bundler fails at a literal name that is not installed. */
+/**
+ * Imports an optional peer dependency. The name is passed as a parameter because bundlers fail on a
+ * literal import of a package that isn't installed.
+ */
 async function importPeer(name: string): Promise<S3Package> {
   try {
     return await import(/* @vite-ignore */ /* webpackIgnore: true */ name);

@@ -1,4 +1,5 @@
-// Calls a replicated state from another program. This entry point also runs in browsers.
+// The entry point for calling a replicated state from another application. It also works in
+// browsers.
 
 export * from "@quorate/client";
 export { traceWith } from "@quorate/state";

@@ -1,3 +1,3 @@
-// The guard that lets one node run each due time of a job of Croner.
+// Croner integration, which ensures that each scheduled run of a job happens on only one node.
 
 export * from "@quorate/locks/croner";

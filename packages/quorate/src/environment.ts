@@ -1,5 +1,5 @@
-// The variables `QUORATE_*` are the defaults of some options, as `PG*` are for `pg`. The row of an
-// option names its variable.
+// Reads option defaults from `QUORATE_*` environment variables, much as `pg` does with `PG*`. Each
+// option's variable is declared in its entry in the options table.
 
 import { isQuorateError } from "@quorate/contracts";
 import { copyError, type OptionRow } from "@quorate/contracts/internal";
@@ -10,8 +10,9 @@ type Environment = Readonly<Record<string, string | undefined>>;
 type Defaults = Readonly<Record<string, unknown>>;
 
 /**
- * Calls `run` with the options and their defaults from the environment. If `run` rejects the value
- * of a variable, the error names that variable.
+ * Fills in defaults from the environment and passes the resulting options to `run`. If `run`
+ * rejects a value that came from an environment variable, the variable's name is added to the
+ * error.
  */
 export async function withEnvironment<Options extends OwnOptions, Result>(
   options: Options,
@@ -28,8 +29,9 @@ export async function withEnvironment<Options extends OwnOptions, Result>(
 }
 
 /**
- * Converts the text of a variable or a flag to the type in a JSON Schema. Text that cannot be
- * converted is returned unchanged, so that the option's check reports it as it would in code.
+ * Converts an environment variable or flag value to the type given by a JSON Schema. Values that
+ * can't be converted are returned unchanged, so that validation reports the same error as it would
+ * for an option set in code.
  */
 export function parseOption(json: OptionRow["json"], text: string): unknown {
   switch (json?.type) {
@@ -41,7 +43,7 @@ export function parseOption(json: OptionRow["json"], text: string): unknown {
     case "number":
       return parseNumber(text);
     case "array": {
-      // Tuples hold numbers, and other arrays hold strings.
+      // Tuple options contain numbers, and all other array options contain strings.
       const items = text.split(",");
       return parseJson(text) ?? (Array.isArray(json["items"]) ? items.map(parseNumber) : items);
     }
@@ -50,12 +52,15 @@ export function parseOption(json: OptionRow["json"], text: string): unknown {
   }
 }
 
-/** True if the deploy provides a secret, even if an option has overridden it. */
+/** Returns true if `QUORATE_SECRET` is set, even if an option overrides it. */
 export function hasSecretVariable(): boolean {
   return Boolean(process.env["QUORATE_SECRET"]);
 }
 
-/** An option wins over its own variable, and over a variable that would contradict it. */
+/**
+ * Collects defaults from the environment. An explicit option takes precedence over its own variable
+ * and over any other variable that would conflict with it.
+ */
 function defaultsFor(options: OwnOptions, environment: Environment): Defaults {
   const given: Defaults = options;
   const isSet = (name: string) => given[name] !== undefined && given[name] !== false;
@@ -67,14 +72,16 @@ function defaultsFor(options: OwnOptions, environment: Environment): Defaults {
     if (given[name] === undefined) {
       defaults[name] = parseOption(json, text);
     } else if (name === "admin" && lacksPort(options.admin)) {
-      // A program may set the tokens of `admin`, and leave its address to the deploy.
+      // Merge the two, so that an application can set the admin tokens in code and leave the
+      // address to the deployment.
       const address = parseAddress(text);
       const host = options.admin.host ?? address?.host;
       defaults[name] = address === undefined ? text : { ...options.admin, ...address, host };
     }
   }
   if (defaults["data"] !== IN_MEMORY) return defaults;
-  // The check must still see `peers`, or each node of a deploy would silently run alone.
+  // Keep `peers` so that validation rejects the combination. Otherwise every node in the deployment
+  // would silently run standalone.
   return { data: IN_MEMORY, ...("peers" in defaults && { peers: defaults["peers"] }) };
 }
 
@@ -99,7 +106,10 @@ function parseNumber(text: string): unknown {
   return text.trim() === "" || Number.isNaN(Number(text)) ? text : Number(text);
 }
 
-/** Returns undefined unless the text is an array or an object. `[::1]:7101` is neither. */
+/**
+ * Parses a JSON array or object. Returns undefined for anything else, including IPv6 addresses such
+ * as `[::1]:7101` that only look like JSON.
+ */
 function parseJson(text: string): unknown {
   try {
     return /^\s*[[{]/.test(text) ? JSON.parse(text) : undefined;

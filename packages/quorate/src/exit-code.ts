@@ -1,15 +1,18 @@
-// A failed node keeps no process alive. If that process then ended with the exit code 0, a
-// supervisor with a policy such as `Restart=on-failure` would never restart it.
+// Makes the process exit with a non-zero code after a node fails. A failed node doesn't keep the
+// event loop alive, so the process would otherwise exit with code 0, and a supervisor policy such
+// as `Restart=on-failure` wouldn't restart it.
 
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 
 /**
- * Sets the exit code 1 if the process runs out of work after `node` has failed. Closing the node
- * does not handle the failure, because `await using` and `finally` close every node.
+ * Sets the exit code to 1 if the event loop empties after `node` has failed. Closing the node
+ * doesn't count as handling the failure, because `await using` and `finally` blocks close it
+ * regardless.
  */
 export function setExitCodeOnFailure<S extends State>(node: StateNode<S>): void {
-  // This node replaces a node that has failed, if there is one.
+  // If an earlier node failed, this one replaces it, so the process should no longer exit with an
+  // error.
   process.off("beforeExit", setExitCode);
   const onEnd = (): void => {
     if (node.raft.currentStatus().state !== "failed") return;

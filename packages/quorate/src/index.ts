@@ -1,4 +1,5 @@
-// Everything that an application needs to run a node. Browsers import `quorate/client` instead.
+// Everything an application needs to run a node. Browser code should import `quorate/client`
+// instead.
 
 export { healthOf, metricsOf, registerMetrics } from "@quorate/raft/health";
 export type { Archive, Logger } from "@quorate/contracts";

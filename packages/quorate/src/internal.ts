@@ -1,4 +1,5 @@
-// The steps of `start`, for `openDatabase` and for the service. They trust their arguments.
+// The individual steps of `start`, exported for `openDatabase` and the service. They don't validate
+// their arguments.
 
 export { DEFAULT_DATA, defaultStores, IN_MEMORY } from "./adapters.ts";
 export { archiveAt, isUrl, parseLocation } from "./archive.ts";

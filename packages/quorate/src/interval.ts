@@ -1,3 +1,4 @@
-// The guard that lets one node run each period of a job with its own timer.
+// A guard for jobs that run on their own timer, which ensures that only one node runs the job in
+// each period.
 
 export * from "@quorate/locks/interval";

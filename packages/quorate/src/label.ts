@@ -1,5 +1,5 @@
-// The defaults of the options `name` and `version`. An odd host name or a missing file must not
-// prevent a start.
+// Defaults for the `name` and `version` options. These are best-effort, because an unusual host
+// name or a missing package.json shouldn't stop a node from starting.
 
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
@@ -10,9 +10,9 @@ export function defaultName(): string | undefined {
   return nameForHost(hostname());
 }
 
-/** Returns the version of the application, or else that of this package. */
+/** Returns the application's version, falling back to this package's version. */
 export function defaultVersion(): string | undefined {
-  // The directory of this file is missing in a CommonJS bundle.
+  // `import.meta.dirname` isn't available in a CommonJS bundle.
   const meta: { readonly dirname?: string } = import.meta;
   return versionIn(".") ?? (meta.dirname && versionIn(`${meta.dirname}/..`));
 }

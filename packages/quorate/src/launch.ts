@@ -1,4 +1,4 @@
-// Calls `startNode` with the default adapters, and opens the admin port.
+// Calls `startNode` with the default adapters, then opens the admin port.
 
 import type { Condition } from "@quorate/contracts";
 import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
@@ -14,7 +14,10 @@ import { defaultName, defaultVersion } from "./label.ts";
 import { type OwnOptions, splitList, type StartOptions } from "./options.ts";
 import { listenOf } from "./addresses.ts";
 
-/** Starts a node from complete and checked options. `openDatabase` and the service call it too. */
+/**
+ * Starts a node from options that have already been validated and merged with their defaults. Also
+ * used by `openDatabase` and the service.
+ */
 export async function launch<S extends State>(options: StartOptions<S>): Promise<StateNode<S>> {
   const ofNode = Object.entries(options).filter(([name]) => name in nodeOptions);
   const admin = adminOptionsOf(options.admin);
@@ -29,13 +32,14 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
     ...(admin && advertiseAdmin(admin, options)),
     storage: storageOf(options),
   };
-  // The type of these options depends on `worker`, which the compiler cannot follow here.
-  // `startNode` checks them.
+  // The cast is needed because the options' type depends on `worker` in a way that the compiler
+  // can't follow. `startNode` validates them at run time.
   const node = await startNode(composed as StartNodeOptions<S>);
   try {
     if (admin !== undefined) await serveAdmin(node, admin, options.host?.startSignal);
     if (options.data === IN_MEMORY) {
-      // A virtual clock does not move while its test awaits the start.
+      // Don't wait if there's a custom clock. A virtual clock doesn't advance while the test is
+      // awaiting `start`, so this would hang.
       if (options.clock === undefined) await node.ready();
     } else if (placement.type === "alone" && options.secret !== undefined) {
       node.reportCondition({ ...meantForCluster(), until: "restart" });
@@ -51,7 +55,10 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
   }
 }
 
-/** Options without a meaning are ignored, so that one file serves a laptop, TCP and a broker. */
+/**
+ * Returns the network options for a placement. Options that don't apply are ignored rather than
+ * rejected, so that the same code can run standalone on a laptop, over TCP or through a broker.
+ */
 async function networkOptionsOf(placement: Placement, options: OwnOptions): Promise<OwnOptions> {
   if (placement.type === "alone") {
     return { voters: undefined, listen: undefined, address: undefined, bootstrapUntil: undefined };
@@ -67,13 +74,19 @@ async function networkOptionsOf(placement: Placement, options: OwnOptions): Prom
   }
 }
 
-/** The deploy has probably forgotten `QUORATE_PEERS`, and each node would then run every job. */
+/**
+ * Warns about a secret without peers. This probably means that the deployment forgot to set
+ * `QUORATE_PEERS`, in which case every node would run every job.
+ */
 function meantForCluster(): Condition {
   const detail = "this node has a secret but no peers, so it shares no state and no locks";
   return { code: "QUORATE_RUNS_ALONE", detail };
 }
 
-/** The option `transport` wins over the variable, but the operator may rely on its encryption. */
+/**
+ * Warns that `QUORATE_SECRET` is being ignored. The `transport` option takes precedence, but the
+ * operator may be relying on the secret to encrypt traffic.
+ */
 function unusedSecret(): Condition {
   return {
     code: "QUORATE_OPTIONS_INVALID",

@@ -1,3 +1,4 @@
-// The guard that lets one node run each due time of a method of `@nestjs/schedule`.
+// `@nestjs/schedule` integration, which ensures that each scheduled run of a method happens on only
+// one node.
 
 export * from "@quorate/locks/nestjs";

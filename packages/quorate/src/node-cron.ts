@@ -1,3 +1,3 @@
-// The coordinator that lets one node run each due time of a task of node-cron.
+// node-cron integration, which ensures that each scheduled run of a task happens on only one node.
 
 export * from "@quorate/locks/node-cron";

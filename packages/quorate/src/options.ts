@@ -1,5 +1,6 @@
-// The options of `start`, which `openDatabase` and the command line have too: their type, and below
-// it the row of each option. check-options.ts has the rules that involve several options.
+// The options for `start`, which are shared with `openDatabase` and the CLI. The types come first,
+// followed by a table that describes and validates each option. Rules that involve more than one
+// option are in check-options.ts.
 
 import {
   type Archive,
@@ -20,85 +21,91 @@ import type { State } from "@quorate/state";
 import { parseLocation } from "./archive.ts";
 
 /**
- * The HTTP port of a node, and the options of `serve` for it. `host` and `port` default to
- * `QUORATE_ADMIN`, or to 127.0.0.1 and 8101. A host beyond loopback requires `access`.
+ * The node's admin HTTP port and the `serve` options to use for it. `host` and `port` default to
+ * the address in `QUORATE_ADMIN`, or to 127.0.0.1 and 8101. `access` is required if the host isn't
+ * a loopback address.
  */
 export type AdminOptions = Partial<HttpPort> & Omit<ServeOptions, "http">;
 
-/** The options that `start` consumes, or to which it gives other defaults than `startNode`. */
+/** Options that `start` either handles itself or passes to `startNode` with different defaults. */
 export type OwnOptions = {
-  /** A label that must be equal on all nodes. Default `"quorate"`. */
+  /** The cluster name, which must be the same on all nodes. Defaults to `"quorate"`. */
   readonly cluster?: string | undefined;
   /**
-   * The directory of this node. Default: `QUORATE_DATA`, or `./data`.
+   * This node's data directory. Defaults to `QUORATE_DATA`, or `./data` if that isn't set.
    *
-   * `":memory:"` starts one new, private node for a test. It ignores the environment, leaves no
-   * file behind, and is ready at once.
+   * In tests, pass `":memory:"` to start a fresh standalone node that ignores environment
+   * variables, doesn't leave any files behind and is ready immediately.
    */
   readonly data?: string | undefined;
   /**
-   * The addresses of all nodes: a DNS name with a port, an SRV name, or a list. A list is an
-   * array, or one string with commas. Without `peers` and `members`, the node runs alone and opens
-   * no port. Default: `QUORATE_PEERS`.
+   * The addresses of all the nodes, given as a DNS name and port, an SRV name or a list. The list
+   * can be an array or a comma-separated string. If neither `peers` nor `members` is set, the node
+   * runs standalone and doesn't open a peer port. Defaults to `QUORATE_PEERS`.
    */
   readonly peers?: string | readonly string[] | undefined;
   /**
-   * The number of nodes that vote. The others follow as learners. Default with `peers`: 3, or 2
-   * with `witness`.
+   * The number of voting nodes. Any additional nodes join as learners. When `peers` is set, this
+   * defaults to 3, or 2 if `witness` is enabled.
    */
   readonly voters?: number | undefined;
   /**
-   * 32 random bytes as base64 or hex. The secret encrypts the traffic, and every node that has
-   * it can become a member. Required beyond loopback addresses. To rotate it, pass two secrets: in
-   * an array, or in one string with a comma or a line break between them.
-   * Default: `QUORATE_SECRET`.
+   * The shared secret that encrypts peer traffic: 32 random bytes, encoded as base64 or hex. Any
+   * node that has the secret can join the cluster. Required unless all addresses are loopback
+   * addresses. To rotate it, pass two secrets, either as an array or as one string separated by a
+   * comma or line break. Defaults to `QUORATE_SECRET`.
    */
   readonly secret?: string | readonly (string | undefined)[] | undefined;
   /**
-   * The `host:port` or the port to listen at. Default: `QUORATE_LISTEN`, the port of `peers`, or
-   * the address in `members`.
+   * The port or `host:port` to listen on. Defaults to `QUORATE_LISTEN`, the port in `peers` or this
+   * node's address in `members`.
    */
   readonly listen?: string | number | undefined;
-  /**
-   * The `host:port` at which the others reach this node. Set it if the network translates the
-   * address.
-   */
+  /** The `host:port` that other nodes use to reach this one. Set this if the node is behind NAT. */
   readonly address?: string | undefined;
   /**
-   * Empty nodes may bootstrap a cluster in the 24 hours before this time, such as
-   * `"2027-01-15T12:00Z"`. Required beyond loopback. Default: `QUORATE_BOOTSTRAP_UNTIL`.
+   * A timestamp such as `"2027-01-15T12:00Z"`. Empty nodes can only bootstrap a new cluster during
+   * the 24 hours before this time. Required unless all addresses are loopback addresses. Defaults
+   * to `QUORATE_BOOTSTRAP_UNTIL`.
    */
   readonly bootstrapUntil?: string | undefined;
   /**
-   * Serves the cluster page, status, metrics, probes and backups, even before the node is ready.
-   * Pass a port on 127.0.0.1, `host:port`, or an object. Default: `QUORATE_ADMIN`, or `false`.
+   * Serves the dashboard, status, metrics, health checks and backups over HTTP, even before the
+   * node is ready. Pass a port number to listen on 127.0.0.1, a `host:port` string or an options
+   * object. Defaults to `QUORATE_ADMIN`, or `false` if that isn't set.
    */
   readonly admin?: number | string | AdminOptions | false | undefined;
   /**
-   * Receives every write within about a second, so that any moment can be restored. Pass
-   * `s3://bucket/prefix`, a directory that all nodes share, or an adapter. S3 needs the package
-   * `@quorate/archive-s3`. Default: `QUORATE_ARCHIVE`, or none.
+   * Where to store continuous backups for point-in-time recovery. Each write reaches the archive
+   * within about a second. Pass `s3://bucket/prefix`, a directory shared by all nodes, or an
+   * adapter. S3 requires the `@quorate/archive-s3` package. Defaults to `QUORATE_ARCHIVE`, or no
+   * archive if that isn't set.
    */
   readonly archive?: string | Archive | AdapterModule | undefined;
-  /** The name of this member in `members`. */
+  /** This node's ID, which is its key in `members`. */
   readonly id?: string | undefined;
-  /** Members with fixed names and addresses, instead of `peers`. */
+  /** A fixed set of member IDs and addresses, as an alternative to `peers`. */
   readonly members?: Readonly<Record<string, string | MemberAddress>> | undefined;
-  /** Runs Raft in a worker thread, so that a blocked event loop causes no election. */
+  /**
+   * Runs Raft in a worker thread, so that blocking the main event loop doesn't trigger an election.
+   */
   readonly worker?: boolean | WorkerOptions | undefined;
   /**
-   * Replaces the files in `data`. If you pass only a log storage, the log grows without limit
-   * unless you set `snapshots.store`.
+   * Custom storage to use instead of files in the `data` directory. If you only pass log storage,
+   * also set `snapshots.store`, or the log will grow without bound.
    */
   readonly storage?: NodeStores | LogStorage | AdapterModule | undefined;
-  /** Sets when snapshots are taken. Its `store` replaces the snapshot store of `storage`. */
+  /**
+   * Controls when snapshots are taken. If `store` is set, it overrides the snapshot store in
+   * `storage`.
+   */
   readonly snapshots?:
     | (SnapshotTuning & { readonly store?: SnapshotStore | AdapterModule | undefined })
     | undefined;
   /**
-   * Replaces TCP. Pass a transport, or a function that receives the address to listen at and
-   * returns a transport. With `nats({ servers })`, nodes find each other through the broker, and
-   * `peers`, `listen` and `address` have no effect.
+   * A custom transport to use instead of TCP, or a function that creates one from the listen
+   * address. With `nats({ servers })`, nodes discover each other through the broker, so `peers`,
+   * `listen` and `address` are ignored.
    */
   readonly transport?:
     | Transport
@@ -106,11 +113,11 @@ export type OwnOptions = {
     | ((address: string) => Transport)
     | AdapterModule
     | undefined;
-  /** Replaces msgpack. All nodes need the same codec. */
+  /** A custom codec to use instead of msgpack. All nodes must use the same codec. */
   readonly codec?: Codec | AdapterModule | undefined;
 };
 
-/** The options of `start`. */
+/** Options for `start`. */
 export type StartOptions<S extends State> = OwnOptions &
   Omit<StartNodeOptions<S>, keyof OwnOptions>;
 
@@ -128,7 +135,10 @@ const portOrAddress = is(
   (value) => parseAddress(value) !== undefined,
 );
 
-/** The options of `start`. A row here replaces that of `startNode` if it takes further forms. */
+/**
+ * The options table for `start`. It extends the table for `startNode`, overriding the entries for
+ * options that accept additional forms here.
+ */
 export const startOptions: OptionTable<keyof StartOptions<State>> = {
   ...nodeOptions,
   data: {
@@ -142,7 +152,7 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
     description: "a DNS name and port, an SRV name or a list of all nodes; replaces id and members",
     json: stringOrStrings,
     argument: "name|address,address",
-    // Without peers, each node would be a cluster of its own.
+    // Reject an empty value, because each node would otherwise form its own single-node cluster.
     variable: { name: "QUORATE_PEERS", unless: ["members"], rejectsEmpty: true },
   },
   secret: {
@@ -155,7 +165,7 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
   },
   listen: { check: portOrAddress, variable: { name: "QUORATE_LISTEN" } },
   admin: {
-    // `checkAdmin` checks the contents of an object.
+    // If the value is an object, its fields are validated by `checkAdmin`.
     check: (value, path) =>
       value === false || object({})(value, path) === undefined
         ? undefined
@@ -166,10 +176,12 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
     ...row.text("url"),
     check: checkArchive,
     description: "where to store continuous backups: s3://BUCKET/PREFIX or a shared directory",
-    // Otherwise the missing archive would be noticed only when a restore needs it.
+    // Reject an empty value. Otherwise nobody would notice that backups were off until they needed
+    // to restore one.
     variable: { name: "QUORATE_ARCHIVE", rejectsEmpty: true },
   },
-  // With a worker, an adapter may be the name of its module. `startNode` checks both forms.
+  // In worker mode, an adapter can also be given as a module reference. `startNode` validates both
+  // forms.
   storage: { check: anyObject, hint: "pass a storage, or a directory as the option data" },
   snapshots: row.group({ ...nodeOptions.snapshots.group, store: { check: anyObject } }),
   transport: {
@@ -179,20 +191,23 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
   codec: { check: anyObject, hint: ADAPTER_HINT },
 };
 
-/** Splits a string at its commas, because an environment variable holds a list as one string. */
+/** Splits a comma-separated string, which is how lists are passed in environment variables. */
 export function splitList(value: string | readonly string[]): string | readonly string[] {
   if (typeof value !== "string") return value;
   return value.includes(",") ? value.split(",").map((each) => each.trim()) : value.trim();
 }
 
-/** Parses `host:port`, or a port on 127.0.0.1. */
+/** Parses `host:port`, or a bare port number, which is taken to be on 127.0.0.1. */
 export function parseAddress(value: unknown): HostPort | undefined {
   if (typeof value !== "string" && typeof value !== "number") return undefined;
   const given = String(value);
   return parseHostPort(/^\d+$/.test(given) ? `127.0.0.1:${given}` : given, 0);
 }
 
-/** `startNode` checks an adapter. The usual error would quote the value, with any credentials. */
+/**
+ * Validates `archive` without echoing its value as the standard error would, since it may contain
+ * credentials. Adapters are validated later by `startNode`.
+ */
 function checkArchive(value: unknown, option: string): undefined {
   if (typeof value === "string") {
     parseLocation(value);
@@ -207,7 +222,10 @@ function checkArchive(value: unknown, option: string): undefined {
   });
 }
 
-/** The usual error would quote the value. The transport checks the form of each secret. */
+/**
+ * Checks the type of `secret` without echoing its value as the standard error would. The transport
+ * validates each secret's format later.
+ */
 function checkSecretType(value: unknown, option: string): undefined {
   if (listOf(text)([value].flat(), option) === undefined) return;
   throw new QuorateError({

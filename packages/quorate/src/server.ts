@@ -1,5 +1,5 @@
-// Serves a node over HTTP and to clients. It has its own entry point, so that an application
-// without ports does not load the HTTP server.
+// Exposes a node over HTTP and client ports. This is a separate entry point so that applications
+// that don't open any ports don't have to load the HTTP server.
 
 export * from "@quorate/server";
 export * from "@quorate/server/http";

@@ -1,4 +1,5 @@
-// `start`: checks the options, adds their defaults from the environment, and launches the node.
+// Implements `start`, which fills in defaults from the environment, validates the options and
+// launches the node.
 
 import { copyOptions, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
@@ -6,12 +7,14 @@ import type { State } from "@quorate/state";
 import type { StartOptions } from "./options.ts";
 
 /**
- * Starts a node, by default with files in `./data`, TCP and msgpack. The variables `QUORATE_*` are
- * the defaults of its options. Without peers it runs alone, and can later grow into a cluster.
+ * Starts a node. By default, it stores its data in `./data` and talks to its peers using msgpack
+ * over TCP. Options that you omit are read from the `QUORATE_*` environment variables. A node
+ * without peers runs standalone, and can be expanded into a cluster later.
  *
- * Resolves when the node runs, and waits for no other node: see `ready()`. Waits up to 30 s for a
- * directory or a port that the previous process still has. Rejects with `QUORATE_OPTIONS_INVALID`
- * for an unknown, wrong or contradictory option, and with the errors of its storage and its ports.
+ * Resolves as soon as this node is running, without waiting for the others; use `ready()` for that.
+ * If a previous process still holds the data directory or a port, waits up to 30 s for it to be
+ * released. Rejects with `QUORATE_OPTIONS_INVALID` if an option is unknown, invalid or conflicts
+ * with another, or with the underlying error if the storage or a port can't be opened.
  *
  * @example
  * const node = await start({ state: { counters } });
@@ -20,9 +23,11 @@ import type { StartOptions } from "./options.ts";
  * await node.close();
  */
 export async function start<S extends State>(options: StartOptions<S>): Promise<StateNode<S>> {
-  // A program that starts several nodes may change the variables right after this call.
+  // Copy the environment before the first `await`, because an application that starts several nodes
+  // may change it right after this call.
   const environment = { ...process.env };
-  // A program that only defines a state or connects to a cluster does not load Raft.
+  // Import lazily so that applications that only define a state or connect as a client don't have
+  // to load Raft.
   const { checkOptions, launch, startOptions, withEnvironment } = await import("./internal.ts");
   const copy = copyOptions("start", options, startOptions);
   const starting = withEnvironment(copy, environment, async (complete) => {

@@ -1,4 +1,4 @@
-// The parts that define a replicated state. This entry point also runs in browsers.
+// The building blocks for defining a replicated state. This entry point also works in browsers.
 
 export { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 export * from "@quorate/locks";

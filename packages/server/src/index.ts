@@ -1,12 +1,12 @@
-// Makes a running node with any replicated state a service: over HTTP, and at a port for clients.
+// Exposes a running node and its replicated state as a service, over HTTP and on a client port.
 //
 //   serve.ts       opens and closes both ports
-//   http/          the Hono app: middleware, routes, and helpers for the routes of an application
-//   client-port/   the binary protocol of @quorate/client
-//   access/        tokens, roles, limits and the option `authorize`, for both ports
-//   node/          the watches, the status and the checks of the node that both ports use
+//   http/          the Hono app: middleware, routes and helpers for application routes
+//   client-port/   the binary protocol used by @quorate/client
+//   access/        tokens, roles, limits and the `authorize` option, for both ports
+//   node/          watches, status and node checks shared by both ports
 //   sockets/       addresses and TLS
-//   json/          converts and checks JSON
+//   json/          JSON conversion and validation
 
 export { serve } from "./serve.ts";
 export type { RunningService } from "./serve.ts";

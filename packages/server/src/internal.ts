@@ -1,5 +1,5 @@
-// Helpers that other Quorate packages share with the server, above all the command line. They do
-// not check their arguments and follow semantic versioning. This module does not load the server.
+// Helpers that the server shares with other Quorate packages, mainly the CLI. They follow semantic
+// versioning but don't validate their arguments. Importing this module doesn't load the server.
 
 export { accessMistake, createToken, roles } from "./access/rules.ts";
 

@@ -1,4 +1,4 @@
-// The options of `serve`, and their checks.
+// Defines and validates the options for `serve`.
 
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { check, type HostPort, schema } from "@quorate/contracts/adapter-kit";
@@ -15,20 +15,21 @@ import { checkHttpLimits, type HttpLimits } from "./http/listener/limits.ts";
 import type { Routes } from "./http/route-list.ts";
 import { credentialsOf, tlsSchema } from "./sockets/port-tls.ts";
 
-/** The HTTP port. With port 0, the system chooses a free port. */
+/** Options for the HTTP port. Use port 0 to let the operating system pick a free one. */
 export type HttpPort = HostPort & {
   /**
-   * The host names of proxies in front of this node, and of pages that may change its state.
-   * Default: none.
+   * Host names of any proxies in front of this node, and of web pages that are allowed to modify
+   * its state. Defaults to none.
    */
   readonly hosts?: readonly string[];
   readonly limits?: Partial<HttpLimits>;
   /**
-   * PEM strings for HTTPS. `ca` has the authorities of client certificates. Default: plain HTTP.
+   * PEM strings that enable HTTPS. `ca` contains the CAs used to verify client certificates.
+   * Defaults to plain HTTP.
    */
   readonly tls?: CertificateSet;
   /**
-   * The option that errors name if the port cannot be opened. Default: `http`.
+   * The option name to mention in errors if the port can't be opened. Defaults to `http`.
    *
    * @internal
    */
@@ -38,37 +39,47 @@ export type HttpPort = HostPort & {
 type HostsAlone = Required<Pick<HttpPort, "hosts">>;
 
 /**
- * The options of `serve`. A port without a host listens on 127.0.0.1. For other machines, give it
- * a host such as `0.0.0.0`.
+ * Options for `serve`. A port given without a host listens on 127.0.0.1. To accept connections from
+ * other hosts, specify an address such as `0.0.0.0`.
  */
 export type ServeOptions<U extends User = User> = AccessOptions & {
   /**
-   * The HTTP port. Default: none. `{ hosts }` alone opens no port, and sets the host names for the
-   * requests that you pass to `handle`.
+   * The HTTP port, which is disabled by default. Passing only `{ hosts }` doesn't open a port, but
+   * sets the allowed host names for requests that you pass to `handle`.
    */
   readonly http?: number | HttpPort | HostsAlone | undefined;
-  /** The port for `@quorate/client`. Default: none. */
+  /** The port that `@quorate/client` connects to. Disabled by default. */
   readonly client?: number | ClientPortOptions | undefined;
-  /** Decides about each call, query, watch and feed, on both ports. Default: only roles decide. */
+  /**
+   * Authorizes each call, query, watch and feed on both ports. By default, access depends only on
+   * roles.
+   */
   readonly authorize?: Authorization<U> | undefined;
   /**
-   * A Hono app with the routes and middleware of the application. It receives only authenticated
-   * requests, and its routes take precedence over the built-in routes.
+   * A Hono app containing your application's routes and middleware. It only receives authenticated
+   * requests, and its routes take precedence over the built-in ones.
    */
   readonly routes?: Routes | undefined;
-  /** Hono middleware that runs first, for every HTTP request, even without credentials. */
+  /**
+   * Hono middleware that runs first for every HTTP request, including those without credentials.
+   */
   readonly beforeAuthentication?: readonly MiddlewareHandler[] | undefined;
-  /** Further metrics for `GET /metrics`, such as `{ shop_carts: ["Open carts", countCarts] }`. */
+  /**
+   * Additional metrics for `GET /metrics`, such as `{ shop_carts: ["Open carts", countCarts] }`.
+   */
   readonly metrics?: MetricTable | undefined;
-  /** The name of the program, as the title of `GET /openapi.json`. Default: `Quorate`. */
+  /** The application's name, used as the title in `GET /openapi.json`. Defaults to `Quorate`. */
   readonly name?: string | undefined;
-  /** The version of the program, for `GET /v1/status` and `GET /openapi.json`. */
+  /** The application's version, reported by `GET /v1/status` and `GET /openapi.json`. */
   readonly version?: string | undefined;
-  /** Explains the rejection of a command to people. Default: its code and details. */
+  /**
+   * Returns a human-readable message for a rejected command. By default, the message shows the
+   * rejection's code and details.
+   */
   readonly describeRejection?: ((code: string, details: unknown) => string | undefined) | undefined;
   /**
-   * Called with every unexpected exception, also from the routes of the application. Must not
-   * throw. Default: prints the error.
+   * Called for every unexpected exception, including those thrown by your own routes. Must not
+   * throw. By default, the error is logged.
    */
   readonly onDefect?: ((error: unknown) => void) | undefined;
 };
@@ -76,7 +87,7 @@ export type ServeOptions<U extends User = User> = AccessOptions & {
 const { anyObject, callback, exactObject, listOf, object, optional, text, wholeNumber } = schema;
 const port = wholeNumber({ from: 0, to: 65_535 });
 const address = { host: text, port, tls: tlsSchema, option: optional(text) };
-// `checkLimits` checks their values.
+// The individual limits are validated later, by `checkLimits`.
 const limits = optional(object({}));
 const httpFields = {
   ...address,
@@ -92,15 +103,16 @@ const clientPort = portOr(
     onDisconnected: optional(callback),
   }),
 );
-// Hono mistakes the default `onError` of another copy for the app's own. That handler would turn
-// every redirect to the leader into a plain 500.
+// Require the app to come from our copy of Hono. Otherwise Hono mistakes the other copy's default
+// `onError` for a custom handler, which turns every redirect to the leader into a plain 500.
 const honoApp = schema.is(
   'a Hono app of the same copy of Hono (import { Hono } from "@quorate/server/http")',
   (value) => value instanceof HonoBase,
 );
 const serviceFields: Readonly<Record<Exclude<keyof ServeOptions, "http">, schema.Schema>> = {
   client: clientPort,
-  // `checkAccess` checks this option without quoting it, because it may contain a token.
+  // Leave this option to `checkAccess`, which doesn't echo the value in errors because it may
+  // contain a token.
   access: () => undefined,
   onAudit: optional(callback),
   authorize: optional(authorizationSchema),
@@ -117,15 +129,19 @@ const serveOptions = exactObject<ServeOptions>({
   ...serviceFields,
 });
 
-/** Throws `QUORATE_OPTIONS_INVALID`, also for an unknown option such as a misspelled `access`. */
+/**
+ * Throws `QUORATE_OPTIONS_INVALID` if an option is invalid. Unknown options are rejected too, so
+ * that a misspelled `access` isn't silently ignored.
+ */
 export function checkServeOptions(options: Pick<ServeOptions, "http" | "client">): void {
   check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
   checkLimits(portsOf(options), { http: "http.limits.", client: "client.limits." });
 }
 
 /**
- * Checks the option `admin` of `start`: an HTTP port and the other options of `serve` in one
- * object. Throws the errors with which `serve` would reject them, once the node has started.
+ * Validates the `admin` option of `start`, which combines the HTTP port settings and the other
+ * `serve` options in one object. Throws the same errors that `serve` would, but without having to
+ * start the node first.
  */
 export function checkAdminOptions(admin: HttpPort & Omit<ServeOptions, "http">): void {
   const { option: _internal, ...fields } = { ...httpFields, ...serviceFields };
@@ -139,7 +155,7 @@ export function checkAdminOptions(admin: HttpPort & Omit<ServeOptions, "http">):
   }
 }
 
-/** Returns the ports that the options ask for, each with its host. */
+/** Returns the ports to open, filling in the default host where needed. */
 export function portsOf({ http, client }: Pick<ServeOptions, "http" | "client">): {
   readonly http: HttpPort | undefined;
   readonly client: ClientPortOptions | undefined;

@@ -1,4 +1,5 @@
-// `serve` opens the HTTP port and the client port of a running node, and closes them in order.
+// Implements `serve`, which opens a running node's HTTP and client ports and later shuts them down
+// gracefully.
 
 import type { CertificateSet } from "@quorate/connection/certificates";
 import type { Logger } from "@quorate/contracts";
@@ -23,48 +24,50 @@ import { checkServeOptions, portsOf, type ServeOptions } from "./options.ts";
 import { urlOf } from "./sockets/addresses.ts";
 import { credentialsOf } from "./sockets/port-tls.ts";
 
-/** A node that is served. */
+/** The handle that `serve` returns, for controlling and closing the service. */
 export type RunningService = AsyncDisposable & {
-  /** The address of the HTTP port, such as `http://127.0.0.1:8080`. Undefined without that port. */
+  /** The HTTP port's URL, such as `http://127.0.0.1:8080`. Undefined if that port isn't enabled. */
   readonly url: string | undefined;
   /**
-   * The address of the client port, such as `tcp://127.0.0.1:8201`. Undefined without that port.
+   * The client port's URL, such as `tcp://127.0.0.1:8201`. Undefined if that port isn't enabled.
    */
   readonly clientUrl: string | undefined;
   /**
-   * Serves an HTTP request. Use it to mount the service in any server that has `Request` and
-   * `Response`.
+   * Handles an HTTP request. Use this to mount the service in any server that supports the standard
+   * `Request` and `Response` types.
    */
   readonly handle: (request: Request) => Response | Promise<Response>;
-  /** All HTTP routes, with the roles that they need. */
+  /** Every HTTP route and the role it requires. */
   readonly routes: readonly {
     readonly method: string;
     readonly path: string;
     readonly role: Role;
   }[];
   /**
-   * Replaces the tokens, certificate names and limits, even for open connections and watches.
+   * Replaces the tokens, certificate names and limits. The new rules also apply to connections and
+   * watches that are already open.
    *
-   * Throws `QUORATE_OPTIONS_INVALID`, and changes nothing, if the rules are invalid or switch
-   * between open and restricted access.
+   * Throws `QUORATE_OPTIONS_INVALID` and keeps the old rules if the new ones are invalid or would
+   * switch between open and restricted access.
    */
   setAccess(access: Access | undefined): void;
   /**
-   * Replaces the certificate and the authorities of the HTTP port. Throws
-   * `QUORATE_TLS_FAILED/unusable`, and then changes nothing.
+   * Replaces the HTTP port's certificate and CAs. Throws `QUORATE_TLS_FAILED/unusable` and keeps
+   * the old ones if the new ones can't be used.
    */
   setHttpTls(tls: CertificateSet): void;
   /**
-   * Replaces the certificate and the authorities of the client port. Throws
-   * `QUORATE_TLS_FAILED/unusable`, and then changes nothing.
+   * Replaces the client port's certificate and CAs. Throws `QUORATE_TLS_FAILED/unusable` and keeps
+   * the old ones if the new ones can't be used.
    *
-   * A connection stays open unless the authority of its client's certificate was removed. This
-   * method cannot change whether clients need certificates.
+   * Existing connections stay open unless the CA that issued the client's certificate was removed.
+   * You can't use this method to change whether client certificates are required.
    */
   setClientTls(tls: CertificateSet): void;
   /**
-   * Makes `/readyz` fail, and hands over the node's leadership and vote with `node.drain`, so
-   * that writes continue. Resolves when the handover is complete or has failed. Idempotent.
+   * Prepares for shutdown by failing `/readyz` and calling `node.drain`, which hands over the
+   * node's leadership and vote so that writes can continue. Resolves once the handover has
+   * completed or failed. Idempotent.
    */
   drain(): Promise<void>;
   /**
@@ -74,24 +77,24 @@ export type RunningService = AsyncDisposable & {
    */
   stopServing(): Promise<void>;
   /**
-   * Drains the node, waits at most 3 s for the requests in flight, and then closes the ports and
-   * the node. Idempotent.
+   * Drains the node, waits up to 3 s for in-flight requests, and then closes the ports and the
+   * node. Idempotent.
    */
   close(): Promise<void>;
 };
 
 const aNode = schema.port("a node", "runRequest", "openSnapshot");
 
-/** How long `close` waits for the requests in flight. */
+/** How long `close` waits for in-flight requests to finish. */
 const GRACE_MS = 3000;
 
 /**
- * Serves a node over HTTP and to clients, and resolves when it listens. Closing the service closes
- * the node. It waits up to 30 s for a port that is in use.
+ * Serves a node over HTTP and on the client port, and resolves once it's listening. If a port is in
+ * use, it waits up to 30 s for the port to become free. Closing the service also closes the node.
  *
  * Rejects with `QUORATE_OPTIONS_INVALID`, `QUORATE_ADDRESS_IN_USE`,
- * `QUORATE_OPTIONS_INVALID/address` or `QUORATE_TLS_FAILED/unusable`; then nothing listens, and the
- * node goes on.
+ * `QUORATE_OPTIONS_INVALID/address` or `QUORATE_TLS_FAILED/unusable`. In that case no ports are
+ * left open and the node keeps running.
  *
  * @example
  * const service = await serve(node, { http: 8080, client: 8201 });
@@ -108,7 +111,8 @@ export async function serve<S extends State, U extends User = User>(
   const { http, client } = portsOf(options);
   const { onDefect = defectLogger(node.monitor.logger) } = options;
 
-  // Spreading the options would drop inherited properties, such as the getters of a class.
+  // Copy the options one by one, because spreading would drop inherited properties such as class
+  // getters.
   const access = new AccessControl({
     access: options.access,
     onAudit: options.onAudit,
@@ -172,7 +176,10 @@ type ListenParts = ReturnType<typeof portsOf> & {
   readonly onDefect: (error: unknown) => void;
 };
 
-/** Opens the ports. If one of them fails, closes the other port and the service. */
+/**
+ * Opens both ports. If either fails, the other port and the service are closed so that nothing
+ * leaks.
+ */
 async function listen<S extends State>(
   node: StateNode<S>,
   { http, client, access, service, onDefect }: ListenParts,
@@ -198,7 +205,10 @@ async function listen<S extends State>(
   }
 }
 
-/** Waits for a port that the previous process still has, unless the node stops meanwhile. */
+/**
+ * Opens a port, waiting for the previous process to release it if necessary. Gives up if the node
+ * stops in the meantime.
+ */
 function whenFree<S extends State, Listener>(
   node: StateNode<S>,
   open: () => Promise<Listener>,
@@ -209,14 +219,16 @@ function whenFree<S extends State, Listener>(
   });
 }
 
-/** Returns an idempotent `close`. Requests in progress still need the node, so it stops last. */
+/**
+ * Builds an idempotent `close`. The node is stopped last because in-flight requests still need it.
+ */
 function closerOf<S extends State>(node: StateNode<S>, stopServing: () => Promise<void>) {
   let stopping: Promise<void> | undefined;
   let closing: Promise<void> | undefined;
   const stop = (): Promise<void> => (stopping ??= stopServing());
   const end = async (): Promise<void> => {
-    // As a hook, `stop` shares the node's time limit for closing. A failed node runs no hooks, so
-    // `stop` is also called afterwards.
+    // Register `stop` as a hook so that it shares the node's shutdown deadline. A failed node
+    // doesn't run its hooks, so `stop` is called again afterwards.
     node.beforeClose(stop);
     try {
       await node.close();
@@ -230,13 +242,13 @@ function closerOf<S extends State>(node: StateNode<S>, stopServing: () => Promis
 function hostRulesOf(options: Pick<ServeOptions, "http">): HostRules {
   const { hosts = [] } = typeof options.http === "object" ? options.http : {};
   const { http } = portsOf(options);
-  // On loopback, a foreign host name is a sign of DNS rebinding. Elsewhere the valid names are
-  // unknown, unless the options list them.
+  // On a loopback address, an unfamiliar host name suggests a DNS rebinding attack. On other
+  // addresses we can't tell which names are valid unless they're listed in the options.
   const isOnLoopback = http !== undefined && isLoopback(http.host);
   return { hosts, rejectsOtherHosts: hosts.length > 0 || isOnLoopback };
 }
 
-/** Passes the certificates of a port to the monitor, which warns before they expire. */
+/** Registers a port's certificates with the monitor so that it can warn before they expire. */
 function recordCertificates<S extends State>(
   node: StateNode<S>,
   use: "http" | "client",

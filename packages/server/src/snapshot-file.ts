@@ -1,5 +1,5 @@
-// The format of a backup, in files and over HTTP: one line of JSON with the metadata, then the
-// bytes of the snapshot.
+// The backup file format, which is also used for HTTP downloads: one line of JSON metadata followed
+// by the raw snapshot bytes.
 
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
@@ -7,11 +7,11 @@ import { crc32 } from "node:zlib";
 import { codeOf, QuorateError, type ChecksummedSnapshot } from "@quorate/contracts";
 import type { SnapshotSource } from "@quorate/raft";
 
-/** The metadata in the first line. */
+/** The metadata stored in a backup file's header line. */
 export type SavedSnapshot = ChecksummedSnapshot & {
   readonly format: typeof format;
   readonly version: number;
-  /** The name of the cluster. `node` is the member that sent the snapshot. */
+  /** The cluster name. `node` is the member that the snapshot came from. */
   readonly cluster: string;
   readonly node: string;
 };
@@ -21,7 +21,7 @@ const version = 1;
 const maxHeaderBytes = 1024 * 1024;
 const newline = 10;
 
-/** Returns the first line of a saved snapshot. */
+/** Encodes a backup file's header line. */
 export function encodeHeader(
   of: ChecksummedSnapshot & { readonly cluster: string; readonly node: string },
 ): Uint8Array {
@@ -42,8 +42,8 @@ export function encodeHeader(
 }
 
 /**
- * Opens a saved snapshot without verifying its checksum, which the snapshot store does. Rejects
- * with `QUORATE_SNAPSHOT_CORRUPT`.
+ * Opens a backup file. The checksum isn't verified here because the snapshot store does that.
+ * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the header or file size is wrong.
  */
 export async function openSnapshotFile(
   file: string,
@@ -58,7 +58,10 @@ export async function openSnapshotFile(
   return { saved, snapshot: saved, chunks: () => createReadStream(file, { start }) };
 }
 
-/** Verifies a saved snapshot and returns its metadata. Rejects with `QUORATE_SNAPSHOT_CORRUPT`. */
+/**
+ * Verifies a backup file's checksum and returns its metadata. Rejects with
+ * `QUORATE_SNAPSHOT_CORRUPT` if the file is corrupt.
+ */
 export async function verifySnapshotFile(file: string): Promise<SavedSnapshot> {
   const { saved, chunks } = await openSnapshotFile(file);
   let checksum = 0;
@@ -102,7 +105,7 @@ async function readHeader(
 function parseHeader(file: string, bytes: Uint8Array): SavedSnapshot {
   let saved: SavedSnapshot | null;
   try {
-    saved = JSON.parse(new TextDecoder().decode(bytes)); // the fields are checked below
+    saved = JSON.parse(new TextDecoder().decode(bytes)); // the fields are validated below
   } catch {
     throw corrupt(file, "its first line is not JSON");
   }

@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// The program `quorate-simulate`. It runs many seeds on all cores, and stops at the first failure.
+// The `quorate-simulate` CLI. It runs many seeds in parallel across all cores and stops at the
+// first failure.
 
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -103,7 +104,8 @@ async function runScript(script: string, { builds }: CliTask): Promise<void> {
 
 async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number> {
   const { seeds, first, workers, goals, task } = options;
-  // Every worker loads the builds. Check them here, so that a problem is reported only once.
+  // Each worker loads the builds for itself, but validate them here first so that any problem is
+  // only reported once.
   checkBuilds((await loadBuilds(task.builds)).builds ?? [presentBuild]);
   const startedMs = performance.now();
   let totals = emptyTotals;
@@ -111,7 +113,7 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
   const line = (): string =>
     describeTotals(totals, { wallMs: performance.now() - startedMs, workers });
   const runWorker = async (): Promise<void> => {
-    // The worker is a .ts file when the program runs from its sources.
+    // The worker is a .ts file when the CLI is run from source.
     const extension = import.meta.url.endsWith(".ts") ? "ts" : "js";
     const file = new URL(`./cli/worker.${extension}`, import.meta.url);
     const worker = new Worker(file, { workerData: task });
@@ -142,7 +144,7 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
   return totals.failures > 0 || missed.length > 0 ? 1 : 0;
 }
 
-/** Parses the command line. The message of an error ends with the usage. */
+/** Parses the command line. Any error has the usage text appended to its message. */
 function readOptions() {
   try {
     const { values, tokens } = parseArgs({ options: flags, tokens: true });

@@ -1,5 +1,5 @@
-// The public entry of `@quorate/simulator`, which runs whole clusters in virtual time from one
-// seed.
+// Entry point for `@quorate/simulator`, which runs entire clusters deterministically in virtual
+// time from a single seed.
 
 export type { ApplicationFaultChoice, ApplicationFaults } from "./application/faults.ts";
 export type {

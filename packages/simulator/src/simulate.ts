@@ -1,4 +1,4 @@
-// `simulate`: runs a cluster from one seed and checks all properties.
+// Implements `simulate`, which runs a cluster from a single seed and checks every property.
 
 import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
@@ -14,22 +14,24 @@ import { SeededRandom } from "./world/random.ts";
 
 type UntypedOptions = SimulationOptions<unknown, unknown, unknown>;
 
-/** The two required functions. `expandOptions` validates the other options. */
+/** Schema for the two required callbacks. The other options are validated by `expandOptions`. */
 const code = schema.object({ stateMachine: schema.callback, workload: schema.callback });
 
 /**
- * Runs a cluster in virtual time. Clients send operations while faults are injected. After the last
- * fault, the cluster must serve clients again within `recoveryMs`, and end with equal replicas.
+ * Runs a cluster in virtual time, injecting faults while clients send operations. After the last
+ * fault, the cluster must serve clients again within `recoveryMs`, and all replicas must end up in
+ * the same state.
  *
- * The same options give the same run, event for event, if the state machine and the workload use
- * nothing but their arguments. Rejects with a `SimulationFailure` if a property is violated, and
- * with `QUORATE_OPTIONS_INVALID` on invalid options.
+ * Runs are deterministic: the same options produce exactly the same events, as long as the state
+ * machine and workload depend only on their arguments. Rejects with a `SimulationFailure` if a
+ * property is violated, or with `QUORATE_OPTIONS_INVALID` if the options are invalid.
  */
 export async function simulate<Query, QueryResult, Result>(
   options: SimulationOptions<Query, QueryResult, Result>,
 ): Promise<SimulationResult> {
   check(code, { name: "", value: options, hint: "correct this option of simulate" });
-  // A run only passes queries and results between the state machine and its workload.
+  // It's safe to erase the types, because the simulator just passes queries and results between the
+  // state machine and the workload.
   const untyped = options as UntypedOptions;
   try {
     return await runOnce(untyped);
@@ -50,7 +52,7 @@ async function runOnce(options: UntypedOptions): Promise<SimulationResult> {
   return execute(prepareRun(options));
 }
 
-/** Creates the cluster, its faults and its clients. */
+/** Sets up the cluster, the fault injector and the clients for a run. */
 export function prepareRun(options: UntypedOptions): Parameters<typeof execute>[0] {
   const { seed, stateMachine, workload, builds = [presentBuild] } = options;
   checkBuilds(builds);
@@ -63,7 +65,10 @@ export function prepareRun(options: UntypedOptions): Parameters<typeof execute>[
   return { cluster, nemesis, clients };
 }
 
-/** The node sees only the simulator's wrapper, so it would not report a missing method. */
+/**
+ * Checks that the state machine has all the required methods. The node can't do this itself,
+ * because it only sees the simulator's wrapper.
+ */
 function checkedMachine<Machine>(machine: Machine): Machine {
   const methods = schema.port("a state machine", "apply", "query", "snapshot", "restore");
   checkArgument(methods, "machine", machine);

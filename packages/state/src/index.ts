@@ -1,13 +1,14 @@
-// Replicated state from plain functions. The folders, in the order in which a write passes them:
+// Builds replicated state out of plain functions. The directories are listed in the order that a
+// write passes through them:
 //
-//   definition/   what an author writes: tables, commands, queries and rejections
+//   definition/   what the user writes: tables, commands, queries and rejections
 //   callers/      turns `call.counters.add(input)` into a request
-//   protocol/     the bytes of requests and results
-//   data/         plain data and its bytes, used by all other folders
-//   engine/       runs commands on the leader, and commits their writes on every node
-//   store/        the committed records, outside of the JavaScript heap
-//   watches/      runs a query again when its result may have changed
-//   changes/      the change feed, from a node to a reader
+//   protocol/     the wire format for requests and results
+//   data/         plain data and its encoding, used by all the other directories
+//   engine/       runs commands on the leader and commits their writes on every node
+//   store/        stores committed records outside the JavaScript heap
+//   watches/      reruns a query whenever its result may have changed
+//   changes/      streams the change feed from a node to a reader
 
 export type {
   Batch,

@@ -1,7 +1,7 @@
-// The parts that only Quorate's own packages use. They trust their arguments, and follow semantic
-// versioning.
+// Exports intended only for Quorate's own packages. They don't validate their arguments, but they
+// do follow semantic versioning.
 
-// The caller's side, for nodes and clients.
+// The calling side, used by both nodes and clients.
 export { Attempts } from "./callers/attempts.ts";
 export { batchCaller } from "./callers/batch.ts";
 export { CallBundler, type OutgoingRequest } from "./callers/bundler.ts";
@@ -12,13 +12,13 @@ export { callers, lazyCallers } from "./callers/callers.ts";
 export { followChanges } from "./changes/follow.ts";
 export { checkState } from "./definition/definition.ts";
 
-// Plain data as bytes.
+// Plain data encoding.
 export { Decoder } from "./data/decoder.ts";
 export { bytesOf, Encoder } from "./data/encoder.ts";
 export { Hash } from "./data/hash.ts";
 export { heapBytesOf } from "./data/plain-data.ts";
 
-// The node's side: the engine, watches and the change feed.
+// The server side: the engine, watches and the change feed.
 export { asOwner, owningPrivateTables } from "./definition/private-tables.ts";
 export { privateTable } from "./definition/table.ts";
 export { migratePath, type MigrationStatus } from "./engine/migrations.ts";

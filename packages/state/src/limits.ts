@@ -1,40 +1,57 @@
-// The limits of a replicated state. The leader checks them when it runs a call, so nodes may have
-// different limits.
+// Resource limits for a replicated state. They're enforced by the leader when it runs a call, so
+// they don't have to be the same on every node.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import { checkOptionValues, type OptionTable, row } from "@quorate/contracts/internal";
 
-/** The limits of a replicated state. Only the limits of the current leader apply. */
+/** Resource limits for a replicated state. Only the current leader's limits apply. */
 export type StateLimits = {
   /**
-   * The memory of all records, in bytes. Beyond it, writes that make the state larger are rejected.
-   * Default: a quarter of the memory that the process may use, at most 1 GiB.
+   * The maximum memory for all records, in bytes. Writes that would grow the state beyond this are
+   * rejected. Defaults to a quarter of the memory available to the process, up to 1 GiB.
    */
   readonly maxStateBytes: number;
-  /** The size of the writes and the result of one call or batch, in bytes. Default 32 MiB. */
+  /**
+   * The maximum combined size of the writes and result of one call or batch, in bytes. Defaults to
+   * 1/32 of the memory available to the process, up to 32 MiB.
+   */
   readonly maxEffectBytes: number;
-  /** The size of the latest writes that the change feed keeps, in bytes. Default 16 MiB. */
+  /**
+   * How many bytes of recent writes the change feed retains. Defaults to 1/64 of the memory
+   * available to the process, up to 16 MiB.
+   */
   readonly feedBytes: number;
   /**
-   * The memory of all results that are kept for retries, in bytes. Beyond it, new calls with a
-   * session or a key are rejected. Default: an eighth of the heap, at most 256 MiB.
+   * The maximum memory for results saved for retries, in bytes. Above this limit, new calls that
+   * use a session or an idempotency key are rejected. Defaults to an eighth of the heap or 1/16 of
+   * the memory available to the process, whichever is smaller, up to 256 MiB.
    */
   readonly maxResultBytes: number;
-  /** How long the result of a call with an idempotency key is kept, in ms. Default one minute. */
+  /**
+   * How long to keep the result of a call that has an idempotency key, in milliseconds. Defaults to
+   * one minute.
+   */
   readonly keyWindowMs: number;
-  /** A session that is not used for this long ends, in ms. Default 10 minutes. */
+  /** How long a session can be idle before it expires, in milliseconds. Defaults to 10 minutes. */
   readonly sessionTimeoutMs: number;
-  /** The number of open sessions. Beyond it, a client cannot open a session. Default 10,000. */
+  /**
+   * The maximum number of open sessions. Clients can't open new ones once it's reached. Defaults to
+   * 10,000.
+   */
   readonly maxSessions: number;
   /**
-   * How far a call may be ahead of the oldest unacknowledged call of its session. Default 10,000.
+   * How far a call's sequence number may run ahead of the oldest unacknowledged call in its
+   * session. Defaults to 10,000.
    */
   readonly maxInFlight: number;
 };
 
 const limit = row.wholeNumber({ from: 1 });
 
-/** The rows have no defaults, because those depend on the memory: see `resolveLimits`. */
+/**
+ * This table doesn't include defaults, because they depend on the available memory. See
+ * `resolveLimits`.
+ */
 export const stateLimitOptions: OptionTable<keyof StateLimits> = {
   maxStateBytes: { ...limit, description: "memory limit for the replicated state" },
   maxEffectBytes: { ...limit, description: "maximum size of one request's writes and results" },
@@ -53,8 +70,8 @@ const MiB = 1024 * 1024;
 const unlimited = { processBytes: Infinity, heapBytes: Infinity };
 
 /**
- * Returns the user's limits, completed with defaults that fit the memory of the process. Throws
- * `QUORATE_OPTIONS_INVALID` for an unknown name or a value that is not a positive whole number.
+ * Fills in any limits that the user didn't set, using defaults scaled to the process's memory.
+ * Throws `QUORATE_OPTIONS_INVALID` if a name is unknown or a value isn't a positive integer.
  */
 export function resolveLimits(
   given: Partial<StateLimits> = {},

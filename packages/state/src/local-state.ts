@@ -1,5 +1,5 @@
-// `localState`, which runs a state without a cluster, for tests and for demonstrations in a
-// browser. It uses the same engine as a node, with a log that commits at once.
+// Implements `localState`, which runs a state without a cluster, for tests and in-browser demos. It
+// uses the same engine as a real node, with a stand-in log that commits immediately.
 
 import { codeOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -18,28 +18,31 @@ import { type Call, type CallBatch, copyCall, encodeBody } from "./protocol/call
 import { decodeCompletion } from "./protocol/completion.ts";
 import { unwrap, type CallResult, resultOf } from "./protocol/result.ts";
 
-/** The options of `localState`. */
+/** Options for `localState`. */
 export type LocalStateOptions = {
   /**
-   * The clock, in ms since 1970. Default `Date.now`. When it moves forward, `context.elapsedMs`
-   * grows and records expire.
+   * Returns the current time in milliseconds since the Unix epoch. Defaults to `Date.now`.
+   * Advancing this clock increases `context.elapsedMs` and causes records to expire.
    */
   readonly now?: () => number;
   readonly limits?: Partial<StateLimits>;
-  /** Called with the error that a command threw. The caller also gets that error as `cause`. */
+  /** Called when a command throws. The same error is also passed to the caller as `cause`. */
   readonly onCommandFailed?: (failure: CommandFailure) => void;
 };
 
-/** A state that runs in this process, and has the same functions as the state of a cluster. */
+/** An in-process state with the same functions as a state that runs in a cluster. */
 export type LocalState<S extends State> = {
   readonly call: Calls<S, never>;
   readonly batch: Batch<S>;
   readonly read: Reads<S, never>;
-  /** The change feed. The deletion of an expired record appears when the state is next used. */
+  /** The change feed. Expired records only show up as deletions the next time the state is used. */
   readonly changes: Changes<S>;
-  /** Runs all unfinished steps of the migrations, in order. Rejects like a call. */
+  /** Runs all unfinished migration steps in order. Rejects with the same errors as a call. */
   readonly migrate: () => Promise<void>;
-  /** Returns 16 hexadecimal digits that are equal for states with equal records. */
+  /**
+   * Returns a hash of the records as 16 hex digits. States with the same records have the same
+   * hash.
+   */
   readonly stateHash: () => string;
   readonly size: () => StateSize;
 };
@@ -51,11 +54,11 @@ const optionsSchema = schema.exactObject<LocalStateOptions>({
 });
 
 /**
- * Runs a state in this process, without a cluster. Calls go through the same checks, encoding and
- * commands as on a leader.
+ * Runs a state in the current process, without a cluster. Calls go through the same validation,
+ * encoding and commands as they would on a leader.
  *
- * Throws `QUORATE_STATE_INVALID` if names in the state are invalid or clash, and
- * `QUORATE_OPTIONS_INVALID` for invalid limits.
+ * Throws `QUORATE_STATE_INVALID` if the state has invalid or conflicting names, or
+ * `QUORATE_OPTIONS_INVALID` if the limits are invalid.
  *
  * @example
  * const { call } = localState({ counters });
@@ -94,7 +97,7 @@ export function localState<S extends State>(
         let isDone = false;
         while (!isDone) {
           const progress = await call({ path: migratePath, input: name });
-          isDone = (progress as { isDone: boolean }).isDone; // the result of `migratePath`
+          isDone = (progress as { isDone: boolean }).isDone; // the `migratePath` result type
         }
       }
     },
@@ -103,11 +106,11 @@ export function localState<S extends State>(
   };
 }
 
-/** Takes the place of Raft: it runs each request on the engine and commits it at once. */
+/** Stands in for Raft by running each request on the engine and committing it immediately. */
 class LocalLog {
   readonly #engine: TableEngine;
   readonly #readClock: () => number;
-  /** Collects the errors that the commands of the running request throw. */
+  /** Collects the errors thrown by commands in the current request. */
   #causes: unknown[] = [];
   #now: number;
   #elapsedMs = 0;
@@ -128,7 +131,8 @@ class LocalLog {
 
   async submit(call: Call | CallBatch, causes: unknown[]): Promise<CallResult> {
     const body = encodeBody(call);
-    // If a command makes this call, the call must run after that command, as it does in a cluster.
+    // Yield first, so that a call made from inside a command runs after that command finishes, as
+    // it would in a cluster.
     await Promise.resolve();
     this.#causes = causes;
     const { completion, revisions } = this.currentEngine().run(body, this.#context(1));
@@ -138,12 +142,12 @@ class LocalLog {
 
   async read(query: Call): Promise<unknown> {
     const copy = copyCall(query);
-    // Waits as long as `submit` does, so that calls and queries keep their order.
+    // Yield just like `submit` does, so that calls and queries run in the order they were made.
     await Promise.resolve();
     return this.currentEngine().read(copy, this.#context(0));
   }
 
-  /** Reads the clock and deletes the expired records. Returns the engine. */
+  /** Catches up with the clock, deletes any expired records and returns the engine. */
   currentEngine(): TableEngine {
     const now = this.#readClock();
     this.#elapsedMs += Math.max(0, now - this.#now);
@@ -167,7 +171,9 @@ class LocalLog {
   }
 }
 
-/** Runs a request. If it fails, its error gets the error of the command as its cause. */
+/**
+ * Runs a request. If it fails because a command threw, the original error is attached as `cause`.
+ */
 async function withCauses<Result>(run: (causes: unknown[]) => Promise<Result>): Promise<Result> {
   const causes: unknown[] = [];
   try {

@@ -1,12 +1,12 @@
-// The archive of a running cluster, as `status` and `doctor` summarize it.
+// Summarizes a running cluster's archive for the `status` and `doctor` commands.
 
 import { countText, durationText } from "../program/table.ts";
 import type { ClusterHealth } from "./health.ts";
 
-/** Returns the line that summarizes the archive, or no line for a cluster without one. */
+/** Returns a one-line summary of the archive, or an empty list if the cluster doesn't have one. */
 export function archiveLinesOf({ view, statuses }: ClusterHealth): readonly string[] {
   const archives = statuses.flatMap((status) => status.archive ?? []);
-  // If the leader lacks the option, only the other nodes measure the lag.
+  // If the leader doesn't have the `archive` option set, only the other nodes can report the lag.
   const archive = view?.archive ?? archives[0];
   if (archive === undefined) return [];
   const { name, archivedIndex = "unknown", lagMs } = archive;

@@ -1,12 +1,14 @@
-// Connects @quorate/client with the endpoints and the credentials of a command. All commands that
-// read or change the replicated state use this client.
+// Sets up @quorate/client with a command's endpoints and credentials. Every command that reads or
+// changes the replicated state goes through this client.
 
 import { connect, type FetchFunction, type StateClient } from "@quorate/client";
 import { fullCodeOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { Cli } from "../program/cli.ts";
 
-/** Returns a client of the cluster. Throws `UsageError` for missing or malformed endpoints. */
+/**
+ * Returns a client for the cluster. Throws `UsageError` if the endpoints are missing or malformed.
+ */
 export function connectClient<S extends State>(cli: Cli): StateClient<S> {
   return connect<S>({
     endpoints: cli.endpoints(),
@@ -17,10 +19,11 @@ export function connectClient<S extends State>(cli: Cli): StateClient<S> {
 }
 
 /**
- * Returns a `fetch` with which one node's problem with credentials does not end a request.
+ * Returns a `fetch` that lets a request move on to another node after a credentials error.
  *
- * While tokens or certificates are replaced, some nodes have the new files and others do not. So
- * the first rejection of each node counts as a refused connection, and the client tries the others.
+ * During a token or certificate rotation, only some of the nodes have the new files. The first
+ * rejection from each node is therefore reported as a refused connection, so that the client tries
+ * the others.
  */
 export function fetchFromAnyNode(cli: Cli, endpoints = cli.endpoints()): FetchFunction {
   const notRejectedYet = new Set(endpoints);

@@ -1,5 +1,5 @@
-// Reads the token and the certificates with which a command sends its requests. They come from
-// files or variables. No flag takes a secret itself, because `ps` shows flags to all users.
+// Loads the token and certificates that commands use to authenticate, from files or environment
+// variables. Flags never take a secret directly, because any user can see them with `ps`.
 
 import { readFileSync } from "node:fs";
 import type { FetchFunction } from "@quorate/client";
@@ -13,9 +13,9 @@ type Sources = {
 };
 
 /**
- * Returns a `fetch` that sends the credentials, and that rejects with
- * `QUORATE_TLS_FAILED/certificateRejected` for a node that is not trusted. Throws
- * `QUORATE_OPTIONS_INVALID`.
+ * Returns a `fetch` that sends the credentials with each request, and rejects with
+ * `QUORATE_TLS_FAILED/certificateRejected` if the node's certificate isn't trusted. Throws
+ * `QUORATE_OPTIONS_INVALID` if the credentials can't be loaded.
  */
 export function fetchWithCredentials(
   sources: Sources,
@@ -34,7 +34,10 @@ export function fetchWithCredentials(
   };
 }
 
-/** Returns a code such as `ECONNREFUSED`. `fetch` puts it in the cause of its error. */
+/**
+ * Returns the system error code, such as `ECONNREFUSED`. Also checks `error.cause`, which is where
+ * `fetch` puts it.
+ */
 export function systemCodeOf(error: unknown): string | undefined {
   return codeOf(error) ?? codeOf(error instanceof Error ? error.cause : undefined);
 }
@@ -64,7 +67,7 @@ function readFile(path: unknown, name: string): string | undefined {
   try {
     return readFileSync(path, "utf8");
   } catch (error) {
-    // The message omits the path, because the user may have passed the token in its place.
+    // Leave the path out of the message, in case the user passed the token itself by mistake.
     const hint = `Check the path in --${name}-file or QUORATE_${name.toUpperCase()}_FILE.`;
     throw invalid(`the ${name} file cannot be read (${codeOf(error)})`, hint);
   }

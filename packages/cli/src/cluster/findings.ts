@@ -1,5 +1,5 @@
-// The conditions that `doctor` lists. One fault causes conditions on several nodes, so they are
-// ordered from the likely cause to its symptoms.
+// Collects the findings that `doctor` lists. A single fault usually raises conditions on several
+// nodes, so findings are sorted with the likely root cause first and its symptoms after it.
 
 import { fullCodeOf, reasonOf } from "@quorate/contracts";
 import type { Condition } from "@quorate/raft";
@@ -17,19 +17,21 @@ import { wrongPortHintOf } from "./http.ts";
 import type { NodeReport } from "./node-reports.ts";
 
 /**
- * - `data`: a node has other data than the cluster.
- * - `writes`: a node rejects writes.
- * - `down`: a node has stopped or does not respond.
- * - `fault`: any other condition that names its cause.
- * - `leaderless`: a node has no leader.
- * - `slow`: a disk, a link or an event loop is slow.
- * - `symptom`: a condition that many faults cause.
- * - `archive`: a node cannot upload to the archive. That causes no fault of the cluster.
- * - `archiveLag`: the archive lacks writes.
+ * The kinds of finding, in the order they're listed:
+ *
+ * - `data`: a node's data differs from the cluster's.
+ * - `writes`: a node is rejecting writes.
+ * - `down`: a node has stopped or isn't responding.
+ * - `fault`: any other condition that identifies its own cause.
+ * - `leaderless`: a node doesn't have a leader.
+ * - `slow`: a disk, network link or event loop is slow.
+ * - `symptom`: a condition with many possible causes.
+ * - `archive`: a node can't upload to the archive, which doesn't affect the cluster itself.
+ * - `archiveLag`: some writes haven't been archived yet.
  * - `job`: a scheduled job is failing.
- * - `minor`: the cluster still works as usual.
- * - `past`: the fault has ended, and no step can undo its effect.
- * - `accepted`: the operator has chosen this risk with an option, so it is no failure.
+ * - `minor`: the cluster is still working normally.
+ * - `past`: the fault is over, and its effects can't be undone.
+ * - `accepted`: the operator opted in to this risk, so it doesn't count as a failure.
  */
 const kinds = [
   "data",
@@ -76,7 +78,10 @@ export type Finding = {
   readonly hint?: string;
 };
 
-/** `metrics` has the body of `/metrics` for each node id. */
+/**
+ * Returns all findings, with the likeliest root cause first. `metrics` maps each node ID to the
+ * body of its `/metrics` response.
+ */
 export function listFindings(
   health: ClusterHealth,
   metrics: Readonly<Record<string, string>>,
@@ -99,7 +104,7 @@ export function needsAttention({ kind }: Finding): boolean {
   return kind !== "past" && kind !== "accepted";
 }
 
-/** Yields the findings about the archive that no node reports as a condition. */
+/** Yields archive problems that the nodes don't report as conditions themselves. */
 function* archiveFindingsOf({ statuses }: ClusterHealth): Iterable<Finding> {
   if (statuses.every(({ archive }) => archive === undefined)) return;
   for (const { id: node, archive } of statuses) {
@@ -115,7 +120,9 @@ function* archiveFindingsOf({ statuses }: ClusterHealth): Iterable<Finding> {
 }
 
 /**
- * An admin port on loopback is usual, so a missing address matters only without a leader's report.
+ * Returns findings for a member whose HTTP address is unknown. It's normal for the admin port to be
+ * bound to loopback, so the missing address is only a problem if the leader can't report on the
+ * member either.
  */
 function unlocatedFindingsOf(node: string, { leader }: ClusterHealth): readonly Finding[] {
   if (leader === undefined) {
@@ -127,7 +134,10 @@ function unlocatedFindingsOf(node: string, { leader }: ClusterHealth): readonly 
   return [{ kind: "down", node, detail: "does not respond to the leader", hint }];
 }
 
-/** Unlike a query, the metrics need neither a leader nor the name of `locks.state`. */
+/**
+ * Finds failing jobs in a node's metrics. A query would need a leader and the name that
+ * `locks.state` is registered under, whereas metrics don't need either.
+ */
 function failingJobsIn(metrics: string, node: string): readonly Finding[] {
   const series = metrics.matchAll(/^quorate_job_failing\{.*?,name=(".*")\} 1$/gm);
   return Array.from(series, ([, quotedName]) => ({
@@ -170,7 +180,8 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
     findings.push({ kind: "symptom", node, detail: diagnosis.join(" ") });
   }
   if (health.dispute !== undefined && status.clusterId !== null) {
-    // `view` may be of the other cluster, so a comparison with it could blame the healthy node.
+    // Stop here, because `view` may come from the wrong cluster, and comparing against it could put
+    // the blame on a healthy node.
     return [
       ...findings,
       { kind: "data", node, detail: `has the data of the cluster ${status.clusterId}` },

@@ -1,5 +1,5 @@
-// Combines the reports of all nodes: whether the cluster has a leader now, and how many more
-// failures it tolerates. The commands `status` and `doctor` print the result.
+// Combines the reports from every node to work out whether the cluster currently has a leader and
+// how many more failures it can tolerate. The `status` and `doctor` commands print the result.
 
 import { reasonOf } from "@quorate/contracts";
 import type { Condition } from "@quorate/raft";
@@ -16,34 +16,38 @@ import {
 } from "./node-reports.ts";
 import { withoutRashAdvice } from "./rash-advice.ts";
 
-/** The remedy for a member that the commands cannot find. */
+/** The hint to show when the CLI doesn't know a member's HTTP address. */
 export const ADDRESS_HINT =
   "Add its HTTP address to --endpoints or QUORATE_ENDPOINTS. To let the commands find it, start " +
   "it with advertise: { http }, or with { peer, http } as its entry in members.";
 
 export type ClusterHealth = {
   readonly reports: readonly NodeReport[];
-  /** The id of the cluster that this object describes. Undefined if it is unknown or disputed. */
+  /** The ID of the cluster being described, or undefined if it's unknown or the nodes disagree. */
   readonly clusterId: string | undefined;
   /**
-   * A warning with the cluster id of each node, if the ids differ and no cluster has a majority.
+   * A warning that lists each node's cluster ID. Set if the IDs differ and none of the clusters has
+   * a majority.
    */
   readonly dispute: string | undefined;
-  /** The statuses of the nodes that have responded, except those of other clusters. */
+  /** The status of every node that responded, excluding nodes from other clusters. */
   readonly statuses: readonly NodeStatus[];
-  /** The members that have no HTTP address, and respond at no endpoint. They may run. */
+  /**
+   * Members that don't advertise an HTTP address and didn't respond at any endpoint. They may still
+   * be running.
+   */
   readonly unlocated: readonly string[];
-  /** The leader that a majority has just confirmed. */
+  /** The ID of the leader, if a majority has just confirmed it. */
   readonly leaderId: string | undefined;
-  /** The leader's status, or else that of the node with the highest commit index. */
+  /** The leader's status if available, or else the status with the highest commit index. */
   readonly view: NodeStatus | undefined;
-  /** The report of the confirmed leader. A follower relays it if the leader has no address. */
+  /** The confirmed leader's report, relayed by a follower if the leader's address is unknown. */
   readonly leader: LeaderReport | undefined;
   readonly voters: readonly string[];
   readonly quorum: number;
-  /** The largest group of healthy voters that all reach each other. */
+  /** The largest group of healthy voters that can all reach each other. */
   readonly connected: readonly string[];
-  /** How many more voters may fail. Undefined without a leader. */
+  /** How many more voter failures the cluster can survive. Undefined if there's no leader. */
   readonly tolerates: number | undefined;
   readonly exitCode: number;
 };
@@ -55,19 +59,20 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   const reports = canWork(explained) ? explained.map(withoutRashAdvice) : explained;
   const dispute = clusterId === undefined ? disputeOf(reports) : undefined;
   const own = reports.filter((report) => foreignClusterOf(report, clusterId) === undefined);
-  // The endpoints include a second cluster with a leader. Clients with these endpoints would write
-  // to either cluster, or end with QUORATE_CLUSTER_CHANGED.
+  // Check whether the endpoints include a second cluster with its own leader. Clients using those
+  // endpoints could write to either cluster, or fail with QUORATE_CLUSTER_CHANGED.
   const hasRival = reports.some((report) => report.confirmsLeader && !own.includes(report));
   const statuses = own.flatMap(({ status }) => status ?? []);
   const confirming = own.flatMap(({ status, confirmsLeader }) =>
     confirmsLeader && status?.leaderId !== undefined ? status : [],
   );
-  // The highest term counts, because the leader of an earlier term may not have stepped down yet.
+  // Prefer the highest term, because a leader from an earlier term may not have stepped down yet.
   const latestFirst = confirming.toSorted((a, b) => b.term - a.term);
   const leaderId = latestFirst[0]?.leaderId;
   const view =
     latestFirst.find(({ role }) => role === "leader") ??
-    // After a restart, the commit index of a node with data can be 0, like that of an empty node.
+    // Break ties by last index. Just after a restart, a node with data can report a commit index of
+    // 0, the same as an empty node.
     statuses.toSorted((a, b) => b.commitIndex - a.commitIndex || b.lastIndex - a.lastIndex)[0];
   const voters = view?.members.filter(({ voter }) => voter).map(({ id }) => id) ?? [];
   const quorum = Math.floor(voters.length / 2) + 1;
@@ -103,12 +108,14 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
       exitCode: view === undefined ? exitCodes.unreachable : exitCodes.noLeader,
     };
   }
-  // Only the leader can tell whether a voter without an address is well.
+  // The CLI can't query voters without an HTTP address, so rely on the leader's view of their
+  // health.
   const vouched = details.unlocated.filter(
     (id) => voters.includes(id) && stateOf(leader, id) === "ok",
   );
   const needed = hasReadyWitness(details) ? 1 : quorum;
-  // The number that the leader reports also covers both majorities of a joint configuration.
+  // Cap the result at the leader's own figure, which accounts for both majorities in a joint
+  // configuration.
   const tolerates = Math.max(
     0,
     Math.min(connected.length + vouched.length - needed, leader?.tolerates ?? Infinity),
@@ -116,12 +123,19 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   return { ...details, tolerates, exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
 }
 
-/** Two voters tolerate a failure only with a witness. A relayed report has no field `witness`. */
+/**
+ * Infers that the witness is ready from the leader's fault tolerance, since two voters can only
+ * survive a failure with a witness. The `witness` field can't be used because relayed reports omit
+ * it.
+ */
 function hasReadyWitness({ voters, leader }: Pick<ClusterHealth, "voters" | "leader">): boolean {
   return voters.length === 2 && leader?.tolerates === 1;
 }
 
-/** True if a cluster has a leader, or if a majority of its voters runs with its data. */
+/**
+ * Returns true if some cluster has a leader, or a majority of its voters are running with their
+ * data intact.
+ */
 function canWork(reports: readonly NodeReport[]): boolean {
   const hasLeader = reports.some(({ confirmsLeader }) => confirmsLeader);
   return hasLeader || clustersOf(reports).some(hasMajority);
@@ -133,7 +147,7 @@ function unlocatedOf(view: NodeStatus | undefined, reports: readonly NodeReport[
   return ids.filter((id) => !reports.some((report) => report.id === id));
 }
 
-/** Returns the condition of a node that belongs to another cluster than the other nodes. */
+/** Returns a cluster mismatch condition if the node belongs to a cluster other than `clusterId`. */
 export function foreignClusterOf(
   { endpoint, status }: NodeReport,
   clusterId: string | undefined,
@@ -145,8 +159,9 @@ export function foreignClusterOf(
 }
 
 /**
- * Returns the id of the cluster with a confirmed leader, or else the only id, or else the id of a
- * majority of voters. A guess could make the operator delete the only good copy of the data.
+ * Decides which cluster the operator means: the one with a confirmed leader, the only one present,
+ * or the one with a majority of its voters, in that order. Otherwise returns undefined, because a
+ * wrong guess could lead the operator to delete the only good copy of the data.
  */
 function mainClusterOf(reports: readonly NodeReport[]): string | undefined {
   const confirmed = clustersOf(reports.filter(({ confirmsLeader }) => confirmsLeader));
@@ -158,7 +173,7 @@ function mainClusterOf(reports: readonly NodeReport[]): string | undefined {
 
 type Cluster = { readonly id: string; readonly nodes: readonly NodeStatus[] };
 
-/** Groups the nodes that have data by their cluster id, the largest group first. */
+/** Groups non-empty nodes by cluster ID, largest group first. */
 function clustersOf(reports: readonly NodeReport[]): readonly Cluster[] {
   const statuses = reports.flatMap(({ status }) => status ?? []);
   return [...Map.groupBy(statuses, ({ clusterId }) => clusterId)]
@@ -173,7 +188,10 @@ function hasMajority({ nodes }: Cluster): boolean {
   return present.length > voters.length / 2;
 }
 
-/** Returns the warning for nodes of several clusters, of which none is clearly the right one. */
+/**
+ * Returns a warning for when the nodes belong to different clusters and it's unclear which one is
+ * correct.
+ */
 function disputeOf(reports: readonly NodeReport[]): string | undefined {
   const ids = reports.flatMap(({ status }) =>
     status?.clusterId ? `${status.id} has the id ${status.clusterId}` : [],
@@ -188,7 +206,7 @@ function disputeOf(reports: readonly NodeReport[]): string | undefined {
   );
 }
 
-/** Returns why a node is suspended, with the remedy, or undefined if no node is. */
+/** If any node is suspended, returns the reason along with a hint. */
 export function suspensionIn(statuses: readonly NodeStatus[]): string | undefined {
   const codes = new Set(["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"]);
   const conditions = statuses.flatMap((status) => status.conditions);
@@ -197,8 +215,8 @@ export function suspensionIn(statuses: readonly NodeStatus[]): string | undefine
 }
 
 /**
- * Returns the conditions of a node. During a dispute it omits a cluster mismatch, because the
- * remedy for that condition could make the operator empty the wrong directory.
+ * Returns a node's conditions. Cluster mismatches are left out while it's unclear which cluster is
+ * correct, because their hint could lead the operator to wipe the wrong directory.
  */
 export function conditionsOf(
   status: NodeStatus,
@@ -208,12 +226,12 @@ export function conditionsOf(
   return status.conditions.filter(({ code }) => code !== "QUORATE_CLUSTER_MISMATCH");
 }
 
-/** Returns the description of a condition, followed by its remedy if the node has sent one. */
+/** Returns a condition's description, followed by its hint if the node sent one. */
 export function withRemedy({ detail, hint }: Condition): string {
   return hint === undefined ? detail : `${detail}. To do: ${hint}`;
 }
 
-/** Returns the lines of a node's diagnosis that none of its conditions repeats. */
+/** Returns the lines of a node's diagnosis that aren't already covered by its conditions. */
 export function diagnosisOf({
   diagnosis,
   diagnosisLines,
@@ -228,13 +246,14 @@ export function diagnosisOf({
     .map(({ text }) => text);
 }
 
-/** Returns the line that summarizes the cluster. */
+/** Returns a one-line summary of the cluster's health. */
 export function summaryOf(health: ClusterHealth): string {
   const { clusterId, dispute, view, statuses, voters, connected, tolerates } = health;
   if (view === undefined) return "no node responds";
   if (dispute !== undefined) return `cluster ${view.cluster}  NO LEADER  the cluster ids differ`;
   if (health.leaderId === undefined && statuses.every(({ lastIndex }) => lastIndex === 0)) {
-    // An empty node that searches for its peers lists only itself as a voter.
+    // Don't print voter counts, because an empty node only lists itself as a voter while it's still
+    // discovering its peers.
     return `cluster ${view.cluster}  NO LEADER  no responding node has data`;
   }
   const members = membersText({ voters: voters.length, all: view.members.length });
@@ -272,7 +291,7 @@ function quorumTextOf(health: ClusterHealth): string {
   return isPair ? `${text}  witness not ready` : text;
 }
 
-/** Returns the line that summarizes the database, or no line for a cluster without one. */
+/** Returns a one-line summary of the database, or an empty list if the cluster doesn't have one. */
 export function databaseLinesOf({ view }: ClusterHealth): readonly string[] {
   if (view?.database === undefined) return [];
   const { sizeBytes, walBytes, hash, transaction, waitingWrites, activeNodeId } = view.database;
@@ -285,7 +304,7 @@ export function databaseLinesOf({ view }: ClusterHealth): readonly string[] {
   return [parts.join("  ")];
 }
 
-/** Returns the output of `-o json`. */
+/** Builds the object that's printed for `-o json`. */
 export function jsonOf({
   view,
   clusterId,
@@ -316,7 +335,7 @@ export function jsonOf({
   return { schemaVersion: 1, ...details, members, nodes };
 }
 
-/** Returns the state of the connection to member `id`, as `observer` reports it. */
+/** Returns the state of the connection to member `id`, as seen by `observer`. */
 export function stateOf(
   observer: LeaderReport | undefined,
   id: string | undefined,
@@ -324,7 +343,10 @@ export function stateOf(
   return observer?.members.find((member) => member.id === id)?.state;
 }
 
-/** Returns the largest subset in which all nodes reach each other. Clusters are small. */
+/**
+ * Returns the largest subset of nodes that can all reach each other. A brute-force search is fine
+ * because clusters are small.
+ */
 function largestGroup([first, ...others]: readonly NodeStatus[]): readonly NodeStatus[] {
   if (first === undefined) return [];
   const reaches = (from: NodeStatus, { id }: NodeStatus) => stateOf(from, id) !== "silent";

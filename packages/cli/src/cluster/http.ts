@@ -1,5 +1,5 @@
-// One HTTP request to one node, and the error that its response or its failure stands for.
-// `requests.ts` selects the nodes and retries requests.
+// Sends a single HTTP request to a node and turns any failure into a `QuorateError`. Node selection
+// and retries are handled in `requests.ts`.
 
 import type { FetchFunction } from "@quorate/client";
 import { wasNotSent } from "@quorate/client/internal";
@@ -7,14 +7,13 @@ import { type ErrorFields, QuorateError, rootCauseOf } from "@quorate/contracts"
 import { systemCodeOf } from "./credentials.ts";
 
 export type JsonRequest = {
-  /** Default: GET. */
+  /** Defaults to GET. */
   readonly method?: "GET" | "POST" | "PATCH" | "DELETE";
   readonly path: string;
   readonly body?: object | undefined;
   readonly headers?: Readonly<Record<string, string>>;
 };
 
-/** A JSON object. */
 export type Body = Readonly<Record<string, unknown>>;
 
 export type JsonResponse = { readonly body: Body; readonly headers: Headers };
@@ -27,8 +26,8 @@ const OTHER_PORT_HINT =
   "The endpoint may be the peer port or the client port of a node: use its HTTP address.";
 
 /**
- * Sends a request, and follows up to `maxRedirects` redirects to the leader. Rejects with the error
- * of the node, with `QUORATE_UNREACHABLE`, or with `QUORATE_RESPONSE_INVALID`.
+ * Sends a request, following up to `maxRedirects` redirects to the leader. Rejects with the node's
+ * own error, `QUORATE_UNREACHABLE` or `QUORATE_RESPONSE_INVALID`.
  */
 export async function sendJson(
   fetch: FetchFunction,
@@ -51,7 +50,8 @@ export async function sendJson(
     return sendJson(fetch, { ...attempt, endpoint: leader }, maxRedirects - 1);
   }
   const body = parseBody(text);
-  // Another service may respond to every request with 200. A node always includes its term.
+  // An unrelated service might answer every request with 200, so check for the Raft term, which
+  // Quorate nodes always include.
   const isFromNode = headers.has("raft-term") || body?.["term"] !== undefined;
   if (response.ok && body !== undefined && isFromNode) return { body, headers };
   const problem =
@@ -59,7 +59,7 @@ export async function sendJson(
   throw new QuorateError(method === "GET" ? { ...problem, outcome: "none" } : problem);
 }
 
-/** Returns undefined if the text is not a JSON object. */
+/** Parses a response body, returning undefined if it isn't a JSON object. */
 export function parseBody(text: string): Body | undefined {
   try {
     const body: unknown = JSON.parse(text);
@@ -69,24 +69,29 @@ export function parseBody(text: string): Body | undefined {
   }
 }
 
-/** Returns the error in a response. A response of a proxy lacks the fields of a problem. */
+/**
+ * Extracts the error from a response body. The response may come from a proxy rather than a node,
+ * so every field needs a fallback.
+ */
 export function problemOf(body: Body, endpoint: string, status: number): ErrorFields {
   const text = (name: string): string => (typeof body[name] === "string" ? body[name] : "");
-  // A proxy that rejects a request has not passed it on.
+  // If a proxy rejected the request, it never reached the node and can't have taken effect.
   const isRejected = status >= 400 && status < 500 && status !== 408;
   const { outcome = isRejected ? "none" : "unknown" } = body;
   return {
     code: text("code") || "QUORATE_RESPONSE_INVALID",
     message: text("detail") || `${endpoint} responded with status ${status}.`,
     hint: text("hint"),
-    // A proxy responds with these statuses while its node is down.
+    // Proxies return these status codes when the node behind them is down.
     retryable: (body["retryable"] ?? [502, 503, 504].includes(status)) === true,
     outcome: outcome === "none" ? "none" : "unknown",
     details: body,
   };
 }
 
-/** Returns the error for a `fetch` that has rejected. An error about credentials stays as it is. */
+/**
+ * Converts a `fetch` failure into a `QuorateError`. Credential errors are passed through unchanged.
+ */
 export function networkError(
   endpoint: string,
   cause: unknown,
@@ -104,17 +109,20 @@ export function networkError(
   });
 }
 
-/** Returns the remedy if `fetch` has failed as it does at a port with another protocol. */
+/** Returns a hint if the `fetch` error suggests that the port speaks a different protocol. */
 export function wrongPortHintOf(url: string, error: unknown): string | undefined {
   const isNotHttp = error instanceof Error && rootCauseOf(error).name === "HTTPParserError";
   if (isNotHttp) return OTHER_PORT_HINT;
-  // A port with TLS closes a plain connection without a response.
+  // A TLS server closes a plain HTTP connection without sending a response.
   const mayExpectTls = url.startsWith("http:") && systemCodeOf(error) === "UND_ERR_SOCKET";
   if (!mayExpectTls) return undefined;
   return `${UNREACHABLE_HINT} With TLS, they begin with https://. ${OTHER_PORT_HINT}`;
 }
 
-/** The message of `fetch` is only "fetch failed" or "terminated". Its cause has the reason. */
+/**
+ * Returns the root cause's message, since errors from `fetch` only say "fetch failed" or
+ * "terminated".
+ */
 export function describeCause(error: unknown): string {
   return error instanceof Error ? rootCauseOf(error).message : String(error);
 }
@@ -126,7 +134,10 @@ function initOf({ method = "GET", headers = {}, body, signal }: Attempt): Reques
   return { ...init, headers: withType, body: JSON.stringify(body) };
 }
 
-/** Returns the endpoint in a redirect. Its location is that endpoint followed by the same path. */
+/**
+ * Returns the endpoint that a redirect points to, by stripping the request path from the end of its
+ * `Location` header.
+ */
 function redirectTargetOf(response: Response, { endpoint, path }: Attempt): string | undefined {
   const location = response.status === 307 ? response.headers.get("location") : null;
   const url = location === null ? null : URL.parse(location, endpoint);

@@ -1,19 +1,23 @@
-// Finds the endpoints that neither respond nor refuse the connection, such as a frozen node.
+// Detects hung endpoints, such as frozen nodes, which neither respond nor refuse the connection.
 //
-// A read or a call tries the next node while the first is silent. A change of the cluster cannot,
-// because both nodes might make it, and a snapshot may rightly take minutes. So such requests go
-// only to nodes that have just passed this check.
+// Reads and calls can try a second node while they're still waiting for the first. That isn't safe
+// for cluster changes, because both nodes might apply them, and it doesn't suit snapshots, which
+// can legitimately take minutes. Those requests are only sent to nodes that have just passed this
+// check.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Cli } from "../program/cli.ts";
 
 const MAX_WAIT_MS = 10_000;
-/** The wait for the other endpoints once one has responded. So a slow link excludes no node. */
+/**
+ * How long to keep waiting after the first endpoint responds, so that nodes on slow links aren't
+ * mistaken for hung ones.
+ */
 const MAX_LAG_MS = 2000;
 
 /**
- * Resolves with the endpoints that do not hang, and prints a warning for each other endpoint.
- * Rejects with `QUORATE_UNREACHABLE` if all hang.
+ * Returns the endpoints that aren't hung, and prints a warning for each one that is. Rejects with
+ * `QUORATE_UNREACHABLE` if they're all hung.
  */
 export async function skipHungEndpoints(cli: Cli): Promise<readonly string[]> {
   const hung = await findHungEndpoints(cli, cli.endpoints());
@@ -25,7 +29,7 @@ export async function skipHungEndpoints(cli: Cli): Promise<readonly string[]> {
   return others;
 }
 
-/** Rejects with `QUORATE_UNREACHABLE` if the endpoint hangs. */
+/** Rejects with `QUORATE_UNREACHABLE` if the endpoint is hung. */
 export async function rejectIfHung(cli: Cli, endpoint: string): Promise<void> {
   const hung = await findHungEndpoints(cli, [endpoint]);
   if (hung.length > 0) throw hungError(hung);
@@ -33,7 +37,7 @@ export async function rejectIfHung(cli: Cli, endpoint: string): Promise<void> {
 
 async function findHungEndpoints(cli: Cli, endpoints: readonly string[]): Promise<string[]> {
   const waitMs = Math.min(cli.timeoutMs(), MAX_WAIT_MS);
-  // Most of a short time limit must remain for the request itself.
+  // If the timeout is short, leave most of it for the actual request.
   const lagMs = Math.min(waitMs / 2, MAX_LAG_MS);
   const timeout = Promise.withResolvers<void>();
   const timers = [setTimeout(timeout.resolve, waitMs)];
@@ -50,7 +54,10 @@ async function findHungEndpoints(cli: Cli, endpoints: readonly string[]): Promis
   return [...pending];
 }
 
-/** Resolves with false after any failure. The request that follows reports the cause. */
+/**
+ * Returns false on any failure. Errors can be ignored here, because the real request will report
+ * them.
+ */
 async function requestStatus(cli: Cli, endpoint: string, signal: AbortSignal): Promise<boolean> {
   try {
     const response = await cli.fetch(`${endpoint}/v1/status`, { signal, redirect: "manual" });

@@ -1,4 +1,5 @@
-// Reads and changes the list of members, and waits until members have caught up.
+// Helpers for reading and changing the cluster's membership, and for waiting until members catch
+// up.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Condition } from "@quorate/raft";
@@ -11,7 +12,7 @@ import { pause } from "./pause.ts";
 export type MemberList = Body & {
   readonly members: readonly ListedMember[];
   readonly leaderId?: string;
-  /** Absent with named members. */
+  /** The target number of voters. Not set if the cluster uses named members. */
   readonly desiredVoters?: number;
   readonly conditions?: readonly Condition[];
 };
@@ -22,12 +23,13 @@ const WAIT_MS = 60_000;
 const POLL_MS = 100;
 const MAX_SILENCE_MS = 1000;
 /**
- * How long a promotion must be withheld before the wait fails. The leader's condition about
- * outdated lists may concern a later promotion, so the awaited promotion may still happen.
+ * How long the leader must withhold a promotion before the wait fails. Its outdated-members
+ * condition might be about a later promotion, in which case the one we're waiting for can still go
+ * ahead.
  */
 const WITHHELD_MS = 1000;
 
-/** Sends a read or a change, and resolves with the list of members in the response. */
+/** Sends a membership query or change, and returns the member list from the response. */
 export async function askMembers(
   cli: Cli,
   request: ClusterRequest = { path: MEMBERS_PATH },
@@ -37,7 +39,7 @@ export async function askMembers(
     "Check quorate members list before you retry it: the change may have taken effect.";
   const body = await askCluster(cli, { ...request, unknownOutcomeHint }, withinMs);
   if (Array.isArray(body["members"])) {
-    // A node has written this body, so the other fields are trusted.
+    // The response came from a Quorate node, so the remaining fields don't need validating.
     cli.learnNames(body["members"]);
     return body as MemberList;
   }
@@ -49,8 +51,9 @@ export async function askMembers(
 }
 
 /**
- * Prefers the list of the leader, which includes the progress of each member. But a single endpoint
- * cannot redirect to a leader whose admin port listens on the loopback address of another machine.
+ * Fetches the member list, preferably from the leader, since it includes each member's replication
+ * progress. With only one endpoint, the request is forwarded first, because a redirect would fail
+ * if the leader's admin port is bound to loopback on another host.
  */
 export async function listMembers(cli: Cli): Promise<MemberList> {
   if (cli.endpoints().length > 1) return askMembers(cli);
@@ -59,17 +62,18 @@ export async function listMembers(cli: Cli): Promise<MemberList> {
   return hasProgress || list["leader"] === null ? list : askMembers(cli);
 }
 
-/** Returns the id of the member with a display name. An id or an unknown name stays as it is. */
+/** Resolves a display name to a member ID. IDs and unknown names are returned unchanged. */
 export function idIn({ members }: MemberList, name: string): string {
   return members.find((member) => member.name === name)?.id ?? name;
 }
 
 /**
- * Waits until the members `names` respond to the leader, have caught up, and await no promotion. An
- * empty list stands for all members. `needsAllVoters` adds the voters that have yet to join.
+ * Waits until the members in `names` are responding to the leader, have caught up, and don't have a
+ * promotion pending. An empty list means all members. With `needsAllVoters`, it also waits for
+ * voters that haven't joined yet.
  *
- * Rejects with `QUORATE_MEMBER_BEHIND` when the time is over, or with `QUORATE_CHANGE_REJECTED` if
- * the leader withholds a promotion.
+ * Rejects with `QUORATE_MEMBER_BEHIND` on timeout, or `QUORATE_CHANGE_REJECTED` if the leader
+ * withholds a promotion.
  */
 export async function waitForMembers(
   cli: Cli,
@@ -86,7 +90,8 @@ export async function waitForMembers(
     try {
       list = await askMembers(cli, { path: MEMBERS_PATH }, timeoutMs - waitedMs);
     } catch (error) {
-      // If the time ends during a request, the last obstacles explain more than this error does.
+      // If the deadline passes in the middle of a request, report what we were last waiting for,
+      // which is more useful than the network error.
       if (obstacles !== "" && codeOf(error) === "QUORATE_UNREACHABLE") break;
       throw error;
     }
@@ -116,7 +121,7 @@ export async function waitForMembers(
   });
 }
 
-/** Throws `UsageError` unless all `ids` are in the list. */
+/** Throws `UsageError` if any of `ids` isn't a member. */
 export function requireMembers({ members }: MemberList, ids: readonly string[]): void {
   const known = members.map(({ id }) => id);
   const unknown = ids.find((id) => !known.includes(id));
@@ -125,7 +130,10 @@ export function requireMembers({ members }: MemberList, ids: readonly string[]):
   }
 }
 
-/** Returns an error if an awaited learner has caught up, and the leader withholds its vote. */
+/**
+ * Returns an error if a learner we're waiting for has caught up but the leader is refusing to
+ * promote it.
+ */
 function withheldPromotion(
   { conditions = [] }: MemberList,
   awaited: readonly ListedMember[],
@@ -150,7 +158,10 @@ function withheldPromotion(
   });
 }
 
-/** A restored or growing cluster does not list the nodes that it still lacks. */
+/**
+ * Checks the number of voters, because a restored or growing cluster doesn't list the nodes that
+ * have yet to join.
+ */
 function lackOfVoters({ members, desiredVoters = 0 }: MemberList): readonly string[] {
   const voters = members.filter(({ role }) => role === "voter").length;
   if (voters >= desiredVoters) return [];
@@ -161,7 +172,8 @@ function lackOfVoters({ members, desiredVoters = 0 }: MemberList): readonly stri
 
 function obstacleOf(member: ListedMember, waitedMs: number): string | undefined {
   const { id, store, promotes, matchIndex, lastContactMs = Infinity, behind = true } = member;
-  // A response from before the wait may have come from a process whose disk was replaced since.
+  // Ignore responses from before the wait began, because the member's disk may have been replaced
+  // since then.
   const responds = lastContactMs < Math.min(waitedMs, MAX_SILENCE_MS);
   if (!responds) {
     return store === "replaced" ? `${id} waits for its readmission` : `${id} does not respond`;

@@ -1,7 +1,8 @@
-// Selects the cause of a missing leader, for the command `doctor`. Each node explains its own
-// faults. This file adds only the causes that need the reports of several nodes.
+// Works out why a cluster has no leader, for the `doctor` command. Each node diagnoses its own
+// problems, so this file only adds causes that can be found by comparing reports from several
+// nodes.
 //
-// The causes are tested from the most certain to the most general.
+// Causes are checked in order, from the most certain to the most general.
 
 import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
@@ -22,7 +23,9 @@ const LATE_VOTES =
   "Enough voters run, but their votes do not arrive in time. " +
   "If this lasts, check for packet loss, slow disks and CPU load.";
 
-/** Returns the cause with its remedy, or undefined if the cluster has a leader. */
+/**
+ * Explains why there's no leader and how to fix it. Returns undefined if the cluster has a leader.
+ */
 export function explainMissingLeader(health: ClusterHealth): string | undefined {
   const { leaderId, dispute, view, statuses, voters } = health;
   if (leaderId !== undefined) return undefined;
@@ -59,7 +62,8 @@ function explainAbsentVoters(
   const ofPair = explainAbsentPartner(health);
   if (ofPair !== undefined) return ofPair;
   if (!running.some(hasData)) {
-    // If the archive prevents the first election, more voters would not help.
+    // Check the archive first. If it's blocking the first election, starting more voters won't
+    // help.
     const ofArchive = reportedCause(statuses, waitsForArchive);
     if (ofArchive !== undefined) return ofArchive;
     if (down.length > 0) return `The first election needs all voters. Start ${down.join(", ")}.`;
@@ -89,7 +93,10 @@ function explainAbsentVoters(
   );
 }
 
-/** One of a pair may lack any number of writes, so the usual advice to recover is wrong for it. */
+/**
+ * Handles a two-node cluster with one node down. The usual advice to run `quorate recover` is wrong
+ * here, because the partner may have accepted any number of writes on its own.
+ */
 function explainAbsentPartner(health: ClusterHealth): string | undefined {
   const { reports, statuses, view, voters } = health;
   if (view?.witness === undefined || !hasData(view)) return undefined;
@@ -104,7 +111,8 @@ function explainAbsentPartner(health: ClusterHealth): string | undefined {
 }
 
 function explainUnlocatedVoters(health: ClusterHealth, unlocated: readonly string[]): string {
-  // The node reaches the voters at their peer addresses, so it knows more than this command.
+  // Prefer the node's own explanation. It contacts the voters on their peer addresses, so it knows
+  // more about them than the CLI does.
   const ofNode = explanationOf(health.view);
   const seesSilence = health.view?.conditions.some(({ reason }) => reason === "votersSilent");
   if (ofNode !== undefined) return seesSilence ? `${ofNode} ${LAST_RESORT}` : ofNode;
@@ -150,7 +158,7 @@ function explainImpairedVoters(
   );
 }
 
-/** Returns the first matching condition of these nodes, with its remedy. */
+/** Describes the first matching condition on any of the given nodes, including its hint. */
 function reportedCause(
   statuses: readonly NodeStatus[],
   matches: (condition: Condition, status: NodeStatus) => boolean,
@@ -172,7 +180,10 @@ function preventsVote({ code }: Condition, { broker }: NodeStatus): boolean {
   return isAboutBroker || isAboutStorage || code === "QUORATE_CLOSED";
 }
 
-/** Returns a node's own explanation with its remedy. It has none in the first seconds. */
+/**
+ * Returns a node's own explanation of why it has no leader, including the hint. Nodes don't report
+ * one for the first few seconds.
+ */
 function explanationOf(status: NodeStatus | undefined): string | undefined {
   const condition = status?.conditions.find(({ code }) => code === "QUORATE_NO_LEADER");
   return condition?.hint === undefined ? undefined : `${withRemedy(condition)}.`;

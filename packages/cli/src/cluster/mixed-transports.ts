@@ -1,5 +1,6 @@
-// Explains the nodes that a swap of the transport has cut off. Such a node sees only silence or
-// noise, so it blames stopped voters or the codec. Only a command sees the transports of all nodes.
+// Diagnoses nodes that are isolated because they use a different transport from the rest. An
+// isolated node only sees silence or garbage, so it wrongly blames stopped voters or the codec.
+// Only the CLI can compare the transports of all the nodes.
 
 import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
@@ -7,7 +8,7 @@ import type { NodeReport } from "./node-reports.ts";
 
 export const TRANSPORT_HINT = "Restart the nodes with one transport, and with their data.";
 
-/** The conditions that different transports cause, on either side. */
+/** Conditions that a transport mismatch can cause, at either end of a connection. */
 const SYMPTOMS = new Set([
   "QUORATE_NO_LEADER",
   "QUORATE_NOT_BOOTSTRAPPED",
@@ -16,7 +17,7 @@ const SYMPTOMS = new Set([
   "QUORATE_MEMBER_BEHIND",
 ]);
 
-/** Names the transport of each node, if the transports differ. */
+/** Describes which nodes use which transport, or returns undefined if they all use the same one. */
 export function mixedTransportsIn(statuses: readonly NodeStatus[]): string | undefined {
   const named = statuses.filter(({ transport }) => transport !== undefined);
   const byTransport = Map.groupBy(named, ({ transport }) => transport);
@@ -27,7 +28,7 @@ export function mixedTransportsIn(statuses: readonly NodeStatus[]): string | und
   return `The nodes have different transports: ${groups.join("; ")}`;
 }
 
-/** Replaces the symptoms of different transports with their cause. */
+/** Replaces the symptoms of a transport mismatch with a condition that explains the real cause. */
 export function withTransportsAsCause(
   reports: readonly NodeReport[],
   clusterId: string | undefined,

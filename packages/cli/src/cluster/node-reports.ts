@@ -1,5 +1,5 @@
-// Asks every node of a cluster for its status: first the endpoints, then the other members that
-// those nodes list. `health.ts` draws conclusions from the reports.
+// Fetches the status of every node in a cluster, starting with the given endpoints and moving on to
+// any other members they list. `health.ts` interprets the results.
 
 import { codeOf, fullCodeOf, QuorateError } from "@quorate/contracts";
 import type { Health } from "@quorate/raft";
@@ -7,13 +7,16 @@ import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { askNode, openResponse } from "./requests.ts";
 
-/** The status of a node, or the error of the request for it. */
+/** A node's status, or the error that prevented us from fetching it. */
 export type NodeReport = {
   readonly endpoint: string;
   readonly id: string | undefined;
   readonly status?: NodeStatus;
   readonly error?: QuorateError;
-  /** With `confirm`: the node completed a linearizable read, so its leader has a majority now. */
+  /**
+   * Whether the node completed a linearizable read, which proves that its leader currently has a
+   * majority. Only checked if `confirm` is set.
+   */
   readonly confirmsLeader?: boolean;
 };
 
@@ -24,8 +27,8 @@ const RELAY_TIMEOUT_MS = 2000;
 const credentialCodes = /UNAUTHENTICATED|FORBIDDEN$|TLS|OPTIONS/;
 
 /**
- * Resolves with one report for each node, sorted by name. If no node accepts the credentials, it
- * rejects with that error, because the mistake is the caller's.
+ * Returns one report per node, sorted by name. If none of the nodes accept the credentials, it
+ * rejects with that error instead, because the problem is on the client's side.
  */
 export async function collectReports(
   cli: Cli,
@@ -42,17 +45,16 @@ export async function collectReports(
   const ofOthers = await askAll(otherMembersOf(ofEndpoints));
   const reports = withoutDuplicates([...withIds(ofEndpoints), ...ofOthers]);
   const statuses = reports.flatMap(({ status }) => status ?? []);
-  // The names of the most current node come last, and replace the others.
+  // Process the most up-to-date node last, so that its display names override any stale ones.
   for (const status of statuses.toSorted((a, b) => a.commitIndex - b.commitIndex)) {
     cli.learnNames([status, ...status.members]);
   }
   return reports.toSorted((a, b) => (cli.nameOf(nameOf(a)) < cli.nameOf(nameOf(b)) ? -1 : 1));
 }
 
-/** The part of a leader's status that describes the other members. */
 export type LeaderReport = Health & { readonly id: string };
 
-/** Requests the leader's report through a follower. Resolves with undefined if that fails. */
+/** Fetches the leader's report by way of a follower. Returns undefined on failure. */
 export async function relayedReport(
   cli: Cli,
   reports: readonly NodeReport[],
@@ -65,7 +67,7 @@ export async function relayedReport(
       path: "/v1/status/leader",
       timeoutMs: RELAY_TIMEOUT_MS,
     });
-    // This endpoint has just responded as a node.
+    // The cast is safe because this endpoint has just answered as a Quorate node.
     const { leader } = (await response.json()) as { leader: LeaderReport | null };
     return leader ?? undefined;
   } catch {
@@ -76,11 +78,12 @@ export async function relayedReport(
 async function ask(cli: Cli, { endpoint, id }: Target, confirm: boolean): Promise<NodeReport> {
   try {
     const confirmsLeader = confirm && (await confirmLeader(cli, endpoint));
-    // Every node responds to this path with its status.
+    // The cast is safe because every node returns a `NodeStatus` from this route.
     const status = (await askNode(cli, { endpoint, path: "/v1/status" })) as NodeStatus;
     return { endpoint, id: status.id, status, confirmsLeader };
   } catch (error) {
-    // Other errors, such as a malformed address, are mistakes of the caller.
+    // Anything other than a `QuorateError`, such as a malformed address, is the user's mistake
+    // rather than a problem with the node.
     if (error instanceof QuorateError) return { endpoint, id, error };
     throw error;
   }
@@ -91,14 +94,17 @@ async function confirmLeader(cli: Cli, endpoint: string): Promise<boolean> {
     await askNode(cli, { endpoint, path: CONFIRM_PATH });
     return true;
   } catch (error) {
-    // After these errors, the node has not even tried the read.
+    // These errors mean the node never attempted the read, so they say nothing about its leader.
     const code = codeOf(error);
     if (code === "QUORATE_UNREACHABLE" || code === "QUORATE_RATE_LIMITED") throw error;
     return false;
   }
 }
 
-/** Returns the members that the reports list, and that have no report in the same cluster yet. */
+/**
+ * Returns the members that are listed in the reports but haven't been queried yet. A report only
+ * counts if it's from the same cluster.
+ */
 function otherMembersOf(reports: readonly NodeReport[]): readonly Target[] {
   const others = new Map<string, Target>();
   for (const { status: source } of reports) {
@@ -114,7 +120,10 @@ function otherMembersOf(reports: readonly NodeReport[]): readonly Target[] {
   return [...others.values()];
 }
 
-/** Gives a node that has not responded the id under which another node lists its address. */
+/**
+ * Fills in the IDs of unresponsive nodes by looking up their addresses in the other nodes' member
+ * lists.
+ */
 function withIds(reports: readonly NodeReport[]): readonly NodeReport[] {
   const members = reports.flatMap(({ status }) => status?.members ?? []);
   return reports.map((report) => ({
@@ -123,13 +132,13 @@ function withIds(reports: readonly NodeReport[]): readonly NodeReport[] {
   }));
 }
 
-/** Keeps one report of each node, and prefers a status to an error. */
+/** Keeps one report per node, preferring a status over an error. */
 function withoutDuplicates(reports: readonly NodeReport[]): readonly NodeReport[] {
   const responding = new Set(reports.flatMap(({ status }) => status?.id ?? []));
   const byNode = new Map<string, NodeReport>();
   for (const report of reports) {
     if (report.status === undefined && responding.has(nameOf(report))) continue;
-    // Nodes of two clusters may have the same id.
+    // Include the cluster ID in the key, because nodes in different clusters can have the same ID.
     byNode.set(`${nameOf(report)} ${report.status?.clusterId}`, report);
   }
   return [...byNode.values()];

@@ -1,4 +1,5 @@
-// The pause between two requests. Unlike `node:timers/promises`, it follows fake timers.
+// Sleeps between requests. This uses the global `setTimeout` rather than `node:timers/promises` so
+// that it works with fake timers.
 
 export function pause(durationMs: number): Promise<void> {
   return new Promise((resolve) => void setTimeout(resolve, durationMs));

@@ -1,5 +1,5 @@
-// Keeps the commands from advising a new cluster while the old one can still work. A recovery or a
-// restore loses writes, and leaves two clusters if the other nodes run.
+// Stops the CLI from suggesting a new cluster while the existing one can still work. Recovering or
+// restoring loses writes, and leaves two clusters running if the other nodes are still up.
 
 import { fullCodeOf } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/server/http";
@@ -11,7 +11,10 @@ const ADVISING_NEW_CLUSTER = new Set([
   "QUORATE_NO_LEADER/witnessUnusable",
   "QUORATE_NOT_BOOTSTRAPPED/onlyInArchive",
 ]);
-/** Only a running process causes these errors, at its HTTP port or at its peer port. */
+/**
+ * Errors that prove a node is running, because something must have answered on its HTTP or peer
+ * port.
+ */
 const REJECTION_CODES: ReadonlySet<string | undefined> = new Set([
   "QUORATE_UNAUTHENTICATED",
   "QUORATE_FORBIDDEN",
@@ -25,8 +28,8 @@ const REACH_HINT =
   "check that it can reach the other voters, and that all nodes use the same transport";
 
 /**
- * Replaces that advice in the report of a node without a leader. Call it if the command sees a
- * leader or a majority, which such a node cannot see.
+ * Replaces any advice to create a new cluster in a leaderless node's report. Call this when the CLI
+ * can see a leader or a majority that the node itself can't.
  */
 export function withoutRashAdvice(report: NodeReport): NodeReport {
   const { status } = report;
@@ -54,7 +57,9 @@ function advisesNewCluster(conditionOrLine: object): boolean {
   return ADVISING_NEW_CLUSTER.has(fullCodeOf(conditionOrLine));
 }
 
-/** True if a node that has sent no status gives another sign that it runs. */
+/**
+ * Returns true if there's evidence that a node is running even though it didn't return a status.
+ */
 export function isSeenRunning(
   id: string,
   reports: readonly NodeReport[],

@@ -1,5 +1,5 @@
-// Requests to the administrative routes, which every node has: to the leader, or to one given node.
-// The search for the leader is that of @quorate/client.
+// Sends requests to the admin routes that every node serves, either to the leader or to a specific
+// node. Leader discovery is shared with @quorate/client.
 
 import { searchLeader } from "@quorate/client/internal";
 import { clusterIdHeader } from "@quorate/client/protocol";
@@ -19,26 +19,29 @@ import { skipHungEndpoints } from "./hung-endpoints.ts";
 import { pause } from "./pause.ts";
 
 export type ClusterRequest = JsonRequest & {
-  /** The remedy if the request may have taken effect. */
+  /** The hint to show if it's unknown whether the request took effect. */
   readonly unknownOutcomeHint?: string;
 };
 
 type NodeRequest = { readonly endpoint: string; readonly path: string };
 
 const MAX_REDIRECTS = 4;
-/** The pause before a request that a node has rejected for the moment is retried. */
+/** How long to wait before retrying a request that a node has temporarily rejected. */
 const PAUSE_MS = 150;
-/** The time that the last attempt of a change gets. If it were aborted, its outcome is unknown. */
+/**
+ * The time allowed for the final attempt at a change, since aborting it would leave the outcome
+ * unknown.
+ */
 const LAST_ATTEMPT_MS = 1000;
-/** A node that takes longer to report its status counts as unreachable. */
+/** A node that takes longer than this to report its status is considered unreachable. */
 const STATUS_TIMEOUT_MS = 2000;
 const MAX_RATE_LIMIT_PAUSES = 20;
 
 /**
- * Sends a request to the cluster. Waits while there is no leader, and while another change is in
- * progress. A change that may have taken effect is never retried.
+ * Sends a request to the cluster, retrying while there's no leader or another change is in
+ * progress. A change that may already have taken effect is never retried.
  *
- * Rejects with `QUORATE_CLUSTER_CHANGED` if an earlier response came from another cluster.
+ * Rejects with `QUORATE_CLUSTER_CHANGED` if an earlier response came from a different cluster.
  */
 export async function askCluster(
   cli: Cli,
@@ -78,7 +81,7 @@ export async function askCluster(
   }
 }
 
-/** Reads JSON from one node. Rejects with the error of the node, or with `QUORATE_UNREACHABLE`. */
+/** Fetches JSON from a single node. Rejects with the node's own error or `QUORATE_UNREACHABLE`. */
 export function askNode(cli: Cli, { endpoint, path }: NodeRequest): Promise<Body> {
   return retryWhileLimited(async () => {
     const signal = AbortSignal.timeout(STATUS_TIMEOUT_MS);
@@ -88,8 +91,9 @@ export function askNode(cli: Cli, { endpoint, path }: NodeRequest): Promise<Body
 }
 
 /**
- * Resolves with the unread response of one node, if it has status 200 and `requiredHeader`. The
- * request must be safe to retry, because every error reports the outcome "none".
+ * Sends a request to a single node and returns the unread response, provided it has status 200 and
+ * includes `requiredHeader`. The request must be safe to retry, because every error is reported
+ * with outcome "none".
  */
 export function openResponse(
   cli: Cli,
@@ -112,7 +116,9 @@ export function openResponse(
   });
 }
 
-/** Retries a request for about 3 s while the node rejects it with `QUORATE_RATE_LIMITED`. */
+/**
+ * Retries a request for about 3 seconds if the node keeps rejecting it with `QUORATE_RATE_LIMITED`.
+ */
 async function retryWhileLimited<Result>(request: () => Promise<Result>): Promise<Result> {
   for (let pauses = 0; ; pauses += 1) {
     try {
@@ -125,7 +131,9 @@ async function retryWhileLimited<Result>(request: () => Promise<Result>): Promis
   }
 }
 
-/** Replaces the hints of the client library, which are for programmers, by hints for operators. */
+/**
+ * Replaces the client library's hints, which are aimed at programmers, with hints for operators.
+ */
 function withRemedy(error: QuorateError, request: ClusterRequest & { name: string }): QuorateError {
   const { code, message, details, cause } = error;
   const isSummaryOfAttempts = "attempts" in details;

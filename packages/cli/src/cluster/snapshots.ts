@@ -1,5 +1,5 @@
-// Takes and downloads the snapshots of running nodes. One node that fails does not keep a command
-// from using the others.
+// Takes and downloads snapshots from running nodes. If one node fails, the command carries on with
+// the others.
 
 import { fullCodeOf, QuorateError, reasonOf } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
@@ -18,17 +18,25 @@ type SnapshotRequest = {
 };
 
 const SNAPSHOT_PATH = "/v1/cluster/snapshot";
-/** Long enough for a large state. */
+/** Ten minutes, because snapshotting a large state can be slow. */
 const DEFAULT_TIMEOUT_MS = 600_000;
-/** After these errors no further node is asked, because each would reject the same credentials. */
+/**
+ * Errors that stop us from trying other nodes, since they would all reject the same credentials.
+ */
 const credentialCodes = /(UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|certificateRejected)$/;
-/** A download ends after this time without a byte. A longer wait for its start is reported. */
+/**
+ * A download is aborted if no data arrives for this long. If it takes this long to start, we only
+ * print a notice.
+ */
 const MAX_SILENCE_MS = 20_000;
 
-/** Yields the new snapshot of each endpoint. If nodes have failed, it throws at the end. */
+/**
+ * Takes a snapshot on each endpoint and yields the results. If any nodes fail, it throws after
+ * trying the rest.
+ */
 export async function* takeSnapshots(cli: Cli): AsyncIterable<TakenSnapshot> {
   const problems: QuorateError[] = [];
-  // One node at a time, because a snapshot slows its node down.
+  // Go one node at a time, because taking a snapshot slows a node down.
   for (const endpoint of cli.endpoints()) {
     try {
       await rejectIfHung(cli, endpoint);
@@ -37,7 +45,6 @@ export async function* takeSnapshots(cli: Cli): AsyncIterable<TakenSnapshot> {
         endpoint,
         path: SNAPSHOT_PATH,
       });
-      // This route responds with the snapshot that it has taken.
       yield (await response.json()) as TakenSnapshot;
     } catch (error) {
       if (!concernsOneNode(error)) throw error;
@@ -49,13 +56,13 @@ export async function* takeSnapshots(cli: Cli): AsyncIterable<TakenSnapshot> {
   throw copyError(first, { message: problems.map(({ message }) => message).join(" ") });
 }
 
-/** Writes the snapshot of the first node that returns a complete snapshot. */
+/** Downloads a snapshot to `file`, trying each node in turn until one returns a complete copy. */
 export async function saveSnapshot(
   cli: Cli,
   file: string,
   { isStale = false }: { readonly isStale?: boolean } = {},
 ): Promise<Saved> {
-  // With `forward`, a follower responds too, which spares the leader.
+  // `forward` lets a follower serve the snapshot, which takes load off the leader.
   const path = `${SNAPSHOT_PATH}?${isStale ? "consistency=stale" : "forward=true"}`;
   const problems: QuorateError[] = [];
   for (const endpoint of await skipHungEndpoints(cli)) {
@@ -67,7 +74,8 @@ export async function saveSnapshot(
       const clusterId = headers.get("raft-cluster-id") ?? "unknown";
       return { clusterId, index: Number(headers.get("raft-index")), from: endpoint };
     } catch (error) {
-      // In a pipe, a second snapshot would follow the beginning of the first.
+      // Don't try another node after writing to a pipe, because the second snapshot would be
+      // appended to the partial first one.
       const hasPartialOutput = response !== undefined && isStream(file);
       if (!concernsOneNode(error) || hasPartialOutput) throw error;
       problems.push(error);
@@ -75,7 +83,8 @@ export async function saveSnapshot(
   }
   const reasons = problems.map(({ code, message }) => `${code}: ${message}`);
   const message = `No node returned a snapshot. ${reasons.join(" ")}`;
-  // The error of a node, such as a missing leader, explains more than an endpoint that is down.
+  // Prefer an error reported by a node, such as a missing leader, since it's more informative than
+  // an unreachable endpoint.
   const reported = problems.find(({ code }) => code !== "QUORATE_UNREACHABLE");
   const hint =
     "Check that the nodes are running and that there is a leader. " +
@@ -103,7 +112,7 @@ async function requestSnapshot(cli: Cli, request: SnapshotRequest): Promise<Resp
   }
 }
 
-/** Yields the body, and throws at its end if bytes are missing. */
+/** Streams the response body, and throws at the end if it was truncated. */
 async function* completeBody(
   { body, headers }: Response,
   endpoint: string,
@@ -126,7 +135,10 @@ async function* completeBody(
   throw new QuorateError({ code: "QUORATE_RESPONSE_INVALID", message, hint, retryable: true });
 }
 
-/** Yields the chunks, and throws if the node stops sending. A slow consumer does not count. */
+/**
+ * Streams the body and throws if the node stops sending. Time spent waiting for a slow consumer
+ * doesn't count towards the timeout.
+ */
 async function* untilSilent(body: Response["body"]): AsyncIterable<Uint8Array> {
   if (body === null) return;
   const reader = body.getReader();
@@ -140,7 +152,8 @@ async function* untilSilent(body: Response["body"]): AsyncIterable<Uint8Array> {
       yield chunk.value;
     }
   } finally {
-    // A body that has failed has ended already.
+    // Cancelling rejects if the stream has already failed, in which case there's nothing left to
+    // clean up.
     reader.cancel().catch(() => {});
   }
 }

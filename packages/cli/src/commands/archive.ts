@@ -1,4 +1,5 @@
-// The commands `archive list` and `archive verify`. They only read the archive, and need no node.
+// Implements `archive list` and `archive verify`. Both only read the archive, so they don't need a
+// running node.
 
 import { type Archive, codeOf, messageOf } from "@quorate/contracts";
 import type { ArchivedCluster } from "@quorate/raft";
@@ -36,7 +37,9 @@ export function addArchiveCommands(cli: Cli): void {
     );
 }
 
-/** Returns the archive that `start` and `openDatabase` would use in this environment. */
+/**
+ * Returns the archive location from `QUORATE_ARCHIVE`, which `start` and `openDatabase` also use.
+ */
 export function defaultArchive({ io }: Cli): string {
   const location = io.env["QUORATE_ARCHIVE"];
   if (location) return location;
@@ -68,7 +71,10 @@ async function verify(cli: Cli, url: string, { clusterId }: Flags): Promise<void
   if (!isIntact) cli.exitCode = exitCodes.failure;
 }
 
-/** Reads the entries as a restore would. Intact objects may still contradict each other. */
+/**
+ * Does a dry run of a restore, because objects that are individually intact can still be
+ * inconsistent with each other.
+ */
 async function rehearse(cli: Cli, archive: Archive, cluster: ArchivedCluster) {
   const { clusterId, periods, problems } = cluster;
   if (problems.length > 0) return cluster;
@@ -96,7 +102,7 @@ function describeCluster(archived: ArchivedCluster): string {
   ]);
   return [
     `Cluster ${cluster} with the id ${clusterId}: ${size}\n`,
-    // A SQLite file has no index.
+    // A cluster that was restored from a plain SQLite file doesn't have a source index.
     descent?.index ? `Restored from index ${descent.index} of cluster ${descent.sourceId}.\n` : "",
     tableText(["FROM", "TO", "INDEXES"], rows),
     periods.length > 1 ? "The gaps between these periods cannot be restored.\n" : "",

@@ -1,10 +1,13 @@
-// The command `completion`, which prints a script for bash, zsh or fish. The scripts ask the
-// program for their candidates, so they stay correct after an upgrade.
+// Implements `completion`, which prints a completion script for bash, zsh or fish. The scripts call
+// back into the CLI for suggestions, so they don't need regenerating after an upgrade.
 
 import { Argument, type Command, type Option } from "commander";
 import type { Cli } from "../program/cli.ts";
 
-/** By shell. If the program has no candidates, each script completes file names. */
+/**
+ * The completion script for each shell. They all fall back to file names if the CLI doesn't suggest
+ * anything.
+ */
 const scripts = {
   bash: (name: string) => `_${name}() {
   COMPREPLY=($(${name} complete -- "\${COMP_WORDS[@]:1:COMP_CWORD}" | cut -f1))
@@ -25,7 +28,7 @@ complete -c ${name} -f -a '(__${name})'
 `,
 };
 
-/** Adds `completion`, and the hidden command `complete`, which the scripts call. */
+/** Registers `completion`, along with the hidden `complete` command that the scripts call. */
 export function addCompletion({ program, io }: Cli): void {
   const name = program.name();
   program
@@ -45,11 +48,13 @@ export function addCompletion({ program, io }: Cli): void {
   });
 }
 
-/** Returns the words that may follow `before`. A tab separates a word from its description. */
+/**
+ * Returns the words that can follow `before`. If a word has a description, it comes after a tab.
+ */
 function candidates(program: Command, before: readonly string[], word: string): readonly string[] {
   let command = program;
   let awaitsValue: Option | undefined;
-  // Bash splits --flag=value into three words.
+  // Skip "=", because bash splits --flag=value into three words.
   for (const typed of before.filter((each) => each !== "=")) {
     if (awaitsValue === undefined) {
       command = command.commands.find((subcommand) => subcommand.name() === typed) ?? command;
@@ -70,7 +75,9 @@ function candidates(program: Command, before: readonly string[], word: string): 
   return [...subcommands, ...choices];
 }
 
-/** Returns the choices of an option, or the alternatives in a placeholder such as `<a|b>`. */
+/**
+ * Returns an option's allowed values, taken from its choices or from a placeholder such as `<a|b>`.
+ */
 function valuesOf({ argChoices, flags }: Option): readonly string[] {
   return argChoices ?? /<(\w+(?:\|\w+)+)>/.exec(flags)?.[1]?.split("|") ?? [];
 }

@@ -1,4 +1,4 @@
-// The commands that take the configuration of a node: start and config check.
+// Implements `start` and `config check`, the two commands that take a node's configuration.
 
 import type { Command } from "commander";
 import { archiveAt } from "quorate/internal";
@@ -45,14 +45,16 @@ async function check(
   const configs = checked.map(({ config }) => config);
   const results = await Promise.all(checked.map(checkAdapters));
   const warnings = [...new Set(results.flatMap((each) => each.warnings))];
-  // Each node has its certificates on its own machine, so a shared file is checked without them.
+  // Skip the certificates when checking a shared config file, because each node's certificates live
+  // on its own host.
   if (!isShared) {
     const { checkCertificates } = await import("../config/certificates.ts");
     for (const config of configs) {
       warnings.push(...(await checkCertificates(config)));
     }
   }
-  // Only the adapter can check the parameters of its URL, and its package may be missing.
+  // Load the archive adapter, since only it can validate the URL's parameters. This also catches a
+  // missing adapter package.
   const archive = configs[0]?.archive;
   if (typeof archive === "string") await archiveAt(archive);
   for (const warning of warnings) {
@@ -77,7 +79,8 @@ function addConfigOptions(command: Command, adapters: Adapters): Command {
   };
   for (const option of configOptions()) {
     const rows = rowsByFlag[option.name()];
-    // Only for the help and the completion. The check of the configuration rejects other types.
+    // These choices are only used for help and shell completion. Unknown types are rejected later,
+    // when the configuration is validated.
     if (rows !== undefined) option.argChoices = Object.keys(rows);
     command.addOption(option);
   }

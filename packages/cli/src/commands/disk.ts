@@ -1,6 +1,6 @@
-// The commands log show and log verify, for the data directory of a stopped node, and snapshot
-// inspect, for a backup. They import the storage only when they run. ../offline/reports.ts formats
-// their output.
+// Implements `log show` and `log verify`, which read a stopped node's data directory, and `snapshot
+// inspect`, which reads a backup file. The storage code is imported lazily, and the output is
+// formatted by ../offline/reports.ts.
 
 import { readdirSync, statSync } from "node:fs";
 import type { Command } from "commander";
@@ -25,7 +25,7 @@ import type { SnapshotReport } from "../offline/storages.ts";
 
 type ShowFlags = { readonly from?: number; readonly to?: number };
 
-/** The number of entries that `log show` prints by default. */
+/** How many entries `log show` prints by default. */
 const DEFAULT_ENTRIES = 10;
 
 export function addDiskCommands(cli: Cli, snapshot: Command): void {
@@ -54,7 +54,7 @@ async function showLog(cli: Cli, directory: string, { from, to }: ShowFlags): Pr
   const lastIndex = to ?? report.last.index;
   const firstIndex = from ?? Math.max(1, lastIndex - DEFAULT_ENTRIES + 1);
   cli.report(jsonOfLog(report), describeLog(report));
-  // Each entry is printed on its own, because a whole log may not fit into one string.
+  // Print entries one at a time, because the whole log might not fit in a single string.
   for await (const entry of inspection.entries({ firstIndex, lastIndex })) {
     const line = cli.isJson ? JSON.stringify(jsonOfEntry(entry)) : describeEntry(entry);
     cli.io.stdout(`${line}\n`);
@@ -133,7 +133,7 @@ async function requireFileStorage(directory: string): Promise<void> {
   );
 }
 
-/** Verifies the pages of the SQLite database that belongs to a snapshot, if it has one. */
+/** Verifies the pages of the snapshot's SQLite database, if it has one. */
 async function inspectDatabaseIn(
   directory: string,
   snapshot: SnapshotReport | undefined,
@@ -148,7 +148,10 @@ function requireDirectory(directory: string): void {
   throw new UsageError(`${directory} is not a directory`, "Use the data directory of a node.");
 }
 
-/** Returns why a node would refuse to start from these files, although each file is intact. */
+/**
+ * Finds inconsistencies that would stop a node from starting even though each file is intact on its
+ * own.
+ */
 function findInconsistencies(log: Log, latest?: SnapshotReport): readonly Inconsistency[] {
   const { directory, identity, clusterId, base, last } = log;
   const remedy =

@@ -1,5 +1,5 @@
-// The command `doctor`. It names the one cause to repair first, and lists the conditions of every
-// reachable node with their remedies.
+// Implements `doctor`, which identifies the problem to fix first and then lists every reachable
+// node's conditions with their hints.
 
 import type { ServiceEvent } from "@quorate/server/http";
 import { exitCodes } from "../program/exit-codes.ts";
@@ -27,7 +27,7 @@ import { openResponse } from "../cluster/requests.ts";
 const TIMEOUT_MS = 5000;
 const RECENT_MS = 600_000;
 const MAX_RECENT_EVENTS = 10;
-/** These events raise no alarm, but they explain a fault. */
+/** Events that aren't warnings in themselves, but help to explain a failure. */
 const EXPLAINING_EVENTS = new Set([
   "steppedDown",
   "peerDisconnected",
@@ -64,7 +64,7 @@ export function addDoctorCommand(cli: Cli): void {
     });
 }
 
-/** Returns the one cause to repair first, with its remedy. */
+/** Describes the problem that should be fixed first, including its hint. */
 function causeOf(health: ClusterHealth, [first]: readonly Finding[]): string | undefined {
   if (health.leaderId === undefined) return explainMissingLeader(health);
   if (first === undefined || first.kind === "minor" || !needsAttention(first)) return undefined;
@@ -95,12 +95,13 @@ function textOf(
 function linesOf(event: ServiceEvent): readonly string[] {
   const timeOfDay = new Date(event.timeMs).toISOString().slice(11, 23);
   const line = `  ${timeOfDay}  ${event.node}  ${event.text}`;
-  // An incident does not last, so no condition further down has its remedy.
+  // Incidents are one-off events that won't appear in the list of conditions, so print their hints
+  // here.
   if (event.type !== "incident" || event.hint === undefined) return [line];
   return [line, `      To do: ${event.hint}`];
 }
 
-/** Returns the latest elections, warnings and errors, and the events that explain them. */
+/** Returns recent elections, warnings and errors, along with events that help to explain them. */
 function recentEventsOf(
   { dispute, view }: ClusterHealth,
   events: readonly ServiceEvent[],
@@ -108,7 +109,8 @@ function recentEventsOf(
   const isNotable = (event: ServiceEvent): boolean => {
     if (event.type === "electionCompleted") return event.node === event.leaderId;
     if (EXPLAINING_EVENTS.has(event.type)) return true;
-    // The remedy in this event could make the operator empty the wrong directory.
+    // Hide cluster mismatches while it's unclear which cluster is correct, because their hint could
+    // lead the operator to wipe the wrong directory.
     const isMismatch = "code" in event && event.code === "QUORATE_CLUSTER_MISMATCH";
     if (isMismatch && dispute !== undefined) return false;
     return event.level === "warn" || event.level === "error";
@@ -118,14 +120,16 @@ function recentEventsOf(
   return recent.slice(-MAX_RECENT_EVENTS);
 }
 
-/** Reads `path` from each node of the cluster. Resolves with the bodies by the id of the node. */
+/**
+ * Fetches `path` from every node in the cluster, and returns the response bodies keyed by node ID.
+ */
 async function download(
   cli: Cli,
   { reports, statuses }: ClusterHealth,
   path: string,
 ): Promise<Record<string, string>> {
   const read = async ({ endpoint, status }: NodeReport): Promise<[string, string][]> => {
-    // A node of another cluster may have the id of a member.
+    // Skip nodes from other clusters, since they could have the same ID as one of our members.
     if (status === undefined || !statuses.includes(status)) return [];
     try {
       const response = await openResponse(cli, { endpoint, path, timeoutMs: TIMEOUT_MS });
@@ -140,6 +144,6 @@ async function download(
 
 function eventsIn(stream: string): readonly ServiceEvent[] {
   const lines = stream.split("\n").filter((line) => line.startsWith("data: "));
-  // A node writes each event as JSON in one line.
+  // Nodes send each event as a single line of JSON.
   return lines.map((line) => JSON.parse(line.slice("data: ".length)) as ServiceEvent);
 }

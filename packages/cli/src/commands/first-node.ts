@@ -1,4 +1,4 @@
-// The flags and the report that `restore` and `recover` share: both create the first node of a new
+// Flags and output shared by `restore` and `recover`, which both create the first node of a new
 // cluster.
 
 import { randomBytes } from "node:crypto";
@@ -21,7 +21,7 @@ export function addInitialVoterOptions(command: Command): Command {
   return addOutputOption(addAddresses(command));
 }
 
-/** Checks the flags, and returns the id and the addresses of the new cluster's first node. */
+/** Validates the flags and returns the ID and addresses of the new cluster's first node. */
 export async function firstNodeOf(flags: NodeFlags): Promise<Pick<InitialVoter, "id" | "address">> {
   const { id = randomBytes(8).toString("hex"), cluster, peer, http, client } = flags;
   requireName(id);
@@ -50,7 +50,10 @@ export async function firstNodeOf(flags: NodeFlags): Promise<Pick<InitialVoter, 
   return { id, address: encodeAddress({ ...otherAddresses, http: urlOf(httpAddress) }) };
 }
 
-/** Call it before the data is copied, which can take hours and would have to be repeated. */
+/**
+ * Warns that the node will get a random ID. Call this before copying the data, which can take hours
+ * and would have to be repeated if the user meant to pass `--id`.
+ */
 export function noteRandomId(cli: Cli, { id }: NodeFlags): void {
   if (id !== undefined) return;
   cli.io.stderr(
@@ -58,7 +61,7 @@ export function noteRandomId(cli: Cli, { id }: NodeFlags): void {
   );
 }
 
-/** Prints the result and the next steps. A test compares the steps with the guide. */
+/** Prints the result and the next steps. A test checks that these steps match the guide. */
 export function report(
   cli: Cli,
   created: NewCluster,

@@ -1,4 +1,5 @@
-// The commands `jobs list`, `jobs show` and `jobs reset`, for the scheduled jobs of @quorate/locks.
+// Implements `jobs list`, `jobs show` and `jobs reset`, which manage jobs scheduled with
+// @quorate/locks.
 
 import type { IncompleteRun, ListedJob, Locks } from "@quorate/locks";
 import type { Cli } from "../program/cli.ts";

@@ -1,4 +1,4 @@
-// The commands `leader show` and `leader transfer`.
+// Implements `leader show` and `leader transfer`.
 
 import { QuorateError } from "@quorate/contracts";
 import { type Cli, UsageError } from "../program/cli.ts";
@@ -49,12 +49,14 @@ export function addLeaderCommands(cli: Cli): void {
         body: { to },
         unknownOutcomeHint,
       });
-      // This route responds with the new leader.
       print(body as Leadership);
     });
 }
 
-/** Returns the leader of the highest term. Within a term, the leader's own report is preferred. */
+/**
+ * Returns the leader with the highest term. Within a term, the leader's own report is preferred
+ * over a follower's.
+ */
 function latestClaimOf(reports: readonly NodeReport[]) {
   const claims = reports.flatMap(({ endpoint, status }) => {
     const id = status?.leaderId;

@@ -1,5 +1,5 @@
-// The commands `locks list`, `locks show` and `locks release`. The command `lock`, which runs a
-// program under a lock, is in `../lock`.
+// Implements `locks list`, `locks show` and `locks release`. See `../lock` for the `lock` command,
+// which runs a program while holding a lock.
 
 import type { LockInfo } from "@quorate/locks";
 import type { Cli } from "../program/cli.ts";

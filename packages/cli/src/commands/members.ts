@@ -1,5 +1,6 @@
-// The commands `members list`, `add`, `promote`, `demote`, `remove`, `change`, `replace`,
-// `prioritize`, `readmit` and `wait`. docs/operate/members.md describes when to use them.
+// Implements the `members` subcommands: `list`, `add`, `promote`, `demote`, `remove`, `change`,
+// `replace`, `prioritize`, `readmit` and `wait`. See docs/operate/members.md for when to use each
+// one.
 
 import { fullCodeOf, QuorateError, reasonOf } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
@@ -28,7 +29,10 @@ import { durationText, membersText, tableText } from "../program/table.ts";
 
 type Flags = Addresses & Readonly<{ learner?: true; force?: true; wait?: true; ifMatch?: string }>;
 type GroupFlags = Flags & Readonly<{ promote?: string[]; demote?: string[]; remove?: string[] }>;
-/** A request, and the member for which `--wait` waits. Without `awaited`, it waits for all. */
+/**
+ * A membership change request. `--wait` waits for the `awaited` member, or for all members if that
+ * isn't set.
+ */
 type Change = ClusterRequest & { readonly awaited?: string };
 const pathOf = (id: string): string => `${MEMBERS_PATH}/${encodeURIComponent(id)}`;
 const parsePriority = wholeNumber(0, { to: 100, expected: "a whole number from 0 to 100" });
@@ -80,7 +84,7 @@ export function addMemberCommands(cli: Cli): void {
     );
 }
 
-/** Adds the commands that decide which nodes are members, and which of them vote. */
+/** Registers the commands that add and remove members and change their roles. */
 function addRoleCommands(cli: Cli, members: Command): void {
   addAddresses(addChangeOptions(members.command("add <id>")))
     .description(
@@ -162,7 +166,7 @@ function groupChangeOf({ promote = [], demote = [], remove = [] }: GroupFlags): 
   return { method: "PATCH", path: MEMBERS_PATH, body: { promote, demote, remove } };
 }
 
-/** Makes a change and prints the members. */
+/** Applies a membership change and prints the resulting member list. */
 async function change(cli: Cli, { awaited, ...request }: Change, flags: Flags): Promise<void> {
   const path = flags.force ? `${request.path}?force=true` : request.path;
   const headers = flags.ifMatch === undefined ? {} : { "if-match": `"${flags.ifMatch}"` };
@@ -171,7 +175,6 @@ async function change(cli: Cli, { awaited, ...request }: Change, flags: Flags): 
   print(cli, flags.wait ? await waitForMembers(cli, awaitedIds) : list);
 }
 
-/** Changes some properties of one member. */
 function patch(cli: Cli, { id, body }: { id: string; body: object }, flags: Flags): Promise<void> {
   return change(cli, { method: "PATCH", path: pathOf(id), body, awaited: id }, flags);
 }
@@ -184,7 +187,7 @@ async function replace(
   const before = await askMembers(cli);
   const oldId = idIn(before, old);
   requireMembers(before, [oldId]);
-  // The new node is already a member if the command is run again after an interruption.
+  // The new node may already be a member if the command is being rerun after an interruption.
   if (!before.members.some((member) => member.id === id)) {
     await askMembers(cli, additionOf(id, flags));
   }
@@ -201,13 +204,15 @@ async function replace(
     throw new QuorateError({ code: "QUORATE_CHANGE_REJECTED", message, hint });
   }
   cli.io.stderr(`${id} is a voter; removing ${old}\n`);
-  // The removal is never forced. The new voter counts already, so the leader rejects only if
-  // another voter has stopped responding. The user must decide whether to give that voter up.
+  // Never force the removal. The new voter already counts towards the majority, so the leader will
+  // only refuse if another voter has stopped responding, and it's up to the user whether to give up
+  // on that one.
   print(cli, await askMembers(cli, { method: "DELETE", path: pathOf(oldId) }));
 }
 
 /**
- * Adds a step to the remedy for outdated lists, which alone would leave the old member in place.
+ * Tells the user to rerun the command after fixing outdated member lists. Following the original
+ * hint alone would leave the old member in the cluster.
  */
 function addRetryHint(error: unknown): never {
   if (!(error instanceof QuorateError) || reasonOf(error) !== "listsTooFew") {

@@ -1,5 +1,6 @@
-// The data directory and the storage that `restore` and `recover` work on. They come from the same
-// flags, variables and file as for `start`. The other keys of the file are not read.
+// Determines which data directory and storage adapter `restore` and `recover` should use. They're
+// read from the same flags, environment variables and config file as for `start`, but all other
+// config keys are ignored.
 
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
@@ -21,7 +22,10 @@ const VARIABLES = configKeys
   .filter(({ name }) => name === "data" || name === "storage.type")
   .flatMap(variablesOf);
 
-/** Adds the flags. `help` has the descriptions that differ between the commands. */
+/**
+ * Adds the `--config`, `--data` and `--storage` flags. `help` supplies the descriptions that differ
+ * between commands.
+ */
 export function addSettingsOptions(
   command: Command,
   help: { readonly data: string; readonly storage: string },
@@ -51,7 +55,10 @@ export function storageSectionOf({ storage = {} }: Unchecked): StorageSection {
   throw new UsageError("the section storage of the configuration is invalid", hint);
 }
 
-/** An image sets the variable, but a container for a restore need not mount the file. */
+/**
+ * Returns the path in `QUORATE_CONFIG` if the file exists. A container image may set the variable
+ * even though a container that's only started for a restore doesn't mount the file.
+ */
 function fileOfVariable({ io }: Cli): string | undefined {
   const file = io.env["QUORATE_CONFIG"] || undefined;
   if (file === undefined || existsSync(file)) return file;
@@ -61,7 +68,7 @@ function fileOfVariable({ io }: Cli): string | undefined {
   return undefined;
 }
 
-/** The directory of a service may contain `{id}`. */
+/** Returns the data directory, replacing any `{id}` placeholder with the node ID. */
 function directoryOf({ data = "./data" }: Unchecked, id: string | undefined): string {
   if (typeof data === "string") {
     const directory = id === undefined ? data : data.replaceAll("{id}", id);

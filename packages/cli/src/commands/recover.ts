@@ -1,5 +1,5 @@
-// The command `recover`. After the loss of a majority, it creates a new cluster from the data of
-// one stopped node.
+// Implements `recover`, which creates a new cluster from one stopped node's data after a majority
+// of the voters has been lost.
 
 import { resolve } from "node:path";
 import type { InitialVoter } from "@quorate/raft";
@@ -54,7 +54,7 @@ async function recover(cli: Cli, adapters: Adapters, flags: RecoverFlags): Promi
     return;
   }
   const { rejectUsed } = await import("../offline/new-directory.ts");
-  // The copy of the old data can take minutes, so a wrong target is reported first.
+  // Check the target directory first, because copying the old data can take minutes.
   await rejectUsed(resolve(flags.into));
   const created = await recoverCluster(places, initialVoter);
   report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });

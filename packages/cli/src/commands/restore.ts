@@ -1,5 +1,5 @@
-// The command `restore`. It reads an archive or a backup, and writes the data directory of a new
-// cluster or an ordinary SQLite file.
+// Implements `restore`, which reads an archive or backup file and writes either a data directory
+// for a new cluster or a plain SQLite file.
 
 import { existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
@@ -34,7 +34,7 @@ const flagsOfNode = ["config", "data", "storageType", "id", "cluster", "peer", "
 
 export function addRestoreCommand(cli: Cli, snapshot: Command, adapters: Adapters): void {
   defineRestore(cli, cli.program.command("restore"), adapters);
-  // Users of etcd look for it beside `snapshot save`.
+  // Add a hidden `snapshot restore` alias, because that's where etcd users will look for it.
   defineRestore(cli, snapshot.command("restore", { hidden: true }), adapters);
 }
 
@@ -70,7 +70,7 @@ async function restoreCluster(cli: Cli, location: string, flags: Flags & { adapt
   const into = { directory, storage: selectStorage(flags.adapters, section) };
   const { rejectUsed } = await import("../offline/new-directory.ts");
   const { restoreInto, restoreSqliteFile } = await import("../offline/new-cluster.ts");
-  // The listing of an archive can take minutes, so a wrong target is reported first.
+  // Check the target directory first, because listing an archive can take minutes.
   await rejectUsed(resolve(directory));
   const source = await openSource(cli, location, flags);
   noteRandomId(cli, flags);
@@ -100,7 +100,10 @@ async function restoreFile(cli: Cli, location: string, flags: Flags & { to: stri
   cli.report({ file, sizeBytes, from }, text);
 }
 
-/** Resolves with undefined for a SQLite file, which has no data of a cluster. */
+/**
+ * Opens an archive or backup file. Returns undefined for a plain SQLite file, which doesn't contain
+ * any cluster data.
+ */
 async function openSource(cli: Cli, location: string, flags: Flags): Promise<Source | undefined> {
   const found = existsSync(location) ? statSync(location) : undefined;
   const hasPoint = (flags.at ?? flags.index ?? flags.clusterId) !== undefined;

@@ -1,5 +1,5 @@
-// The commands `backup`, `snapshot take` and `save`, which work with running nodes. The commands
-// `restore` and `snapshot inspect` work with files, and are in `restore.ts` and `disk.ts`.
+// Implements `backup`, `snapshot take` and `snapshot save`, which talk to running nodes. See
+// `restore.ts` and `disk.ts` for `restore` and `snapshot inspect`, which work on files.
 
 import type { Command } from "commander";
 import type { Backup, Retention } from "../files/backups.ts";

@@ -1,4 +1,4 @@
-// The command `status`. It prints one table with the status of every node, once or continuously.
+// Implements `status`, which prints a table with a row for each node, either once or continuously.
 
 import { setTimeout as pause } from "node:timers/promises";
 import { fullCodeOf } from "@quorate/contracts";
@@ -28,7 +28,10 @@ type Flags = { readonly watch?: true; readonly intervalMs: number; readonly coun
 
 const CLEAR_SCREEN = "\u001b[H\u001b[J";
 
-/** Short names of conditions, for the table. Any other condition appears with its code. */
+/**
+ * Short labels for conditions in the status table. Conditions that aren't listed here are shown by
+ * their code.
+ */
 const conditionNames: Readonly<Record<string, string>> = {
   QUORATE_UNREACHABLE: "unreachable",
   QUORATE_NO_LEADER: "no leader",
@@ -69,7 +72,8 @@ async function watchStatus(cli: Cli, { intervalMs, count = Infinity }: Flags): P
   for (let round = 0; round < count; round += 1) {
     if (round > 0) await pause(intervalMs);
     if (cli.io.readerLeft?.aborted === true) return;
-    // The members of the last round are asked too, so they stay visible if the endpoints fail.
+    // Also query the members found in the previous round, so that they stay visible if the original
+    // endpoints go down.
     const endpoints = new Set([...memberEndpointsOf(previous), ...cli.endpoints()]);
     const health = await checkHealth(cli, [...endpoints]);
     cli.exitCode = health.exitCode;
@@ -94,8 +98,8 @@ function memberEndpointsOf(health: ClusterHealth | undefined): readonly string[]
 }
 
 /**
- * Returns the facts whose change makes `--watch` print again. Indexes and times are left out,
- * because they also change in a healthy cluster.
+ * Returns a fingerprint of the cluster's state, which `--watch` uses to decide when to print again.
+ * Indexes and timestamps are left out because they keep changing even in a healthy cluster.
  */
 function conditionOf(health: ClusterHealth): string {
   const nodes = health.reports.map((node) => [
@@ -149,7 +153,10 @@ function textOf(cli: Cli, health: ClusterHealth): string {
   return `${tableText(head, rows)}${escapeControls(cli.forPeople(lines.join("\n")))}\n`;
 }
 
-/** Returns the row of a member without an address, from the reports of the other nodes. */
+/**
+ * Builds the table row for a member whose HTTP address is unknown, using what the other nodes
+ * report about it.
+ */
 function reportedRowOf(id: string, health: ClusterHealth) {
   const { name, version, voter, state: ownView } = memberOf(health, id) ?? {};
   const reported = health.leader?.members.find((member) => member.id === id);
@@ -174,7 +181,7 @@ function memberOf({ view }: ClusterHealth, id: string | undefined) {
   return view?.members.find((member) => member.id === id);
 }
 
-/** Returns the role of a node that is not the confirmed leader. */
+/** Returns the role to display for any node other than the confirmed leader. */
 function roleOf({ id, role, members }: NodeStatus): string {
   const self = members.find((member) => member.id === id);
   if (self === undefined) return "no member";
@@ -198,7 +205,10 @@ function errorsOf(report: NodeReport, { view, clusterId }: ClusterHealth): strin
   return errors.join(", ");
 }
 
-/** Returns "unreachable" for `QUORATE_PEER_UNREACHABLE`, for example. */
+/**
+ * Converts an error code to a short label. For example, `QUORATE_PEER_UNREACHABLE` becomes
+ * "unreachable".
+ */
 function inWords(code: string): string {
   return code
     .replace(/^QUORATE_(PEER_)?/, "")

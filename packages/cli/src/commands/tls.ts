@@ -1,5 +1,5 @@
-// The commands tls init and tls rotate. They import ../tls only when they run, because node-forge
-// is large and would delay every other command.
+// Implements `tls init` and `tls rotate`. They import ../tls lazily, because node-forge is large
+// and would slow down startup for every other command.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -31,7 +31,9 @@ type RotateFlags = Readonly<{ directory: string; days: number; copy?: string; un
 
 const DEFAULT_DAYS = 365;
 const parseDays = wholeNumber(1, { to: 3650 });
-/** Kubernetes needs up to two minutes to update the files of a secret. */
+/**
+ * Allows for Kubernetes, which can take up to two minutes to update the files in a mounted secret.
+ */
 const STEP_TIMEOUT_MS = 300_000;
 const POLL_MS = 200;
 
@@ -93,7 +95,7 @@ function addRotateCommand(cli: Cli, tls: Command): void {
       DEFAULT_DAYS,
     )
     .action(async ({ directory, days, copy, until }: RotateFlags) => {
-      // This throws if the endpoints are missing, before any file has changed.
+      // Fail early if the endpoints are missing, before any files have been changed.
       cli.endpoints();
       const { rotationSteps } = await import("../tls/rotate.ts");
       let steps = 0;
@@ -113,11 +115,15 @@ function addRotateCommand(cli: Cli, tls: Command): void {
     });
 }
 
-/** Takes each name from its flag, or else from the configuration, which need not be complete. */
+/**
+ * Reads the cluster, node and host names from the flags, falling back to the config file. The file
+ * isn't validated, so it can be incomplete.
+ */
 function namesOf(flags: InitFlags): Pick<InitOptions, "cluster" | "nodes" | "hostsOf" | "clients"> {
   const { members, peers, cluster: configured } = loadRaw(flags.config);
   const cluster = flags.cluster ?? configured;
-  // Nodes with random ids all present the same certificate, named "server", to their clients.
+  // Nodes with random IDs share a single certificate, named "server", which they present to
+  // clients.
   const shared = peers === undefined ? undefined : ["server"];
   const nodes = flags.nodes?.split(",") ?? (isObject(members) ? Object.keys(members) : shared);
   if (typeof cluster !== "string" || nodes === undefined) {
@@ -134,7 +140,7 @@ function namesOf(flags: InitFlags): Pick<InitOptions, "cluster" | "nodes" | "hos
   return { cluster, nodes, hostsOf, clients: flags.clients?.split(",") ?? [] };
 }
 
-/** Returns a line for each certificate, with the configuration or the flags that use it. */
+/** Returns one line per certificate, showing the config or flags needed to use it. */
 function describeFiles({ ca, caKey, isNewAuthority, nodes, clients }: InitResult): string {
   const warning = `do not copy ${caKey} to any node: it can sign certificates for new members`;
   const rows = [{ id: "ca", isNew: isNewAuthority, usage: `${ca}; ${warning}` }];
@@ -149,7 +155,7 @@ function describeFiles({ ca, caKey, isNewAuthority, nodes, clients }: InitResult
 }
 
 async function runCopy(command: string): Promise<void> {
-  // The output of the command goes to stderr, so that stdout stays valid JSON.
+  // Redirect the command's output to stderr so that our stdout stays valid JSON.
   const child = spawn(command, { shell: true, stdio: ["inherit", 2, 2] });
   const [code, signal] = await once(child, "exit");
   if (code === 0) return;
@@ -164,7 +170,8 @@ async function runCopy(command: string): Promise<void> {
 }
 
 /**
- * Resolves when all nodes have loaded the files of a step. Rejects with `QUORATE_MEMBER_BEHIND`.
+ * Waits until every node has loaded the files for a rotation step. Rejects with
+ * `QUORATE_MEMBER_BEHIND` on timeout.
  */
 async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
   const timeoutMs = cli.timeoutMs(STEP_TIMEOUT_MS);
@@ -190,7 +197,10 @@ async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
   }
 }
 
-/** Returns why a member has not loaded the files of a step, or an empty list if it has. */
+/**
+ * Explains why a member hasn't loaded the files for a rotation step. Returns an empty list if it
+ * has.
+ */
 async function obstaclesOf(
   cli: Cli,
   { id, http }: ListedMember,
@@ -198,7 +208,7 @@ async function obstaclesOf(
 ): Promise<readonly string[]> {
   try {
     const status = await askNode(cli, { endpoint: http ?? "", path: "/v1/status" });
-    const { certificates = {} } = status as NodeStatus; // the body of every node's status
+    const { certificates = {} } = status as NodeStatus;
     return step.isLoadedBy(Object.values(certificates)) ? [] : [`${id} has not loaded the files.`];
   } catch (error) {
     if (error instanceof QuorateError) return [`${id}: ${error.message}`];

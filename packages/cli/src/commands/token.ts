@@ -1,5 +1,5 @@
-// The commands token create and token revoke. They change `access.tokens` in a configuration file,
-// and do not contact the cluster.
+// Implements `token create` and `token revoke`. They edit `access.tokens` in a config file and
+// never contact the cluster.
 
 import { writeFileSync } from "node:fs";
 import type { AccessRules, Role } from "@quorate/server";
@@ -68,12 +68,16 @@ function revoke(cli: Cli, name: string, { config, keepLatest }: RevokeFlags): vo
   cli.io.stderr(`Revoked in ${config}; copy the change to every node.\n`);
 }
 
-/** Rewrites the tokens in a file. Throws `UsageError` if the resulting `access` is invalid. */
+/**
+ * Updates the tokens in a config file. Throws `UsageError` if the resulting `access` section would
+ * be invalid.
+ */
 function changeTokens(file: string, change: (tokens: Tokens) => Tokens): void {
   const config = loadRaw(file);
   const before: AccessRules = typeof config["access"] === "object" ? { ...config["access"] } : {};
   const { tokens = [] } = before;
-  // The file is unchecked. A malformed list stays as it is, so that `accessMistake` reports it.
+  // The file hasn't been validated yet. Leave a malformed token list untouched so that
+  // `accessMistake` can report it.
   const isList = Array.isArray(tokens) && !tokens.includes(null);
   const access = { ...before, tokens: isList ? change(tokens) : tokens };
   const mistake = accessMistake(access);
@@ -81,8 +85,8 @@ function changeTokens(file: string, change: (tokens: Tokens) => Tokens): void {
     const message = `${file}: ${mistake.path} ${mistake.message}`;
     throw new UsageError(message, "The file was not changed.");
   }
-  // Write in place, so that the file keeps its owner, its permissions and its bind mounts. A
-  // running node that reads the incomplete file keeps its previous tokens.
+  // Write in place so that the file keeps its owner, permissions and bind mounts. This is safe
+  // because a running node that reads a partially written file keeps its previous tokens.
   const text = `${JSON.stringify({ ...config, access }, undefined, 2)}\n`;
   try {
     writeFileSync(file, text, { flush: true });

@@ -1,4 +1,4 @@
-// Checks `access`, so that no node is exposed to other machines by accident.
+// Validates the `access` section, so that a node isn't accidentally exposed to other hosts.
 
 import { formatHostPort, isLoopback } from "@quorate/contracts/adapter-kit";
 import type { Access } from "@quorate/server";
@@ -8,7 +8,10 @@ import type { Config } from "./types.ts";
 
 const createToken = "Create a token with quorate token create NAME --role admin --config FILE";
 
-/** Returns `access` with its defaults. Reports its mistakes, and ports that it does not protect. */
+/**
+ * Returns `access` with defaults applied. Reports invalid settings and any ports that are left
+ * unprotected.
+ */
 export function checkAccess(config: Config, problems: Problems): Access | undefined {
   const { access, transport, http, client } = config;
   if (access === undefined) {
@@ -49,9 +52,13 @@ export function checkAccess(config: Config, problems: Problems): Access | undefi
   return { ...access, insecure };
 }
 
-/** Without `access`, every client may do everything, so only this machine may reach the node. */
+/**
+ * Without `access`, every client has full permissions, so the node must only be reachable from the
+ * local host.
+ */
 function requireLoopback({ id, members, listen }: Config, problems: Problems): void {
-  // With `peers`, the port for other nodes is on all interfaces, and the secret protects it.
+  // With `peers`, the peer port is exempt. It listens on all interfaces, but the shared secret
+  // protects it.
   const addresses =
     id === undefined
       ? [listen.http, listen.client]

@@ -1,4 +1,4 @@
-// Describes whether `bootstrapUntil` lets empty nodes bootstrap a cluster now.
+// Explains whether `bootstrapUntil` currently allows empty nodes to bootstrap a cluster.
 
 import { isLoopback, isRemoteAddress } from "@quorate/contracts/adapter-kit";
 import { bootstrapPermission } from "@quorate/raft/internal";
@@ -11,7 +11,8 @@ const descriptions = {
 };
 
 /**
- * Returns whether empty nodes may bootstrap a cluster now, and a line that explains it, if needed.
+ * Returns whether empty nodes can bootstrap a cluster right now, with a line of explanation if one
+ * is needed.
  */
 export function describeBootstrap(
   config: Partial<Config>,

@@ -1,5 +1,5 @@
-// Checks the certificate files of a configuration for `config check`. It uses the same code that
-// loads them when a node starts.
+// Validates a configuration's certificate files for `config check`, using the same code that loads
+// them when a node starts.
 
 import {
   CertificateFiles,
@@ -12,14 +12,17 @@ import type { Config } from "./types.ts";
 type FileOptions = ConstructorParameters<typeof CertificateFiles>[0];
 
 /**
- * Resolves with warnings, for example about a certificate that expires soon. Rejects with
- * `QUORATE_TLS_FAILED/unusable`.
+ * Loads the configured certificates and returns any warnings, such as an upcoming expiry. Rejects
+ * with `QUORATE_TLS_FAILED/unusable` if they can't be used.
  */
 export async function checkCertificates(config: Config): Promise<readonly string[]> {
   const { cluster, id, transport } = config;
   const warnings: string[] = [];
 
-  /** Loads the files once. `identity` is the node that the certificate must name. */
+  /**
+   * Loads one set of files. If `identity` is given, the certificate must have been issued for that
+   * node.
+   */
   const load = async (options: FileOptions, identity?: string): Promise<void> => {
     const loader = new CertificateFiles(options, {
       check: ({ identities }) => {
@@ -39,7 +42,7 @@ export async function checkCertificates(config: Config): Promise<readonly string
 
   if (transport.type === "tcp" && transport.tls !== undefined) {
     const identity = id && certificateIdentity({ clusterName: cluster, nodeId: id });
-    // The transport has checked its section.
+    // The cast is safe because the transport has already validated its config section.
     const { ca, cert, key } = transport.tls as TlsFiles;
     await load({ name: "transport.tls", files: { ca, cert, key } }, identity);
   }

@@ -1,5 +1,5 @@
-// Turns an unchecked configuration into a `Config`. The schema checks each value alone. This file
-// and the files that it calls apply the rules that involve several keys.
+// Turns a raw configuration into a validated `Config`. The schema checks each value in isolation,
+// while this file and its helpers apply the rules that span several keys.
 
 import { DEFAULT_CLUSTER, type Placement } from "@quorate/raft/internal";
 import { checkHttpLimits } from "@quorate/server/internal";
@@ -24,11 +24,12 @@ import { checkSections, selectRows } from "./sections.ts";
 import type { CheckedConfig, Config } from "./types.ts";
 
 /**
- * Checks a configuration, except for the keys that its adapters check. `source` names it in errors,
- * for example by its file. `machine` supplies the addresses that hints suggest.
+ * Validates a configuration, apart from the keys that adapters validate themselves. `source`
+ * identifies the configuration in errors, for example by file name. `machine` supplies the host
+ * addresses to suggest in hints.
  *
- * Throws one error for all mistakes: `QUORATE_CONFIG_INVALID` if the first is in a key of the
- * command line's own, and otherwise `QUORATE_OPTIONS_INVALID`.
+ * All problems are reported in a single error. Its code is `QUORATE_CONFIG_INVALID` if the first
+ * problem is in a CLI-specific key, and `QUORATE_OPTIONS_INVALID` otherwise.
  */
 export function checkConfig(
   unchecked: unknown,
@@ -60,7 +61,8 @@ export function checkConfig(
   if (rows === undefined || data === undefined) throw problems.toError();
   problems.throwIfAny();
 
-  // `transport` holds the secrets now, and `peers` holds the advertised addresses.
+  // Drop these keys, because the secrets move into `transport` and the advertised addresses into
+  // `peers`.
   const { secret: _secret, secretFile: _file, advertise: _advertise, ...unchanged } = settings;
   const config: Config = {
     ...unchanged,
@@ -83,7 +85,7 @@ function warnOfRisks(
   placement: Placement | undefined,
   problems: Problems,
 ): void {
-  // The configuration has a mistake, so its warnings are not shown.
+  // A missing placement means the configuration is invalid, so warnings wouldn't be shown anyway.
   if (placement === undefined) return;
   const size = "voters" in placement ? placement.voters : (voters ?? Object.keys(members).length);
   const isPair = size === 2 && witness === true;

@@ -1,8 +1,9 @@
-// Reports keys that require or exclude each other. `start` has the rules between its options. This
-// file translates the sections of the file for them, and adds the rules of those sections.
+// Reports config keys that depend on or conflict with each other. `start` already has rules for its
+// own options, so this file maps the config sections onto those options and adds the CLI's own
+// rules.
 //
-// Some rules read the configuration as it was written, because a default must not count as a key
-// that the operator has set.
+// Some rules look at the raw configuration, because a default value mustn't be mistaken for a key
+// that the operator set.
 
 import { formatHostPort } from "@quorate/contracts/adapter-kit";
 import type { Placement } from "@quorate/raft/internal";
@@ -14,7 +15,7 @@ import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 import type { Config } from "./types.ts";
 
-/** A configuration as it was written, and the parts of it that are parsed. */
+/** The raw configuration, together with the parts that have been parsed so far. */
 type Parsed = {
   readonly unchecked: Unchecked;
   readonly settings: Settings;
@@ -26,11 +27,15 @@ const OTHER_PROTECTIONS =
   "Named members may instead set transport.tls (quorate tls init makes certificates), " +
   "or transport.insecure if any device in that network may read and change your data.";
 
-/** Applies the rules of `start`. Returns how the node finds the others, unless a rule is broken. */
+/**
+ * Applies the same option rules as `start`. Returns how the node discovers its peers, or undefined
+ * if a rule is violated.
+ */
 export function checkOptionsOfStart(parsed: Parsed, problems: Problems): Placement | undefined {
-  // The rules trust the values.
+  // The rules assume that each value is valid, so skip them if any has already been rejected.
   if (Object.keys(offeredRows(startOptions)).some((name) => problems.has(name))) return undefined;
-  // `checkOwnCombinations` has reported that. `start` would suggest to run alone.
+  // `checkOwnCombinations` has already reported this case. The hint from `start` would suggest
+  // running a single node, which a service doesn't do by default.
   if (wouldRunAlone(parsed.unchecked, parsed.adapters)) return undefined;
   const options = optionsOfStart(parsed, problems);
   const furtherHints = {
@@ -42,13 +47,14 @@ export function checkOptionsOfStart(parsed: Parsed, problems: Problems): Placeme
   return problems.collect(() => checkCombinations(options), furtherHints);
 }
 
-/** Applies the rules that only the command line has. */
+/** Applies the rules that are specific to the CLI. */
 export function checkOwnCombinations(
   unchecked: Unchecked,
   adapters: Adapters,
   problems: Problems,
 ): void {
-  // Unlike `start`, a service neither runs alone nor chooses a directory by default.
+  // Unlike `start`, a service doesn't default to a single-node cluster or pick its own data
+  // directory.
   if (wouldRunAlone(unchecked, adapters)) {
     const hint = 'List every node in "members" and set "id", or set "peers" instead.';
     problems.add({ path: "members", message: "is missing, must be an object", hint });
@@ -60,7 +66,10 @@ export function checkOwnCombinations(
   rejectReservedIds(unchecked["members"], problems);
 }
 
-/** True with `peers`, and with a broker unless the configuration names the members. */
+/**
+ * Returns true if the node gets a random ID, which happens with `peers`, or with a broker when the
+ * members aren't named.
+ */
 export function hasRandomId(unchecked: Unchecked, adapters: Adapters): boolean {
   if (unchecked["peers"] !== undefined) return true;
   return usesBroker(unchecked, adapters) && !isNamed(unchecked);
@@ -79,7 +88,10 @@ function isNamed(unchecked: Unchecked): boolean {
   return unchecked["id"] !== undefined || unchecked["members"] !== undefined;
 }
 
-/** The rules only ask whether an adapter is set, so an empty object stands for it. */
+/**
+ * Converts the configuration to `start` options. The rules only check whether an adapter is set, so
+ * a placeholder object can stand in for the real one.
+ */
 function optionsOfStart(
   { unchecked, settings, members, adapters }: Parsed,
   problems: Problems,
@@ -102,7 +114,10 @@ function optionsOfStart(
   };
 }
 
-/** Valibot drops these keys from a record. The member would be missing without any error. */
+/**
+ * Rejects IDs that Valibot strips from records. Otherwise the member would silently disappear from
+ * the configuration.
+ */
 function rejectReservedIds(members: unknown, problems: Problems): void {
   for (const id of ["__proto__", "constructor", "prototype"]) {
     if (isObject(members) && Object.hasOwn(members, id)) {

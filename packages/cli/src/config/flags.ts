@@ -1,5 +1,5 @@
-// Makes every key of the configuration a flag and an environment variable. Both are named after the
-// key: raft.heartbeatMs is --raft-heartbeat-ms and QUORATE_RAFT_HEARTBEAT_MS.
+// Exposes every config key as a flag and an environment variable, both named after the key. For
+// example, raft.heartbeatMs becomes --raft-heartbeat-ms and QUORATE_RAFT_HEARTBEAT_MS.
 
 import { InvalidArgumentError, Option } from "commander";
 import { parseOption } from "quorate/internal";
@@ -9,25 +9,29 @@ import { nearest, Problems } from "./problems.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Parses the argument of a flag. `previous` is the value so far, if the flag is repeated. */
+/**
+ * Parses a flag's argument. If the flag is repeated, `previous` holds the value accumulated so far.
+ */
 type Parser = (text: string, previous: unknown) => unknown;
 
 const VARIABLE_PREFIX = "QUORATE_";
 
-/** The parsers of the keys whose type does not determine how to write them in one word. */
+/** Parsers for keys whose command-line syntax can't be derived from their type. */
 const specialParsers: Readonly<Record<string, Parser>> = {
   members: parseMember,
   access: parseAccess,
 };
 
-/** The options of `start` whose keys belong to a section, by those keys. */
+/** Maps nested config keys to the top-level names that `start` uses for the same options. */
 const namesOfStart: Readonly<Record<string, string>> = {
   "listen.peer": "listen",
   "listen.http": "admin",
   "advertise.peer": "address",
 };
 
-/** Returns the flags of a command that takes a configuration, in the order of the help text. */
+/**
+ * Returns the flags for commands that take a configuration, in the order they appear in the help.
+ */
 export function configOptions(): readonly Option[] {
   return [
     new Option("--config <file>", "configuration file in JSON (default: QUORATE_CONFIG)"),
@@ -35,15 +39,20 @@ export function configOptions(): readonly Option[] {
   ];
 }
 
-/** The keys that each source of a configuration sets. */
+/** The config keys set by each source. */
 export type Sources = Readonly<Record<"file" | "variables" | "flags", Unchecked>>;
 
-/** Merges the three sources of a configuration. Throws the errors of `readSources`. */
+/**
+ * Merges the config file, environment variables and flags. Throws the same errors as `readSources`.
+ */
 export function override(file: Unchecked, env: Environment, flags: Unchecked): Unchecked {
   return mergeSources(readSources(file, env, flags));
 }
 
-/** Throws `QUORATE_CONFIG_INVALID` if a variable cannot be parsed, unless a flag overrides it. */
+/**
+ * Reads the keys from each source. Throws `QUORATE_CONFIG_INVALID` if an environment variable can't
+ * be parsed, unless a flag overrides it.
+ */
 export function readSources(file: Unchecked, env: Environment, flags: Unchecked): Sources {
   const problems = new Problems("environment");
   const ofOverridden = new Problems("environment");
@@ -55,7 +64,10 @@ export function readSources(file: Unchecked, env: Environment, flags: Unchecked)
   return { file: withSections(file), variables, flags: withKeys({}, flagFor) };
 }
 
-/** Key by key, a flag overrides a variable, and a variable overrides the file. */
+/**
+ * Merges the sources key by key. Flags override environment variables, which override the config
+ * file.
+ */
 export function mergeSources({ file, variables, flags }: Sources): Unchecked {
   return withKeys(file, ({ path }) => {
     const ofFlag = valueAt(flags, path);
@@ -63,7 +75,7 @@ export function mergeSources({ file, variables, flags }: Sources): Unchecked {
   });
 }
 
-/** Returns a copy of `base` with each key for which `valueOf` has a value. */
+/** Returns a copy of `base`, overriding every key for which `valueOf` returns a value. */
 function withKeys(base: Unchecked, valueOf: (key: ConfigKey) => unknown): Unchecked {
   let result = base;
   for (const key of configKeys) {
@@ -73,7 +85,10 @@ function withKeys(base: Unchecked, valueOf: (key: ConfigKey) => unknown): Unchec
   return result;
 }
 
-/** Moves a key such as `"admin": 8101` into its section. A duplicate stays, and is rejected. */
+/**
+ * Moves top-level aliases such as `"admin": 8101` into their sections. If the nested key is also
+ * set, the alias is left in place so that validation rejects it.
+ */
 function withSections(file: Unchecked): Unchecked {
   let moved = file;
   for (const [key, nameOfStart] of Object.entries(namesOfStart)) {
@@ -86,13 +101,13 @@ function withSections(file: Unchecked): Unchecked {
 }
 
 /**
- * Returns a warning for each variable that resembles the variable of a key. Other unknown variables
- * cause no warning, because they may belong to another command or to Kubernetes.
+ * Returns a warning for each environment variable that looks like a misspelled config key. Other
+ * unknown variables are ignored, because they may belong to another command or to Kubernetes.
  */
 export function misspelledVariables(env: Environment): readonly string[] {
   const flagNames = configKeys.flatMap(flagNamesOf);
   return Object.keys(env).flatMap((variable) => {
-    // Other commands read QUORATE_CERT_FILE, which resembles QUORATE_SECRET_FILE.
+    // QUORATE_CERT_FILE looks like a typo for QUORATE_SECRET_FILE, but other commands use it.
     if (!variable.startsWith(VARIABLE_PREFIX) || variable === variableOf("cert-file")) return [];
     const meant = nearest(variable.slice(VARIABLE_PREFIX.length).replaceAll("_", "-"), flagNames);
     if (meant === undefined || variableOf(meant) === variable) return [];
@@ -100,25 +115,29 @@ export function misspelledVariables(env: Environment): readonly string[] {
   });
 }
 
-/** Returns the flag of a key, with its help text and its parser. */
+/** Builds the flag for a config key, including its help text and parser. */
 export function flagOf(key: ConfigKey): Option {
   const { description = "", argument = key.schema.enum?.map(String).join("|") } = key.schema;
   const names = `--${flagNamesOf(key).join(", --")}`;
   if (argument === undefined && key.schema.type === "boolean") {
     return new Option(names, description);
   }
-  // Commander does not get the default: it would override the file and the variable.
+  // Only show the default in the help text. If Commander applied it, it would override the config
+  // file and environment variable.
   const shownDefault = JSON.stringify(key.schema.default ?? "").replaceAll(/["[\]]/g, "");
   const help = shownDefault === "" ? description : `${description} (default: ${shownDefault})`;
   return new Option(`${names} <${argument ?? "value"}>`, help).argParser(parserOf(key));
 }
 
-/** Returns the names of the variables of a key. */
+/** Returns the names of the environment variables that set a config key. */
 export function variablesOf(key: ConfigKey): readonly string[] {
   return flagNamesOf(key).map(variableOf);
 }
 
-/** Returns the names without dashes in front. `storage` is short for `storage-type`. */
+/**
+ * Returns a key's flag names without the leading dashes, including aliases such as `storage` for
+ * `storage-type`.
+ */
 function flagNamesOf({ path }: ConfigKey): readonly string[] {
   const name = path.join("-").replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   const nameOfStart = namesOfStart[path.join(".")];
@@ -130,7 +149,10 @@ function variableOf(flagName: string): string {
   return VARIABLE_PREFIX + flagName.toUpperCase().replaceAll("-", "_");
 }
 
-/** An empty variable counts as absent, because templates produce empty variables. */
+/**
+ * Reads a key from the environment. Empty variables are treated as unset, because templates often
+ * produce them.
+ */
 function readVariable(key: ConfigKey, env: Environment, problems: Problems): unknown {
   const variable = variablesOf(key).findLast((name) => (env[name] ?? "") !== "");
   if (variable === undefined) return undefined;
@@ -138,15 +160,15 @@ function readVariable(key: ConfigKey, env: Environment, problems: Problems): unk
     return parseVariable(key, env[variable] ?? "");
   } catch (error) {
     if (!(error instanceof InvalidArgumentError)) throw error;
-    // The message omits the value, which may contain a password.
+    // Leave the value out of the message, since it may contain a password.
     problems.add({ path: variable, message: "is invalid", hint: error.message });
     return undefined;
   }
 }
 
 /**
- * A variable takes the argument of its flag, or JSON for an array or an object. The arguments of a
- * repeated flag are separated by white space.
+ * Parses an environment variable. It uses the same syntax as the matching flag, or JSON for arrays
+ * and objects. Where the flag would be repeated, the values are separated by whitespace.
  */
 function parseVariable(key: ConfigKey, text: string): unknown {
   const value = parseOption({ ...key.schema }, text);
@@ -160,7 +182,7 @@ function parserOf({ name, schema }: ConfigKey): Parser {
   return specialParsers[name] ?? ((text) => parseOption({ ...schema }, text));
 }
 
-/** Adds one member to the members that earlier flags have given. */
+/** Parses one member and adds it to those from earlier uses of the flag. */
 function parseMember(text: string, previous: unknown): Unchecked {
   const match = /^([^=,]+)=([^=,]+),([^=,]+)(?:,([^=,]+))?$/.exec(text);
   if (match === null) {

@@ -1,8 +1,9 @@
-// Removes the keys that remain from the transport which a flag or a variable has replaced. An
-// operator swaps the transport with flags, and keeps the file and the variables for the way back.
+// Removes config keys left over from a transport that a flag or environment variable has
+// overridden. This lets an operator switch transports with flags, while leaving the config file and
+// environment as they are in case they need to roll back.
 //
-// Each removal causes a warning, because the operator may rely on the protection of such a key.
-// Keys that contradict each other within one source stay, and the later checks reject them.
+// Each removal produces a warning, because the operator may be relying on the key for security.
+// Keys that conflict within a single source are kept, so that validation rejects them later.
 
 import { type Adapters, usesSecret } from "../adapters.ts";
 import { type Sources, variablesOf } from "./flags.ts";
@@ -12,7 +13,7 @@ import { configKeys } from "./keys.ts";
 type SourceName = keyof Sources;
 type Selection = { readonly type: string; readonly by: SourceName };
 
-/** Each source overrides those before it. */
+/** Config sources, from lowest to highest precedence. */
 const order: readonly SourceName[] = ["file", "variables", "flags"];
 const secretKeys = configKeys.filter(({ name }) => name === "secret" || name === "secretFile");
 
@@ -32,8 +33,9 @@ export function withoutLeftovers(
 }
 
 /**
- * A broker would otherwise take the certificates of the nodes for its own. Keys without a type
- * beside them stay, because they may be the protection of the selected transport.
+ * Removes `transport` sections written for a different transport type. Otherwise a broker transport
+ * would mistake the nodes' TCP certificates for its own. Sections without a `type` are kept,
+ * because they may be what secures the selected transport.
  */
 function* removeOtherSections(sources: Sources, { type, by }: Selection): Iterable<string> {
   const replacesTcp = type !== "tcp" && (typeOf(sources.file) ?? "tcp") === "tcp";
@@ -54,7 +56,10 @@ function* removeOtherSections(sources: Sources, { type, by }: Selection): Iterab
   }
 }
 
-/** No flag can unset `insecure`, which TCP rejects beside certificates. */
+/**
+ * Removes `insecure` when a higher-precedence source enables TLS. The TCP transport rejects the
+ * combination, and there's no flag to unset `insecure`.
+ */
 function* removeInsecure(sources: Sources, { type }: Selection): Iterable<string> {
   const tlsSource = sourceOfTls(sources);
   if (type !== "tcp" || tlsSource === undefined) return;
@@ -74,7 +79,8 @@ function* removeSecrets(
 ): Iterable<string> {
   const exclusion = exclusionOfSecret(sources, selection, adapters);
   if (exclusion === undefined) return;
-  // As for `start`, a variable is only a default, and never contradicts a key.
+  // Always drop secrets that come from the environment. As in `start`, they're only defaults, so
+  // they should never conflict with an explicit key.
   for (const name of new Set([...sourcesBefore(exclusion.by), "variables"] as const)) {
     for (const key of secretKeys) {
       if (sources[name][key.name] === undefined) continue;
@@ -85,7 +91,10 @@ function* removeSecrets(
   }
 }
 
-/** Returns why the transport takes no secret, and the source that has made it so. */
+/**
+ * If the transport doesn't use a secret, returns the reason and the config source that's
+ * responsible.
+ */
 function exclusionOfSecret(sources: Sources, { type, by }: Selection, adapters: Adapters) {
   if (adapters.transports[type]?.usesBroker === true) {
     return { by, cause: "only the broker's accounts and TLS protect the traffic" };

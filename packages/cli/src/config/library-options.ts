@@ -1,5 +1,6 @@
-// The keys that are options of the libraries. Their rows decide what is valid, so that a mistake
-// gets the same error as in code. This file turns the rows into keys, and runs their checks.
+// Turns the libraries' option tables into config keys and validates their values. Reusing the
+// libraries' own checks means that a mistake produces the same error in a config file as it does in
+// code.
 
 import { checkOptionValues, type OptionRow, type OptionTable } from "@quorate/contracts/internal";
 import * as v from "valibot";
@@ -7,7 +8,10 @@ import { isObject } from "./json.ts";
 import type { Problems } from "./problems.ts";
 import { section } from "./values.ts";
 
-/** Returns the rows that the command line offers: those with a description, and their groups. */
+/**
+ * Returns the options that the CLI exposes, which are those with a description, along with the
+ * groups that contain them.
+ */
 export function offeredRows(table: OptionTable): OptionTable {
   const rows = Object.entries(table).flatMap(([name, row]): [string, OptionRow][] => {
     if (row.group === undefined) return row.description === undefined ? [] : [[name, row]];
@@ -17,7 +21,10 @@ export function offeredRows(table: OptionTable): OptionTable {
   return Object.fromEntries(rows);
 }
 
-/** Returns the entries for the schema. They accept any value, and apply no default. */
+/**
+ * Returns schema entries for the exposed options. The entries accept any value and don't apply
+ * defaults.
+ */
 export function entriesOf(table: OptionTable): v.ObjectEntries {
   const entries = Object.entries(offeredRows(table)).map(([name, row]) => {
     const { group, json, description, argument, default: byDefault } = row;
@@ -29,7 +36,10 @@ export function entriesOf(table: OptionTable): v.ObjectEntries {
   return Object.fromEntries(entries);
 }
 
-/** Reports every wrong value of an offered row. `prefix` precedes its name, as `http.` does. */
+/**
+ * Reports every invalid value among the exposed options. `prefix`, such as `http.`, is prepended to
+ * option names in errors.
+ */
 export function checkValues(
   table: OptionTable,
   { values, prefix }: { readonly values: unknown; readonly prefix: string },

@@ -1,10 +1,11 @@
-// The entry to the configuration. Loading has four steps:
+// Entry point for loading a configuration, which happens in four steps:
 //
-// 1. flags.ts merges the file, the environment variables and the flags, except for the keys that
+// 1. flags.ts merges the config file, environment variables and flags, minus any keys that
 //    leftovers.ts removes.
-// 2. parse.ts checks each key against schema.ts, or against its row in a library.
-// 3. check.ts applies the rules that involve several keys, and parses the addresses.
-// 4. ../service/compose.ts lets each adapter check its section. The caller takes this step.
+// 2. parse.ts validates each key against schema.ts or a library's option table.
+// 3. check.ts applies the rules that span several keys, and parses the addresses.
+// 4. ../service/compose.ts has each adapter validate its own section. The caller is responsible for
+//    this step.
 
 import { readFileSync } from "node:fs";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
@@ -18,17 +19,16 @@ import { withoutLeftovers } from "./leftovers.ts";
 import { Problems, seeExample } from "./problems.ts";
 import type { CheckedConfig } from "./types.ts";
 
-/** The variables and the adapters of the program. */
 type Program = { readonly env: Environment; readonly adapters: Adapters };
 
-/** The keys of all sources, the name of those sources for errors, and the warnings so far. */
+/** The merged keys, a description of their sources for use in errors, and any warnings so far. */
 type Merged = {
   readonly keys: Unchecked;
   readonly source: string;
   readonly warnings: readonly string[];
 };
 
-/** Reads and checks the configuration of one node. Throws the errors of `checkConfig`. */
+/** Loads and validates one node's configuration. Throws the same errors as `checkConfig`. */
 export function loadConfig(
   file: string | undefined,
   flags: Unchecked,
@@ -45,8 +45,9 @@ export function loadConfig(
 }
 
 /**
- * Reads a configuration that all nodes may share. If it has members but no id, `isShared` is true
- * and `checked` has the configuration of each member. Throws the errors of `checkConfig`.
+ * Loads a configuration that may be shared by all nodes. If it lists members but doesn't set `id`,
+ * `isShared` is true and `checked` has an entry for each member. Throws the same errors as
+ * `checkConfig`.
  */
 export function loadConfigs(file: string | undefined, flags: Unchecked, program: Program) {
   const merged = merge(file, flags, program);
@@ -60,7 +61,10 @@ export function loadConfigs(file: string | undefined, flags: Unchecked, program:
   return { checked, isShared };
 }
 
-/** Reads a file and checks only that it is a JSON object. Throws `QUORATE_CONFIG_INVALID`. */
+/**
+ * Reads a config file without validating its keys. Throws `QUORATE_CONFIG_INVALID` if it can't be
+ * read or isn't a JSON object.
+ */
 export function loadRaw(file: string | undefined): Unchecked {
   if (file === undefined) return {};
   const text = readText(file);
@@ -96,10 +100,11 @@ function checkMerged({ keys, source, warnings }: Merged, adapters: Adapters): Ch
 }
 
 /**
- * Replaces `{id}` in the paths of files and directories, so that all nodes can share one file.
+ * Substitutes the node ID for `{id}` in file and directory paths, so that all nodes can share one
+ * config file.
  *
- * With `peers`, `{id}` is an error: a node reads its random id from its data directory, so the path
- * of that directory cannot depend on the id.
+ * `{id}` isn't allowed with `peers`. In that mode a node reads its random ID from its data
+ * directory, so the directory's path can't depend on the ID.
  */
 function fillInId(unchecked: Unchecked, source: string, adapters: Adapters): Unchecked {
   const problems = new Problems(source);
@@ -121,7 +126,7 @@ function fillInId(unchecked: Unchecked, source: string, adapters: Adapters): Unc
   return filled;
 }
 
-/** Reads a file without its byte order mark, which `JSON.parse` would reject. */
+/** Reads a file and strips any byte order mark, which `JSON.parse` would reject. */
 function readText(file: string): string {
   try {
     return readFileSync(file, "utf8").replace(/^\uFEFF/, "");
@@ -137,7 +142,7 @@ function readText(file: string): string {
   }
 }
 
-/** Omits the part of the file that `JSON.parse` quotes, because it may contain a secret. */
+/** Strips the file excerpt from a `JSON.parse` error message, because it may contain a secret. */
 function describeJsonError(error: unknown): string {
   return messageOf(error).replace(/, (\.\.\.)?".*/s, "");
 }

@@ -1,4 +1,4 @@
-// Checks and parses the addresses in `members` and `listen`.
+// Parses and validates the addresses in `members` and `listen`.
 
 import { networkInterfaces } from "node:os";
 import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/adapter-kit";
@@ -14,7 +14,7 @@ import { nameHint, namePattern } from "./values.ts";
 
 const addressHint = "Write addresses as HOST:PORT, IPv6 as [ADDRESS]:PORT.";
 
-/** Returns the members whose addresses can be parsed, and reports the other members. */
+/** Returns the members whose addresses can be parsed, and reports problems with the rest. */
 export function checkMembers(
   settings: Settings,
   hostsOfMachine: () => readonly string[],
@@ -31,7 +31,8 @@ export function checkMembers(
       problems.add({ path, message: `"${text}" is not an address`, hint });
       return undefined;
     }
-    // Behind a proxy, the addresses of members may differ only in their paths.
+    // Include the path when checking for duplicates, because members behind a proxy may share a
+    // host and port.
     const normalized = formatHostPort(address) + (address.path ?? "");
     const otherKey = keyByAddress.get(normalized);
     if (isWildcard(address.host)) {
@@ -62,7 +63,7 @@ export function checkMembers(
   return members;
 }
 
-/** Returns the entry of this node in `members`. Reports an id that has no entry. */
+/** Returns this node's entry in `members`, and reports a problem if its ID isn't listed. */
 export function checkOwnMember(
   settings: Settings,
   members: Config["members"],
@@ -83,7 +84,9 @@ export function checkOwnMember(
   return Object.hasOwn(members, id) ? members[id] : undefined;
 }
 
-/** Each address in `listen` has the forms of the option `listen` of `start`. */
+/**
+ * Validates each address in `listen`, accepting the same formats as the `listen` option of `start`.
+ */
 export function checkListenForms({ listen }: Settings, problems: Problems): void {
   for (const purpose of Object.keys(listen)) {
     const table = { [purpose]: startOptions.listen };
@@ -91,7 +94,7 @@ export function checkListenForms({ listen }: Settings, problems: Problems): void
   }
 }
 
-/** Returns the addresses to listen on. By default, they are the addresses of this member. */
+/** Returns the addresses to listen on, which default to this node's addresses in `members`. */
 export function checkListen(
   settings: Settings,
   { ownMember, placement }: { ownMember: Member | undefined; placement: Placement | undefined },
@@ -111,13 +114,14 @@ export function checkListen(
   };
   return {
     peer: addressFor("peer"),
-    // The HTTP address is missing only after a reported problem, so this fallback is never used.
+    // The fallback is never actually used, because the HTTP address can only be missing if a
+    // problem has already been reported.
     http: addressFor("http") ?? { host: "127.0.0.1", port: 0 },
     client: addressFor("client"),
   };
 }
 
-/** Returns the addresses of this machine that other nodes could connect to, IPv4 first. */
+/** Returns this host's IP addresses that other nodes might be able to connect to, IPv4 first. */
 export function candidateHosts(): readonly string[] {
   return Object.values(networkInterfaces())
     .flatMap((entries) => entries ?? [])
@@ -126,7 +130,10 @@ export function candidateHosts(): readonly string[] {
     .map(({ address }) => address);
 }
 
-/** Reports an HTTP address that this node cannot serve with the given `listen` and `http.tls`. */
+/**
+ * Reports a problem if this node can't serve its advertised HTTP address with the given `listen`
+ * and `http.tls` settings.
+ */
 function checkOwnHttpAddress(settings: Settings, address: HttpAddress, problems: Problems): void {
   const hasCertificate = settings.http.tls !== undefined;
   const listensOnAddress = settings.listen.http === undefined;
@@ -154,7 +161,7 @@ function checkOwnHttpAddress(settings: Settings, address: HttpAddress, problems:
   }
 }
 
-/** Describes a wildcard such as 0.0.0.0 in the address of a member. */
+/** Builds the problem to report when a member's address uses a wildcard host such as 0.0.0.0. */
 function unreachable(
   { path, text, port }: { path: string; text: string; port: number },
   hosts: readonly string[],
@@ -172,7 +179,10 @@ function unreachable(
   };
 }
 
-/** Without a broker, the nodes connect to each other. */
+/**
+ * Requires a `peer` address for every member, since nodes connect to each other directly when
+ * there's no broker.
+ */
 export function requirePeerAddresses(members: Config["members"], problems: Problems): void {
   for (const [id, { peer }] of Object.entries(members)) {
     if (peer !== undefined) continue;

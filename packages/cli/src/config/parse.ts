@@ -1,5 +1,5 @@
-// Parses a configuration with its schema, and turns each issue of valibot into a problem that names
-// the key, the value and the remedy.
+// Parses a configuration against its schema, and turns each Valibot issue into a problem that gives
+// the key, the offending value and a hint.
 
 import { clientLimitOptions, httpLimitOptions } from "@quorate/server/internal";
 import { startOptions } from "quorate/internal";
@@ -23,16 +23,16 @@ const typeNames: Readonly<Record<string, string>> = {
 };
 
 /**
- * Reports unknown keys, missing keys, wrong types and values out of bounds.
+ * Parses the settings and reports unknown keys, missing keys, wrong types and out-of-range values.
  *
- * Returns undefined if a key, or the type of one of the command line's own keys, is wrong.
- * Otherwise it returns the settings even with wrong values, so that the caller can report further
- * problems in the same run.
+ * Returns undefined if a key is unknown or missing, or if a CLI-specific key has the wrong type.
+ * Otherwise it returns the settings even if some values are invalid, so that the caller can report
+ * further problems in the same run.
  */
 export function parseSettings(unchecked: unknown, problems: Problems): Settings | undefined {
   const { output, issues = [] } = v.safeParse(configSchema, unchecked, {
     abortPipeEarly: true,
-    // The default message of valibot quotes the value, which may be a secret.
+    // Override Valibot's default message, because it quotes the value, which may be a secret.
     message: ({ type, expected }) => `must be ${typeNames[type] ?? expected}`,
   });
   checkValues(startOptions, { values: unchecked, prefix: "" }, problems);
@@ -46,12 +46,13 @@ export function parseSettings(unchecked: unknown, problems: Problems): Settings 
     problems.add(problem);
   }
   const hasWrongSchema = issues.some(({ kind, type }) => kind === "schema" && type !== "picklist");
-  return hasWrongSchema ? undefined : (output as Settings); // at most values are wrong
+  return hasWrongSchema ? undefined : (output as Settings); // the shape is valid
 }
 
 function problemsOf(issue: Issue, parentPath: Path): readonly Problem[] {
   const path = [...parentPath, ...(issue.path ?? [])];
-  // If a value has the type of one alternative of a union, report what is wrong inside the value.
+  // If the value matches the type of one variant of a union, report the specific problem inside it
+  // rather than a generic union error.
   const innerIssues = issue.issues?.filter((inner) => inner.path !== undefined) ?? [];
   if (innerIssues.length > 0) {
     return innerIssues.flatMap((inner) => problemsOf(inner, path));
@@ -62,7 +63,7 @@ function problemsOf(issue: Issue, parentPath: Path): readonly Problem[] {
   return [wrongValue(issue, path)];
 }
 
-/** Valibot reports only the first unknown key of an object. This function reports all of them. */
+/** Reports all of an object's unknown keys, since Valibot only reports the first. */
 function unknownKeys(pathOfFirst: Path): readonly Problem[] {
   const objectPath = pathOfFirst.slice(0, -1);
   const path = formatPath(objectPath);
@@ -88,20 +89,22 @@ function wrongValue(issue: Issue, items: Path): Problem {
     return { path, message: `${quote(issue.input)} is unknown`, hint: available };
   }
   if (issue.type === "strict_object") {
-    // All keys that the schema requires are strings.
+    // Every required key in the schema is a string, so the expected type can be hard-coded.
     return { path, message: "is missing, must be a string", hint: hint ?? seeExample };
   }
   const found = isSecret === true ? "" : `, found ${quote(issue.input)}`;
   return { path, message: issue.message + found, hint: hint ?? seeExample };
 }
 
-/** Returns a path such as `access.tokens[0].role`. */
+/** Formats a Valibot issue path as a string such as `access.tokens[0].role`. */
 function formatPath(path: Path): string {
   const steps = path.map(({ key }) => (typeof key === "number" ? `[${key}]` : `.${String(key)}`));
   return steps.join("").slice(1);
 }
 
-/** Returns a value as short JSON, without the part of a URL that may contain a password. */
+/**
+ * Formats a value as truncated JSON, redacting the part of any URL that could contain a password.
+ */
 export function quote(value: unknown): string {
   const json = (JSON.stringify(value) ?? "nothing").replaceAll(/[^"]*@/g, "...@");
   return json.length > MAX_QUOTED_LENGTH ? `${json.slice(0, MAX_QUOTED_LENGTH - 3)}...` : json;

@@ -1,5 +1,5 @@
-// Checks `advertise`, and derives the addresses of a node without a stable name. Such nodes get
-// random ids, and find each other through DNS, a list of addresses or a broker.
+// Validates `advertise` and derives the addresses for nodes that don't have a stable name. These
+// nodes get random IDs and discover each other through DNS, a list of addresses or a broker.
 
 import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/adapter-kit";
 import { isWildcard } from "@quorate/contracts/internal";
@@ -9,11 +9,12 @@ import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 import type { Config, Member } from "./types.ts";
 
-/** A valid host name that replaces `{host}` while an address is parsed. */
+/** A syntactically valid host name that stands in for `{host}` while an address is being parsed. */
 const HOST_PLACEHOLDER = "own-host.invalid";
 
 /**
- * Returns the peers and the addresses that this node advertises, or undefined for named members.
+ * Returns the peer list and the addresses this node advertises, or undefined if the cluster uses
+ * named members.
  */
 export function checkPeers(
   settings: Settings,
@@ -38,7 +39,8 @@ export function checkPeers(
     const hint = 'With peers, set the address for HTTP, such as "0.0.0.0:8101".';
     problems.add({ path: "listen.http", message: "is missing", hint });
   }
-  // The advertised addresses derive from `listen`, so they would only repeat its mistakes.
+  // The advertised addresses are derived from `listen`, so checking them would only report the same
+  // problems again.
   if (problems.has("listen")) return undefined;
 
   const hasTls = settings.http.tls !== undefined;
@@ -58,8 +60,8 @@ export function checkPeers(
 }
 
 /**
- * Returns the default of `listen.peer`: the port of `peers`, on all interfaces. Without a secret or
- * `transport.insecure`, the node listens only on the loopback address.
+ * Returns the default for `listen.peer`, which is the port from `peers` on all interfaces. Without
+ * a secret or `transport.insecure`, the node only listens on loopback.
  */
 export function defaultPeerListen(
   settings: Settings,
@@ -72,7 +74,10 @@ export function defaultPeerListen(
   return port === undefined ? undefined : { host: defaultPeerHost(settings), port };
 }
 
-/** Returns the host for a port of `listen.peer`. Unprotected TCP stays on loopback. */
+/**
+ * Returns the host to bind to when `listen.peer` only gives a port. Unprotected TCP is restricted
+ * to loopback.
+ */
 export function defaultPeerHost({ secret, secretFile, transport }: Settings): string {
   const mayLeaveMachine =
     (secret ?? secretFile ?? transport.tls) !== undefined || transport.insecure === true;
@@ -95,14 +100,16 @@ function checkHttpsTemplate(template: string, problems: Problems): void {
 }
 
 /**
- * Returns the address to advertise for a listening address. A wildcard becomes `{host}`, which the
- * node later replaces by the host at which the other nodes reach it.
+ * Returns the address to advertise for a listen address. A wildcard host becomes `{host}`, which
+ * the node later replaces with the host that its peers use to reach it.
  */
 function templateOf({ host, port }: HostPort): string {
   return isWildcard(host) ? `{host}:${port}` : formatHostPort({ host, port });
 }
 
-/** Returns the normal form of an advertised address. Reports an address that is unreachable. */
+/**
+ * Normalizes an advertised address, and reports a problem if other hosts couldn't connect to it.
+ */
 function checkAdvertised(purpose: keyof Member, template: string, problems: Problems): string {
   const text = purpose === "peer" ? template : template.replace("{host}", HOST_PLACEHOLDER);
   const address = normalAddress(purpose, text);

@@ -1,19 +1,25 @@
-// Collects the problems of a configuration, so that one start reports all of them. It also suggests
-// the correct spelling of a misspelled word.
+// Collects configuration errors so that they can all be reported at once, rather than one per
+// startup attempt. Also suggests corrections for misspelled words.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { closestMatch } from "leven";
 
-/** A mistake that prevents the start. */
+/** A configuration error that prevents the node from starting. */
 export type Problem = {
-  /** The key, such as `members.n1.peer`. Empty for the configuration as a whole. */
+  /**
+   * The config key, such as `members.n1.peer`. Empty if the error applies to the whole
+   * configuration.
+   */
   readonly path: string;
-  /** Continues the path, as in "is missing". */
+  /** The text printed after the path, such as "is missing". */
   readonly message: string;
-  /** True for the message of a library, which names its option itself. */
+  /**
+   * True if the message already names the option, as library errors do, so it doesn't need the path
+   * as a prefix.
+   */
   readonly isComplete?: boolean;
   readonly hint: string;
-  /** Default: `QUORATE_CONFIG_INVALID`. */
+  /** Defaults to `QUORATE_CONFIG_INVALID`. */
   readonly code?: string;
   readonly reason?: string;
 };
@@ -22,12 +28,12 @@ export const seeExample = 'See the example in the guide "Configure nodes" of Quo
 const whereToCorrect = "Set the keys in the file of --config FILE, with flags, or with variables.";
 
 export class Problems {
-  /** Risks that do not prevent the start. */
+  /** Risky settings that don't prevent the node from starting. */
   readonly warnings: string[] = [];
   readonly #problems: Problem[] = [];
   readonly #source: string;
 
-  /** `source` names the configuration in the error, for example by its file. */
+  /** `source` identifies the configuration in error messages, for example by its file name. */
   constructor(source: string) {
     this.#source = source;
   }
@@ -37,8 +43,9 @@ export class Problems {
   }
 
   /**
-   * Returns the result of a library's check, or undefined after adding its error as a problem.
-   * `furtherHints` has the remedies that only the command line offers, by the name of the option.
+   * Runs a library's validation function and returns its result. If validation fails, records the
+   * error as a problem and returns undefined. `furtherHints` maps option names to extra hints that
+   * only apply to the CLI.
    */
   collect<Result>(
     check: () => Result,
@@ -61,7 +68,7 @@ export class Problems {
     this.warnings.push(warning);
   }
 
-  /** Returns true if this key, or a key or an item within it, has a problem. */
+  /** Returns true if a problem has been recorded for this key or anything nested under it. */
   has(key: string): boolean {
     const isWithin = (path: string) => path.startsWith(`${key}[`) || path.startsWith(`${key}.`);
     return this.#problems.some(({ path }) => path === key || isWithin(path));
@@ -74,8 +81,8 @@ export class Problems {
   }
 
   /**
-   * Returns one error for all problems. It has the code of the first problem. If there are several
-   * problems, the message lists each with its hint.
+   * Combines all the problems into one error, using the first problem's code. If there's more than
+   * one, the message lists each problem with its hint.
    */
   toError(): QuorateError {
     const problems = this.#problems;
@@ -91,13 +98,16 @@ export class Problems {
   }
 }
 
-/** Returns `; did you mean "…"?`, or an empty string if no candidate is similar to the word. */
+/** Returns a `; did you mean "…"?` suffix, or an empty string if no candidate is close enough. */
 export function didYouMean(word: string, candidates: readonly string[]): string {
   const meant = nearest(word, candidates);
   return meant === undefined ? "" : `; did you mean "${meant}"?`;
 }
 
-/** Returns the most similar candidate, if the difference could be a typo. Ignores the case. */
+/**
+ * Returns the closest candidate, ignoring case, as long as the difference is small enough to be a
+ * typo.
+ */
 export function nearest(word: string, candidates: readonly string[]): string | undefined {
   const maxDistance = Math.max(2, Math.floor(word.length / 3));
   const lowerCase = candidates.map((candidate) => candidate.toLowerCase());
@@ -113,7 +123,8 @@ function listProblems(problems: readonly Problem[]): string {
   const lines = [`${problems.length} mistakes`];
   for (const [at, problem] of problems.entries()) {
     lines.push(`  ${describeProblem(problem)}`);
-    // Neighbours with the same hint share it, and the hint of the error refers to the example.
+    // Print a hint only once when consecutive problems share it. Skip `seeExample` too, because the
+    // combined error's hint already includes it.
     const isRepeated = problem.hint === problems[at + 1]?.hint || problem.hint === seeExample;
     if (!isRepeated) lines.push(`    ${problem.hint}`);
   }

@@ -1,12 +1,13 @@
-// The configuration of a node as one valibot schema. This file declares the keys that only the
-// command line has. All other keys derive from the rows of the libraries: see library-options.ts.
+// Defines a node's configuration as a single valibot schema. Only CLI-specific keys are declared
+// here. The rest are derived from the libraries' option tables (see library-options.ts).
 //
-// To add a key of the command line's own:
+// To add a CLI-specific key:
 //
-// 1. Add its entry here. Its type, flag, variable and help text derive from the entry.
-// 2. Use it in ../service/server.ts. In `http` and `client`, also add it beside `tls` in check.ts
-//    and types.ts, which collect the remaining keys of these two sections in `limits`.
-// 3. Run `vitest run documents -u` in this package, which updates the table of keys in docs/.
+// 1. Add an entry here. The key's type, flag, environment variable and help text are all derived
+//    from it.
+// 2. Use the key in ../service/server.ts. If it's in the `http` or `client` section, also add it
+//    next to `tls` in check.ts and types.ts, which otherwise collect it under `limits`.
+// 3. Run `vitest run documents -u` in this package to update the key reference in docs/.
 
 import { clientLimitOptions, httpLimitOptions, roles } from "@quorate/server/internal";
 import type { State } from "@quorate/state";
@@ -27,10 +28,13 @@ import {
   wholeNumber,
 } from "./values.ts";
 
-/** A configuration whose keys are known, with the defaults of the command line's own keys. */
+/** A configuration with no unknown keys, and with defaults filled in for the CLI-specific ones. */
 export type Settings = OwnSettings & Omit<StartOptions<State>, keyof OwnSettings | "state">;
 
-/** The compiler does not see the keys that `entriesOf` adds. */
+/**
+ * Covers only the CLI-specific keys, because the compiler can't infer the ones that `entriesOf`
+ * adds.
+ */
 type OwnSettings = v.InferOutput<typeof configSchema>;
 
 const member = section({
@@ -71,7 +75,10 @@ const advertise = section({
 
 const fileKey = { type: "string", argument: "file" };
 
-/** A transport may have any keys. These are listed only to give them a flag and a variable. */
+/**
+ * Transports can accept arbitrary keys. These ones are only listed so that they get a flag and an
+ * environment variable.
+ */
 const transport = adapterSection({
   type: v.optional(described(text("type"), "transport for peer traffic"), "tcp"),
   insecure: adapterKey({
@@ -130,7 +137,7 @@ const accessRules = section({
 const access = v.pipe(
   v.union([v.literal("open"), accessRules], 'must be "open" or an object'),
   v.description("client tokens and certificates, or open; required on non-loopback addresses"),
-  // A wrong value may be a token in the wrong place.
+  // Keep invalid values out of error messages, in case someone has pasted a token here by mistake.
   v.metadata({ argument: "open", hint: 'See the guide "Control access".', isSecret: true }),
 );
 
@@ -201,7 +208,7 @@ export const configSchema = section({
   log: v.optional(log, {}),
 });
 
-/** A limit of a client in `access`. */
+/** Builds the schema for a per-client limit in the `access` section. */
 function limit(description: string) {
   return v.exactOptional(described(wholeNumber(1), description));
 }

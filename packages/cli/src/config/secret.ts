@@ -1,5 +1,5 @@
-// Reads the secrets in `secret` or `secretFile`. No message quotes either value, because an
-// operator may have written the secret itself in the place of the path.
+// Reads the cluster secrets from `secret` or `secretFile`. Error messages never include either
+// value, because an operator might have put the secret itself where the path should be.
 
 import { readFileSync } from "node:fs";
 import { readSecrets } from "@quorate/connection";
@@ -8,7 +8,7 @@ import { type Adapters, usesSecret } from "../adapters.ts";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 
-/** Returns the secrets in their order, or undefined if neither key has a valid value. */
+/** Returns the secrets in the configured order, or undefined if neither key has a valid value. */
 export function checkSecret(
   { secret, secretFile, transport }: Settings,
   adapters: Adapters,

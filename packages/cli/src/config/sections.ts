@@ -1,5 +1,6 @@
-// Finds the rows of the program's table that the sections `storage`, `transport` and `codec`
-// select. Only the adapters can check the other keys of these sections: see ../service/compose.ts.
+// Looks up the adapters selected by the `storage`, `transport` and `codec` config sections. The
+// remaining keys in those sections can only be validated by the adapters themselves (see
+// ../service/compose.ts).
 
 import type { Adapters } from "../adapters.ts";
 import { quote } from "./parse.ts";
@@ -7,7 +8,10 @@ import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 import type { Rows } from "./types.ts";
 
-/** The node supplies these options, from the named keys. A value in the section would be lost. */
+/**
+ * Adapter options that the node fills in from other config keys. Setting one in the adapter's own
+ * section is an error, because the value would be overwritten.
+ */
 const suppliedOptions = [
   { section: "storage", option: "directory", key: "data" },
   { section: "transport", option: "codec", key: "codec.type" },
@@ -16,7 +20,10 @@ const suppliedOptions = [
   { section: "transport", option: "secret", key: "secret" },
 ] as const;
 
-/** Returns undefined after reporting a type that the table lacks. */
+/**
+ * Returns the selected adapters. If a `type` isn't in the adapter table, records a problem and
+ * returns undefined.
+ */
 export function selectRows(
   settings: Settings,
   adapters: Adapters,
@@ -35,7 +42,7 @@ export function selectRows(
   return storage && transport && codec && { storage, transport, codec };
 }
 
-/** Reports the keys of these sections that would have no effect. */
+/** Reports keys in the adapter sections that would have no effect. */
 export function checkSections(settings: Settings, problems: Problems): void {
   for (const { section, option, key } of suppliedOptions) {
     if (!(option in settings[section])) continue;

@@ -1,5 +1,5 @@
-// The configuration of a node after all checks. It differs from the `Settings` of schema.ts only in
-// the keys that the checks parse or combine. All other keys pass through unchanged.
+// Types for a fully validated node configuration. It only differs from `Settings` in schema.ts
+// where validation parses or combines keys. Everything else is passed through unchanged.
 
 import type { HostPort } from "@quorate/contracts/adapter-kit";
 import type { Advertised } from "@quorate/raft";
@@ -8,44 +8,52 @@ import type { HttpAddress } from "@quorate/server/internal";
 import type { Adapters } from "../adapters.ts";
 import type { Settings } from "./schema.ts";
 
-/** A checked configuration, and the risks in it that do not prevent the start. */
+/** A validated configuration, along with any non-fatal warnings about it. */
 export type CheckedConfig = {
   readonly config: Config;
   readonly rows: Rows;
   readonly warnings: readonly string[];
-  /** The file of the configuration. `load` reads it again, with the same flags and variables. */
+  /**
+   * The config file, if there is one. `load` rereads it using the same flags and environment
+   * variables.
+   */
   readonly source?: { readonly file: string; readonly load: () => CheckedConfig };
 };
 
-/** The rows of the program's adapters that a configuration selects. */
+/** The entries that a configuration selects from the application's adapter table. */
 export type Rows = {
   readonly storage: Adapters["storages"][string];
   readonly transport: Adapters["transports"][string];
   readonly codec: Adapters["codecs"][string];
 };
 
-/** Everything that a node needs to start. */
+/** Everything a node needs in order to start. */
 export type Config = Derived &
   Readonly<Omit<Settings, keyof Derived | "secret" | "secretFile" | "advertise">>;
 
-/** The addresses of a member. */
+/** A cluster member's network addresses. */
 export type Member = {
-  /** The address for other nodes. Undefined if the transport needs none, as with NATS. */
+  /**
+   * The address for peer traffic. Undefined if the transport doesn't need one (NATS, for example).
+   */
   readonly peer: HostPort | undefined;
   readonly http: HttpAddress;
-  /** The address for the binary protocol. Undefined if the member does not serve it. */
+  /**
+   * The address for the binary client protocol. Undefined if the member doesn't serve that
+   * protocol.
+   */
   readonly client: HostPort | undefined;
 };
 
 type Derived = {
   readonly cluster: string;
   readonly data: string;
-  /** Empty if `peers` is set. */
+  /** Empty when the node uses `peers` to discover the other members. */
   readonly members: Readonly<Record<string, Member>>;
-  /** Set instead of `id` and `members`. */
+  /** Peer discovery settings, used as an alternative to a fixed `id` and `members`. */
   readonly peers?: Peers | undefined;
   readonly listen: Omit<Member, "http"> & { readonly http: HostPort };
-  /** Also has the list of secrets, as `secret`. Never print it. */
+  /** Includes the cluster secrets under `secret`, so it must never be printed or logged. */
   readonly transport: Settings["transport"];
   readonly access?: Access | undefined;
   readonly client: {
@@ -53,18 +61,21 @@ type Derived = {
     readonly limits: Partial<ClientLimits>;
   };
   readonly http: {
-    /** In lower case. */
+    /** Trusted host names, normalized to lower case. */
     readonly hosts: readonly string[];
     readonly tls: Settings["http"]["tls"];
     readonly limits: Partial<HttpLimits>;
   };
 };
 
-/** How a node with a random id finds the other nodes, and how they reach it. */
+/** Describes how a node with a generated ID discovers its peers, and how they can reach it. */
 type Peers = {
-  /** A name to look up in DNS, or the addresses of all nodes. Undefined with a broker. */
+  /**
+   * A DNS name to resolve, or a list of every node's address. Undefined when the transport uses a
+   * broker.
+   */
   readonly names: string | readonly string[] | undefined;
-  /** This node's address for other nodes. Undefined if the node detects the address. */
+  /** The address that peers use to reach this node. Undefined if it should be auto-detected. */
   readonly address: string | undefined;
   readonly advertise: Advertised;
 };

@@ -1,47 +1,60 @@
-// The valibot schemas of single values, from which schema.ts builds the configuration.
+// Valibot schemas for individual values, which schema.ts combines into the full configuration
+// schema.
 
 import * as v from "valibot";
 import { isObject } from "./json.ts";
 
-/** What a schema may declare with `v.metadata`. */
+/** Extra information that can be attached to a schema with `v.metadata`. */
 export type Metadata = {
-  /** The name of the flag's argument in the help text. A boolean without it is a plain switch. */
+  /**
+   * The placeholder shown for the flag's argument in the help text. If a boolean key omits it, the
+   * flag is a plain switch.
+   */
   readonly argument?: string;
-  /** The remedy that an error about this key suggests. */
+  /** The hint to show when this key fails validation. */
   readonly hint?: string;
-  /** If true, no error quotes the value. */
+  /** If true, the value is never included in error messages. */
   readonly isSecret?: boolean;
 };
 
-/** The names of nodes and clients, and of clusters with certificates. */
+/**
+ * Matches valid node and client names. Cluster names must also match if they're used in
+ * certificates.
+ */
 export const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 export const nameHint =
   "Use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit.";
 
-/** Adds the description that the help text and the list of keys show. */
+/** Attaches the description that appears in the help text and the key reference. */
 export function described<Schema extends v.GenericSchema>(schema: Schema, description: string) {
   return v.pipe(schema, v.description(description));
 }
 
-/** The object schemas of valibot accept arrays too, so this schema precedes them in a pipe. */
+/**
+ * Valibot's object schemas also accept arrays, so put this ahead of them in a pipe to reject
+ * arrays.
+ */
 export const jsonObject = v.custom<unknown>(isObject, "must be an object");
 
-/** An object without unknown keys. */
+/** Builds a config section that rejects unknown keys. */
 export function section<Entries extends v.ObjectEntries>(entries: Entries) {
   return v.pipe(jsonObject, v.strictObject(entries));
 }
 
-/** An object whose other keys go to an adapter, which checks them. */
+/** Builds a config section that passes unknown keys on to an adapter for validation. */
 export function adapterSection<Entries extends v.ObjectEntries>(entries: Entries) {
   return v.pipe(jsonObject, v.looseObject(entries));
 }
 
-/** A key that its adapter checks. `json` describes it in JSON Schema, for its flag. */
+/**
+ * Declares a key that's validated by its adapter. `json` is the JSON Schema used to generate the
+ * key's flag.
+ */
 export function adapterKey(json: Readonly<Record<string, unknown>>) {
   return v.optional(v.pipe(v.unknown(), v.metadata(json)));
 }
 
-/** A string. `argument` names it in the help text. */
+/** Builds a string schema. `argument` is the placeholder shown in the help text. */
 export function text(argument: string) {
   return v.pipe(v.string(), v.metadata({ argument }));
 }
@@ -62,7 +75,7 @@ export const hostNames = v.pipe(
   }),
 );
 
-/** A whole number of at least `min`. */
+/** Builds a schema for integers greater than or equal to `min`. */
 export function wholeNumber(min: number) {
   const max = Number.MAX_SAFE_INTEGER;
   const expected = mustBe(`a whole number from ${min}`);

@@ -1,9 +1,9 @@
-// Keeps a directory of backups. They are named CLUSTER-20300131T120000Z-CLUSTERID.snapshot, so that
-// they sort by time.
+// Manages a directory of backup files. Files are named CLUSTER-20300131T120000Z-CLUSTERID.snapshot
+// so that they sort chronologically.
 //
-// Old backups are deleted only after a new backup with the same cluster id is verified and durable.
-// If all disks are lost and an empty cluster bootstraps, its backups must not replace the good
-// backups.
+// Old backups are only deleted once a new backup with the same cluster ID has been verified and
+// flushed to disk. Otherwise, if every disk were lost and an empty cluster bootstrapped, its
+// backups would push out the good ones.
 
 import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -12,8 +12,8 @@ import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { renameDurably } from "./output-file.ts";
 
 /**
- * Keeps the latest `keep` backups. Also keeps the last backup of each of the latest `keepDaily`
- * days that have a backup.
+ * The retention policy: keep the newest `keep` backups, plus the last backup from each of the most
+ * recent `keepDaily` days that have one.
  */
 export type Retention = { readonly keep: number; readonly keepDaily: number };
 
@@ -24,13 +24,16 @@ export type Backup = {
   readonly clusterId: string;
   readonly index: number;
   readonly deleted: readonly string[];
-  /** The latest backup of each other cluster with the same name. These backups never expire. */
+  /**
+   * The newest backup from each cluster that has the same name but a different ID. These backups
+   * never expire.
+   */
   readonly namesakes: readonly string[];
 };
 
 /**
- * Adds the snapshot that `save` writes, and deletes expired backups. If it rejects with the error
- * of `save` or with `QUORATE_SNAPSHOT_CORRUPT`, it has deleted nothing.
+ * Calls `save` to write a new backup, then deletes any expired ones. Nothing is deleted if `save`
+ * fails or the new backup is rejected with `QUORATE_SNAPSHOT_CORRUPT`.
  */
 export async function backUp(
   directory: string,
@@ -58,8 +61,9 @@ export async function backUp(
 }
 
 /**
- * Returns the expired backups of the cluster of `latest`. It ignores backups with a later time,
- * because otherwise the new backup could expire after the clock was set back.
+ * Returns the expired backups that belong to the same cluster as `latest`. Backups with a later
+ * timestamp are ignored, so that the new backup can't expire immediately if the clock has gone
+ * backwards.
  */
 function expired(
   oldestFirst: readonly string[],
@@ -70,7 +74,7 @@ function expired(
     (name) => partOf(name, "id") === partOf(latest, "id") && name <= latest,
   );
   const newestFirst = own.toReversed();
-  // A map keeps the last value of each key.
+  // Later entries overwrite earlier ones, which leaves the last backup from each day.
   const lastOfDays = new Map(own.map((name) => [partOf(name, "day"), name]));
   const daily = new Set([...lastOfDays.values()].toReversed().slice(0, keepDaily));
   return newestFirst.slice(keep).filter((name) => !daily.has(name));

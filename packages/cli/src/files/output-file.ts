@@ -1,5 +1,5 @@
-// Writes the files that a user names on the command line. Such a path may be a device, a pipe or a
-// symbolic link, and none of these may be replaced by a regular file.
+// Writes output files at paths given on the command line. A path might be a device, pipe or
+// symlink, so we have to be careful not to replace it with a regular file.
 
 import { createReadStream, fstatSync, fsyncSync, type Stats, statSync } from "node:fs";
 import { chmod, chown, mkdtemp, open, readlink, rename, rm } from "node:fs/promises";
@@ -13,11 +13,11 @@ type Content = Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array
 const MAX_LINKS = 40;
 
 /**
- * Writes content to a path.
+ * Writes `content` to `path`.
  *
- * A regular file is replaced atomically when all content is on disk, even behind symbolic links. It
- * keeps its permissions and its owner, and a new file gets `mode`. A device or a pipe receives the
- * content as it arrives.
+ * A regular file, or the target of a symlink, is replaced atomically once all the content is on
+ * disk. An existing file keeps its permissions and owner, while a new file is created with `mode`.
+ * For a device or pipe, the content is streamed as it arrives.
  */
 export async function writeOutputFile(path: string, content: Content, mode: number): Promise<void> {
   const found = statSync(path, { throwIfNoEntry: false });
@@ -39,20 +39,24 @@ export async function writeOutputFile(path: string, content: Content, mode: numb
   }
 }
 
-/** Returns true if `writeOutputFile` cannot take back the bytes of a write that fails. */
+/**
+ * Returns true if `writeOutputFile` streams directly to this path, which means a failed write can't
+ * be undone.
+ */
 export function isStream(path: string): boolean {
   const found = statSync(path, { throwIfNoEntry: false });
   return found !== undefined && (!found.isFile() || isStandardOutput(path));
 }
 
-/** Creates a copy that only its owner can read, and resolves when its content is on disk. */
+/** Copies a file and fsyncs the copy, which is readable only by its owner. */
 export function copyDurably({ from, to }: { from: string; to: string }): Promise<void> {
-  // A stream that fails before it has a reader would end the process, so it is created late.
+  // Create the read stream lazily. If it failed before anything was reading from it, the unhandled
+  // error would crash the process.
   const content = { [Symbol.asyncIterator]: () => createReadStream(from)[Symbol.asyncIterator]() };
   return writeChunks(to, content, { flag: "w", mode: 0o600 });
 }
 
-/** Creates a directory that is removed when the result is disposed of. */
+/** Creates a temporary directory that's deleted when the returned object is disposed. */
 export async function createScratch(
   prefix: string,
 ): Promise<AsyncDisposable & { readonly path: string }> {
@@ -60,15 +64,18 @@ export async function createScratch(
   return { path, [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }) };
 }
 
-/** Renames a file or directory, and resolves when the new name survives a loss of power. */
+/**
+ * Renames a file or directory, then fsyncs the parent directory so that the rename survives a power
+ * failure.
+ */
 export async function renameDurably(from: string, to: string): Promise<void> {
   await rename(from, to);
   await nodeFileSystem.syncDirectory(dirname(to));
 }
 
 /**
- * Returns true if a path leads to the target of standard output, as `/dev/stdout` does. The command
- * must then print nothing else to standard output.
+ * Returns true if `path` refers to the same file as stdout, as `/dev/stdout` does. In that case the
+ * command must not print anything else to stdout.
  */
 export function isStandardOutput(path: string): boolean {
   const found = statSync(path, { throwIfNoEntry: false });
@@ -81,7 +88,10 @@ export function isStandardOutput(path: string): boolean {
   );
 }
 
-/** Under Yarn's Plug'n'Play, `writeFile` accepts no iterable, and a file handle cannot sync. */
+/**
+ * Writes the chunks one at a time and fsyncs by descriptor, because under Yarn Plug'n'Play
+ * `writeFile` doesn't accept iterables and file handles don't support `sync`.
+ */
 async function writeChunks(
   path: string,
   content: Content,
@@ -90,32 +100,32 @@ async function writeChunks(
   const file = await open(path, flag, mode);
   try {
     for await (const chunk of content) await file.appendFile(chunk);
-    // Pipes and devices reject a sync.
+    // Only fsync regular files, since the call fails on pipes and devices.
     if (fstatSync(file.fd).isFile()) fsyncSync(file.fd);
   } finally {
     await file.close();
   }
 }
 
-/** Returns the path at the end of a chain of symbolic links. No file needs to exist there. */
+/** Follows a chain of symlinks and returns the final path, which doesn't have to exist. */
 async function followLinks(path: string): Promise<string> {
   let target = path;
   for (let links = 0; links < MAX_LINKS; links += 1) {
     const next = await readlink(target).catch((error: unknown) => {
-      // EINVAL means that the path is not a link.
+      // `readlink` fails with EINVAL if the path isn't a symlink.
       if (codeOf(error) === "EINVAL" || codeOf(error) === "ENOENT") return undefined;
       throw error;
     });
     if (next === undefined) break;
-    // The path is not normalized, because `..` after a symbolic link refers to the parent of the
-    // link's target.
+    // Don't normalize the path, because `..` after a symlink refers to the parent of the link's
+    // target.
     target = isAbsolute(next) ? next : `${dirname(target)}/${next}`;
   }
   return target;
 }
 
 async function copyAccess({ mode, uid, gid }: Stats, path: string): Promise<void> {
-  // Only root may change the owner of a file.
+  // Only root is allowed to change a file's owner.
   if (process.getuid?.() === 0) await chown(path, uid, gid);
   await chmod(path, mode & 0o777);
 }

@@ -1,9 +1,9 @@
-// Adds the path to errors of the operating system. Node names the path if `open` fails, but not if
-// a later `read` or `write` fails, as for a directory or a full disk.
+// Adds the file path to system errors. Node.js includes the path when `open` fails, but not when a
+// later `read` or `write` does (for example, because the path is a directory or the disk is full).
 
 import { readFileSync } from "node:fs";
 
-/** Reads a file as UTF-8. Every error names the path. */
+/** Reads a file as UTF-8, making sure that any error includes the path. */
 export function readTextFile(path: string): string {
   try {
     return readFileSync(path, "utf8");
@@ -12,7 +12,10 @@ export function readTextFile(path: string): string {
   }
 }
 
-/** Returns the same error. If a system call has failed without a path, the path is added. */
+/**
+ * Adds `path` to a system call error that doesn't already have one, and returns the same error
+ * object.
+ */
 export function withPath(error: unknown, path: string): unknown {
   if (!(error instanceof Error) || !("syscall" in error) || "path" in error) return error;
   return Object.assign(error, { path, message: `${error.message} '${path}'` });

@@ -1,5 +1,6 @@
-// Rejects arguments and variables that are not UTF-8. Node replaces their invalid bytes by U+FFFD,
-// so the program of `quorate lock` would get a changed value, such as the name of another file.
+// Rejects arguments and environment variables that aren't valid UTF-8. Node.js replaces invalid
+// bytes with U+FFFD, so the program run by `quorate lock` would receive a different value and
+// could, for example, operate on the wrong file.
 
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
@@ -7,7 +8,9 @@ import { type CliIo, UsageError } from "../program/cli.ts";
 
 const REPLACEMENT = "\uFFFD";
 
-/** Throws `UsageError` if Node has replaced bytes in an argument or a variable. */
+/**
+ * Throws `UsageError` if Node.js has replaced invalid bytes in an argument or environment variable.
+ */
 export function checkBytes(words: readonly string[], env: CliIo["env"]): void {
   const word = words.find((each) => each.includes(REPLACEMENT));
   if (word !== undefined && !wasUtf8("cmdline")) {
@@ -26,8 +29,8 @@ export function checkBytes(words: readonly string[], env: CliIo["env"]): void {
 }
 
 /**
- * Returns true if the original bytes were UTF-8, so that the caller has written U+FFFD on purpose.
- * Only Linux shows the original bytes. Elsewhere, the result is false.
+ * Returns true if the original bytes were valid UTF-8, meaning that the caller really did pass
+ * U+FFFD. Only Linux exposes the original bytes, so this always returns false on other platforms.
  */
 function wasUtf8(file: "cmdline" | "environ"): boolean {
   try {

@@ -1,4 +1,5 @@
-// The options of `quorate lock`. Each option of flock(1) either works or is rejected with a reason.
+// Command-line options for `quorate lock`. Every flock(1) option is either supported or rejected
+// with an explanation.
 
 import { Command, InvalidArgumentError, Option } from "commander";
 import { UsageError } from "../program/cli.ts";
@@ -7,17 +8,17 @@ import { addClusterOptions, wholeNumber } from "../program/options.ts";
 export type LockFlags = {
   readonly ttlMs: number;
   readonly owner?: string;
-  /** The longest wait in milliseconds. False with `--no-wait`. */
+  /** How long to wait for the lock, in milliseconds, or false if `--no-wait` was given. */
   readonly wait?: number | false;
   readonly nonblock?: boolean;
   readonly conflictExitCode?: number;
   readonly command?: string;
 };
 
-// Node's timers overflow at about 2,147,000 seconds.
+// Node.js timers overflow at about 2,147,000 seconds, so stay below that.
 const MAX_WAIT_SECONDS = 2_000_000;
 
-/** The options of flock that this command rejects, each with the hint of its error. */
+/** Maps each unsupported flock(1) option to the hint shown when it's used. */
 const rejected: Readonly<Record<string, string>> = {
   "-s, --shared": "Every lock is exclusive. Remove the option, and readers take turns.",
   "-u, --unlock": "The lock ends with its program. quorate locks release NAME revokes a lock.",
@@ -34,13 +35,13 @@ export function addLockOptions(command: Command): Command {
     .option("--ttl-ms <ms>", "how long the lock outlives this process", wholeNumber(100), 10_000)
     .option("--owner <name>", "name that others see (default: host and process id)");
   const addHidden = (flags: string) => command.addOption(new Option(flags).hideHelp());
-  // flock has second names for --no-wait and --wait.
+  // Accept flock's aliases for --no-wait and --wait.
   addHidden("--nb, --nonblock");
   command.addOption(new Option("--timeout <seconds>").argParser(parseSeconds).hideHelp());
   command.on("option:timeout", (text: string) =>
     command.setOptionValue("wait", parseSeconds(text)),
   );
-  // These options of flock select behaviour that this command always has.
+  // Accept and ignore these flock options, since they ask for behaviour that we always provide.
   for (const flags of ["-x, --exclusive", "-e", "--close"]) addHidden(flags);
   for (const [flags, hint] of Object.entries(rejected)) {
     addHidden(flags).on(`option:${new Option(flags).name()}`, () => {
@@ -50,14 +51,14 @@ export function addLockOptions(command: Command): Command {
   return command;
 }
 
-/** Returns how long the command waits for a lock that is held. */
+/** Returns how long to wait, in milliseconds, if someone else holds the lock. */
 export function waitMsOf({ wait = Infinity, nonblock }: LockFlags): number {
   return wait === false || nonblock === true ? 0 : wait;
 }
 
 /**
- * Inserts `--` before the program of `quorate lock`, if it is missing. Otherwise the `-n` in
- * `quorate lock NAME echo -n` would be read as an option of the lock.
+ * Inserts `--` before the program name in a `quorate lock` command if the user left it out.
+ * Otherwise the `-n` in `quorate lock NAME echo -n` would be parsed as one of our own options.
  */
 export function separateProgram(argv: readonly string[]): readonly string[] {
   const [, , program] = operandPositions(argv);
@@ -69,14 +70,16 @@ export function isLockCommand(argv: readonly string[]): boolean {
   return command !== undefined && argv[command] === "lock";
 }
 
-/** Returns the positions of the words before `--` that are neither options nor their values. */
+/**
+ * Returns the indexes of the positional arguments before `--`, skipping options and their values.
+ */
 function operandPositions(argv: readonly string[]): readonly number[] {
   const withValue = addLockOptions(new Command()).options.filter((option) => option.required);
   const flags = withValue.flatMap(({ long, short }) => [long, short]);
   const positions: number[] = [];
   for (let at = 0; at < argv.length && argv[at] !== "--"; at += 1) {
     const word = argv[at] ?? "";
-    // Short options can be combined, as in `-nw 5`. Then the last letter takes the value.
+    // When short options are combined, as in `-nw 5`, the value belongs to the last one.
     const takesValue = flags.includes(word.replace(/^-[nxe]+/, "-"));
     if (takesValue) {
       at += 1;
@@ -87,7 +90,7 @@ function operandPositions(argv: readonly string[]): readonly number[] {
   return positions;
 }
 
-/** Parses seconds such as "2.5", and returns milliseconds. */
+/** Parses a number of seconds, such as "2.5", and converts it to milliseconds. */
 function parseSeconds(text: string): number {
   const seconds = Number(text);
   if (/^[\d.]+$/.test(text) && seconds <= MAX_WAIT_SECONDS) return Math.ceil(seconds * 1000);

@@ -1,18 +1,23 @@
-// What `quorate lock` needs to control its program. own-group.ts implements it for a process
-// without a terminal, and terminal-group.ts for a process with a terminal.
+// The interface that `quorate lock` uses to control the program it runs. It's implemented by
+// terminal-group.ts when there's a controlling terminal, and by own-group.ts when there isn't.
 
-/** Delivers signals to a program and its children, and kills them if this process is killed. */
+/**
+ * Delivers signals to a program and its children, and makes sure they're killed if this process
+ * dies.
+ */
 export type Guard = {
-  /** True if the program must start in a session and a process group of its own. */
+  /** True if the program must be started in its own session and process group. */
   readonly detached: boolean;
-  /** The signals to forward in addition to `endingSignals`. */
+  /** Signals to forward in addition to `endingSignals`. */
   readonly furtherSignals: readonly NodeJS.Signals[];
-  /** Begins to guard the program, once it has started. */
+  /** Starts guarding the program. Call this once the program has been spawned. */
   watch(pid: number): void;
-  /** Passes on a signal that this process has received. */
+  /** Forwards a signal that this process received to the program. */
   forward(signal: NodeJS.Signals): void;
-  /** Sends a signal to the program and its children. */
+  /** Sends a signal to the program and all its children. */
   signalAll(signal: "SIGTERM" | "SIGKILL"): void;
-  /** Kills the remaining children of the program, which must not continue without the lock. */
+  /**
+   * Kills any children the program left behind, so that they can't keep running without the lock.
+   */
   close(): Promise<{ readonly wasSuspendedTooLong: boolean }>;
 };

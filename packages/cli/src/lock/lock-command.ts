@@ -1,5 +1,5 @@
-// `quorate lock NAME -- COMMAND…` waits for a lock, runs a program and releases the lock. It
-// replaces flock(1) for several machines. docs/locks/shell-lock.md lists the differences.
+// `quorate lock NAME -- COMMAND…` waits for a lock, runs a program and then releases the lock. It
+// works like flock(1), but across multiple hosts. See docs/locks/shell-lock.md for the differences.
 
 import { once } from "node:events";
 import { constants } from "node:os";
@@ -15,8 +15,8 @@ import { SignalCatcher } from "./signals.ts";
 
 type Request = LockFlags & { readonly name: string; readonly argv: readonly string[] };
 
-// `--wait` also limits the search for a leader, within these bounds. The minimum leaves time for a
-// failover.
+// `--wait` also sets the timeout for finding a leader, clamped to this range. The minimum allows
+// enough time for a failover.
 const MIN_TIMEOUT_MS = 2000;
 const MAX_TIMEOUT_MS = 10_000;
 
@@ -31,7 +31,8 @@ export function addLockCommand(cli: Cli): void {
       try {
         await lockAndRun(cli, { ...flags, name, argv }, signals);
       } catch (error) {
-        // After a fatal signal, the error only reports the interruption.
+        // If a fatal signal arrived, the error is just a side effect of the interruption, so ignore
+        // it.
         if (signals.fatal === undefined) throw error;
       }
       if (signals.fatal === undefined) return;
@@ -78,8 +79,9 @@ async function lockAndRun(cli: Cli, request: Request, signals: SignalCatcher): P
   try {
     cli.exitCode = await runLocked(cli.io, argv, { lock, ttlMs, signals });
   } finally {
-    // Even a revoked lock must be released before the next owner gets it. The session waits for the
-    // release when it closes, up to a time limit.
+    // Release the lock even if it was revoked, because the next owner can't acquire it until we do.
+    // There's no need to await this, since closing the session waits for the release (with a
+    // timeout).
     void lock.release();
   }
 }
@@ -91,10 +93,11 @@ type AcquireOptions = {
   readonly signal: AbortSignal;
 };
 
-/** Resolves with undefined if the lock is still held at the deadline. */
+/** Acquires the lock, or resolves with undefined if someone else still holds it at the deadline. */
 async function acquire(cli: Cli, locks: Locks, options: AcquireOptions): Promise<Lock | undefined> {
   const { name, ttlMs, deadlineMs, signal } = options;
-  // `tryAcquire` fails if the cluster has no leader, whereas `acquire` would keep waiting.
+  // Start with `tryAcquire` so that we fail if the cluster has no leader. `acquire` would just keep
+  // waiting.
   const lock = await locks.tryAcquire(name, { ttlMs, signal });
   const leftMs = Math.ceil(deadlineMs - performance.now());
   if (lock !== undefined || leftMs <= 0) return lock;

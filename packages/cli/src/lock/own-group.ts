@@ -1,5 +1,5 @@
-// The guard for a process without a terminal. The program of `quorate lock` gets a process group of
-// its own, so that one signal reaches the program and all its children.
+// The guard that `quorate lock` uses when there's no controlling terminal. The program runs in its
+// own process group, so a single signal reaches both the program and all its children.
 
 import { spawn } from "node:child_process";
 import type { Guard } from "./guard.ts";
@@ -8,14 +8,15 @@ import { harmlessSignals, stoppingSignals } from "./signals.ts";
 const hasGroups = process.platform !== "win32";
 
 /**
- * The signals that are forwarded to the whole group. All other signals go only to the program: they
- * may be messages such as "reopen the log", and would kill children without a handler.
+ * Signals that are forwarded to the whole process group. Other signals only go to the program
+ * itself, because they may mean something like "reopen your log file" and would kill any child that
+ * doesn't handle them.
  */
 const groupSignals: readonly NodeJS.Signals[] = ["SIGINT", "SIGQUIT", "SIGTERM", "SIGCONT"];
 
 /**
- * A shell script that reads the id of the group, and kills the group when its input ends. The input
- * ends when this process dies, even by SIGKILL.
+ * A shell script that reads a process group ID from stdin and kills that group on EOF. The pipe
+ * closes whenever this process dies, so it works even after a SIGKILL.
  */
 const WATCHDOG = 'read group || exit; read end; kill -9 "-$group"';
 
@@ -24,7 +25,7 @@ export function ownGroupGuard(): Guard {
     stdio: ["pipe", "ignore", "ignore"],
     detached: true,
   });
-  // On a system without /bin/sh, the program runs without the watchdog.
+  // If the system doesn't have /bin/sh, run the program without a watchdog.
   watchdog.on("error", () => {});
   watchdog.stdin.on("error", () => {});
   let program: number | undefined;
@@ -33,13 +34,13 @@ export function ownGroupGuard(): Guard {
     try {
       process.kill(toGroup && hasGroups ? -program : program, signal);
     } catch {
-      // The program has ended.
+      // The program has already exited.
     }
   };
   return {
     detached: hasGroups,
-    // This process catches SIGTSTP and forwards it. If it stopped instead, it could not renew the
-    // lock while the program continues.
+    // Catch and forward SIGTSTP instead of letting it suspend this process. Otherwise the program
+    // would keep running with nothing to renew its lock.
     furtherSignals: [...stoppingSignals, ...harmlessSignals],
     watch(pid) {
       program = pid;

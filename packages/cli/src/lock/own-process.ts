@@ -1,31 +1,38 @@
-// The descriptors, the terminal and the exit of this process. `quorate lock` shares them with its
-// caller and its program, and must leave them as flock(1) would.
+// Manages this process's file descriptors, terminal and exit status. `quorate lock` shares these
+// with both its caller and the program it runs, so it has to leave them in the same state that
+// flock(1) would.
 
 import { closeSync, openSync } from "node:fs";
 import { attempt } from "./descriptors.ts";
 
 export type OwnProcess = {
-  /** The descriptors above 2 that the caller has passed to this process. */
+  /** The file descriptors above 2 that were inherited from the caller. */
   readonly descriptors: readonly number[];
   /**
-   * Closes the inherited descriptors. Otherwise the reader of a pipe would not see the end of its
-   * input when the program closes the pipe.
+   * Closes our copies of the inherited descriptors. Otherwise a process reading from one of the
+   * pipes wouldn't see EOF when the program closes its end.
    */
   closeDescriptors(): void;
   /** Returns true if this process has a controlling terminal. */
   hasTerminal(): boolean;
-  /** After the command, ends this process by a signal instead of an exit code. */
+  /**
+   * Arranges for this process to terminate with a signal, rather than an exit code, once the
+   * command finishes.
+   */
   endBy(signal: NodeJS.Signals): void;
 };
 
-/** Ending by one of these signals would write a core dump of Node, so the exit code is used. */
+/**
+ * Re-raising these signals would make Node.js dump core, so we report them through the exit code
+ * instead.
+ */
 const coreDumpSignals: readonly NodeJS.Signals[] = ["SIGQUIT", "SIGABRT", "SIGXCPU"];
 
 export function ownProcess(descriptors: readonly number[]): OwnProcess & { beforeExit(): void } {
-  // Node makes its output pipes non-blocking. The program shares these pipes, and its writes would
-  // fail with EAGAIN.
+  // Node.js makes its output pipes non-blocking. Switch them back, because the program shares these
+  // pipes and its writes could otherwise fail with EAGAIN.
   for (const stream of [process.stdout, process.stderr]) {
-    // Node has no public function for this.
+    // Node.js doesn't have a public API for this, so use the internal handle.
     const { _handle: handle } = stream as { _handle?: { setBlocking?(isOn: boolean): void } };
     handle?.setBlocking?.(true);
   }
@@ -42,8 +49,9 @@ export function ownProcess(descriptors: readonly number[]): OwnProcess & { befor
       fatal = signal;
     },
     beforeExit() {
-      // At its exit, Node resets the modes of open terminals. That would undo changes by the
-      // program, or disturb a pager that reads its output. Closing the streams prevents the reset.
+      // Node.js resets the mode of any open terminal on exit, which would undo changes the program
+      // made or disrupt a pager that's reading its output. Close the standard streams first to
+      // prevent that.
       for (const fd of [0, 1, 2]) attempt(() => closeSync(fd));
       if (fatal !== undefined && !coreDumpSignals.includes(fatal)) process.kill(process.pid, fatal);
     },

@@ -1,4 +1,5 @@
-// Runs the program of `quorate lock`, and stops the program before another owner can get the lock.
+// Runs the program for `quorate lock`. If the lock is lost, the program is stopped before another
+// owner can acquire it.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -15,8 +16,8 @@ import { terminalGuard } from "./terminal-group.ts";
 type Holding = { readonly lock: Lock; readonly ttlMs: number; readonly signals: SignalCatcher };
 
 /**
- * Resolves with the exit code as a shell reports it. If the lock is lost, stops the program and
- * rejects with `QUORATE_LOCK_LOST`.
+ * Runs the program and resolves with its exit code, following shell conventions. If the lock is
+ * lost, stops the program and rejects with `QUORATE_LOCK_LOST`.
  */
 export async function runLocked(
   io: CliIo,
@@ -27,7 +28,8 @@ export async function runLocked(
   const hasTerminal = io.process?.hasTerminal() === true;
   const guard = hasTerminal ? await terminalGuard({ token: lock.token, ttlMs }) : ownGroupGuard();
   const running = runGuarded(io, argv, { ...holding, guard });
-  // The guard must close even if the run fails, and its error has priority.
+  // Close the guard even if the run fails. An error from the guard takes precedence over the run's
+  // result.
   await Promise.allSettled([running]);
   const { wasSuspendedTooLong } = await guard.close();
   if (!wasSuspendedTooLong) return running;
@@ -43,7 +45,8 @@ async function runGuarded(
   [file = "", ...args]: readonly string[],
   { lock, ttlMs, signals, guard }: Holding & { readonly guard: Guard },
 ): Promise<number> {
-  // The guard of a terminal does not forward Ctrl-C, so the program would miss an earlier one.
+  // Check for a pending Ctrl-C before spawning. The terminal guard doesn't forward it, so the
+  // program would never see one that arrived before it started.
   await signals.throwIfInterrupted();
   lock.signal.throwIfAborted();
   const env = { ...io.env, QUORATE_LOCK_TOKEN: String(lock.token) };
@@ -67,7 +70,7 @@ async function runGuarded(
   };
   lock.signal.addEventListener("abort", stop);
   await once(child, "exit");
-  // Ignore further signals: the id of the program may soon belong to another process.
+  // Stop forwarding signals, because the program's PID could now be reused by another process.
   signals.forwardTo(() => {}, []);
   clearTimeout(timer);
   lock.signal.removeEventListener("abort", stop);
@@ -77,14 +80,17 @@ async function runGuarded(
   return 128 + constants.signals[child.signalCode];
 }
 
-/** Gives the program each inherited descriptor under its own number. */
+/**
+ * Builds a `stdio` array that passes each inherited descriptor to the program under the same
+ * number.
+ */
 function stdioOf(io: CliIo): (number | "ignore")[] {
   const descriptors = [0, 1, 2, ...(io.process?.descriptors ?? [])];
   const length = Math.max(...descriptors) + 1;
   return Array.from({ length }, (_, fd) => (descriptors.includes(fd) ? fd : "ignore"));
 }
 
-/** Prints why the program did not start, and returns the exit code that a shell would use. */
+/** Prints why the program couldn't be started, and returns the exit code that a shell would use. */
 function cannotRun(io: CliIo, file: string, error: unknown): number {
   const code = file === "" ? "ENOENT" : codeOf(error);
   const hint =

@@ -1,4 +1,4 @@
-// Connects the commands for locks and jobs to the cluster.
+// Connects the lock and job commands to the cluster.
 
 import { hostname } from "node:os";
 import { type Locks, locks } from "@quorate/locks";
@@ -7,20 +7,25 @@ import { connectClient } from "../cluster/client.ts";
 import { askCluster } from "../cluster/requests.ts";
 
 /**
- * The time between SIGTERM and SIGKILL after a lock is lost, as a share of its time to live. The
- * client counts this time as clock drift, so it reports the loss that much earlier.
+ * The grace period between SIGTERM and SIGKILL after a lock is lost, as a fraction of the lock's
+ * TTL. We add it to the client's clock drift allowance, so that the loss is reported early enough
+ * to stop the program in time.
  */
 export const STOP_SHARE = 0.15;
 const CLOCK_DRIFT = 0.1;
 
 type Session = AsyncDisposable & { readonly locks: Locks };
 
-/** Connects a client. Disposing of the result leaves all queues and releases all locks. */
+/**
+ * Opens a lock session. Disposing of the session releases all its locks and leaves any queues it's
+ * waiting in.
+ */
 export async function openLocks(
   cli: Cli,
   { owner = `${hostname()}:${process.pid}` }: { readonly owner?: string } = {},
 ): Promise<Session> {
-  // This request reports wrong endpoints and certificates in the same way as other commands do.
+  // Request the status first, so that bad endpoints or certificates produce the same errors as in
+  // other commands.
   const { members } = await askCluster(cli, { path: "/v1/status" });
   if (Array.isArray(members)) cli.learnNames(members);
   const client = connectClient<{ locks: typeof locks.state }>(cli);

@@ -1,5 +1,6 @@
-// Handles the signals of `quorate lock`. While the command waits, a signal ends it, but only after
-// it has left the queue of the lock. While the program runs, signals are forwarded to the program.
+// Signal handling for `quorate lock`. If a signal arrives while we're waiting for the lock, we
+// leave the lock's queue and then exit. Once the program is running, signals are forwarded to it
+// instead.
 
 import { constants } from "node:os";
 import { setImmediate } from "node:timers/promises";
@@ -7,8 +8,8 @@ import { setImmediate } from "node:timers/promises";
 type Signal = NodeJS.Signals;
 
 /**
- * The signals that end a process by default. The list omits the signals that concern only this
- * process: faults such as SIGSEGV, and failed writes (SIGPIPE and SIGXFSZ).
+ * Signals that terminate a process by default. This leaves out the ones that only concern this
+ * process, namely faults such as SIGSEGV and write failures (SIGPIPE and SIGXFSZ).
  */
 export const endingSignals: readonly Signal[] = existing([
   "SIGHUP",
@@ -26,54 +27,58 @@ export const endingSignals: readonly Signal[] = existing([
   "SIGPWR",
   "SIGSTKFLT",
 ]);
-/** The signals that stop a process by default. */
+/** Signals that suspend a process by default. */
 export const stoppingSignals: readonly Signal[] = existing(["SIGTSTP", "SIGTTIN", "SIGTTOU"]);
-/** The signals that have no effect on a running process without a handler. */
+/** Signals that don't affect a running process unless it installs a handler. */
 export const harmlessSignals: readonly Signal[] = existing(["SIGWINCH", "SIGURG", "SIGCONT"]);
 
 /**
- * Catches signals until it is disposed of. Catching SIGUSR1 also keeps Node from opening its
- * debugger.
+ * Catches signals until it's disposed. As a side effect, catching SIGUSR1 stops Node.js from
+ * starting its debugger.
  */
 export class SignalCatcher {
   readonly #interruption = new AbortController();
   readonly #received = new Set<Signal>();
   readonly #caught = new Set<Signal>();
   #forward: ((signal: Signal) => void) | undefined;
-  /** The signal that has interrupted the wait, or has killed the program. */
+  /** The signal that interrupted the wait for the lock or killed the program. */
   #ending: Signal | undefined;
 
   constructor() {
     this.#catch(endingSignals);
   }
 
-  /** Aborted by a signal that arrives before the program starts. */
+  /** Aborts if a signal arrives before the program has started. */
   get interrupted(): AbortSignal {
     return this.#interruption.signal;
   }
 
   /**
-   * The signal by which this process must end. The signal that killed the program counts if this
-   * process has received it too: a shell leaves a loop after Ctrl-C only if its command has died by
-   * SIGINT.
+   * The signal that this process should terminate with, if any. If a signal killed the program and
+   * we received it too, we need to die the same way, because a shell only breaks out of a loop on
+   * Ctrl-C if its command was killed by SIGINT.
    *
-   * The value can change after the program has ended: Ctrl-C reaches both processes at once, and
-   * Node may report the death of the program first.
+   * This can change after the program exits, since Ctrl-C reaches both processes at once and
+   * Node.js may report the program's exit first.
    */
   get fatal(): Signal | undefined {
     const ending = this.#ending;
     return ending !== undefined && this.#received.has(ending) ? ending : undefined;
   }
 
-  /** Throws if a signal has interrupted the command, even if Node has not reported it yet. */
+  /**
+   * Throws if a signal has interrupted the command, including one that Node.js hasn't delivered
+   * yet.
+   */
   async throwIfInterrupted(): Promise<void> {
-    // Node reports signals when its event loop polls. Between two immediates, it polls once.
+    // Node.js delivers signals during the event loop's poll phase. Waiting for two immediates
+    // guarantees that one poll has run.
     await setImmediate();
     await setImmediate();
     this.interrupted.throwIfAborted();
   }
 
-  /** From now on, passes the ending signals and the `further` signals to `forward`. */
+  /** Starts passing `endingSignals` and the `further` signals to `forward`. */
   forwardTo(forward: (signal: Signal) => void, further: readonly Signal[]): void {
     this.#forward = forward;
     this.#catch(further);
@@ -105,7 +110,7 @@ export class SignalCatcher {
   };
 }
 
-/** Returns the signals that exist on this operating system. */
+/** Filters out signals that don't exist on this operating system. */
 function existing(signals: readonly Signal[]): readonly Signal[] {
   return signals.filter((signal) => signal in constants.signals);
 }

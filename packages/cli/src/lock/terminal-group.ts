@@ -1,11 +1,12 @@
-// The guard for a process with a terminal. The program of `quorate lock` stays in the process group
-// of its caller. Node can create a group only together with a new session, in which /dev/tty,
-// Ctrl-Z and `fg` would not work.
+// The guard that `quorate lock` uses when there's a controlling terminal. The program stays in the
+// caller's process group, because Node.js can only create a new group by starting a new session,
+// which would break /dev/tty, Ctrl-Z and `fg`.
 //
-// A helper shell in the same group has two tasks:
-// - It notices the signals that go to the whole group, such as Ctrl-C. The program has already
-//   received these signals, so the shell does not forward them.
-// - It kills the program if this process is killed, or is suspended until the lock is at risk.
+// A helper shell runs in the same group and does two things:
+// - It detects signals sent to the whole group, such as Ctrl-C. It doesn't forward those, because
+//   the program has already received them.
+// - It kills the program if this process dies, or stays suspended for so long that the lock could
+//   expire.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -15,11 +16,11 @@ import type { Guard } from "./guard.ts";
 import { endingSignals } from "./signals.ts";
 
 /**
- * The script of the helper shell. Its arguments are the token, the longest suspension in seconds,
- * and the numbers of the forwarded signals.
+ * The helper shell's script. Its arguments are the lock token, the maximum suspension time in
+ * seconds, and the numbers of the signals to forward.
  *
- * It reads one command from each line of its input: `program PID`, `forward SIGNAL` or
- * `all SIGNAL`. When the input ends, it kills the program and its children.
+ * The script reads one command per line from stdin: `program PID`, `forward SIGNAL` or `all
+ * SIGNAL`. On EOF, it kills the program and its children.
  */
 const SCRIPT = String.raw`
 token=$1 suspension=$2; shift 2
@@ -61,18 +62,18 @@ signal_all KILL
 `;
 
 /**
- * Starts the helper shell. Resolves when the shell has installed its signal handlers. Rejects if
- * the shell ends before that, because nothing could stop the program when the lock is lost.
+ * Starts the helper shell and resolves once it has installed its signal handlers. Rejects if the
+ * shell exits first, because we'd have no way to stop the program if the lock were lost.
  */
 export async function terminalGuard(lock: { token: number; ttlMs: number }): Promise<Guard> {
-  // A lock is renewed after a quarter of its time to live. So after a suspension of half that time,
-  // the lock is still held.
+  // The lock is renewed every quarter of its TTL, so it's still held after a suspension of half the
+  // TTL.
   const suspensionSeconds = lock.ttlMs / 2000;
   const numbers = endingSignals.map((signal) => constants.signals[signal]);
   const args = [lock.token, suspensionSeconds, ...numbers].map(String);
   const shell = spawn("/bin/sh", ["-c", SCRIPT, "quorate-lock", ...args], {
     stdio: ["pipe", "pipe", "ignore"],
-    // The caller's PATH may lack the tools of the script.
+    // The caller's PATH might not include the tools that the script needs.
     env: { PATH: `/usr/bin:/bin:${process.env["PATH"]}` },
   });
   shell.stdin.on("error", () => {});
@@ -99,8 +100,8 @@ export async function terminalGuard(lock: { token: number; ttlMs: number }): Pro
     forward: (signal) => send(`forward ${constants.signals[signal]}`),
     signalAll: (signal) => send(`all ${constants.signals[signal]}`),
     async close() {
-      // Clear the id of the program before the input ends. The program has exited, so its id may
-      // soon belong to another process.
+      // Clear the program's PID before closing stdin so that the shell doesn't try to kill it. The
+      // program has exited, and another process could reuse its PID.
       shell.stdin.end("program\n");
       await closed;
       return { wasSuspendedTooLong: output.includes("suspended") };

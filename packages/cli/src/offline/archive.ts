@@ -1,4 +1,5 @@
-// Opens the archive that a command names, and explains a path that is something else.
+// Opens the archive given on the command line, with a helpful error if the path turns out to be
+// something else.
 
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,7 +1,8 @@
-// Locks and marks the data directory of a storage that is not one of Quorate's own.
+// Locks and marks the data directory on behalf of a third-party storage adapter.
 //
-// Such a storage may take no lock, write no marker, or keep its data elsewhere. Without a lock,
-// `recover` would load it under a running node, and a load may rewrite its files.
+// We can't assume that these adapters take a lock, write a marker file or even keep their data in
+// the directory. Without a lock, `recover` could load the store while a node is using it, which is
+// unsafe because loading can rewrite files.
 
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -14,22 +15,25 @@ import { markedKind } from "./storages.ts";
 
 const LOCK_NAME = "service-lock";
 
-/** Creates the directory if it is missing, and locks it. Rejects with `QUORATE_DATA_LOCKED`. */
+/**
+ * Locks the directory, creating it if necessary. Rejects with `QUORATE_DATA_LOCKED` if it's already
+ * in use.
+ */
 export async function lockDirectory(directory: string): Promise<AsyncDisposable> {
   await nodeFileSystem.makeDirectory(directory);
   const lock = await nodeFileSystem.lock(directory, LOCK_NAME);
   return { [Symbol.asyncDispose]: () => lock.release() };
 }
 
-/** Lists a directory without the files of `lockDirectory`. */
+/** Lists a directory, leaving out the lock files created by `lockDirectory`. */
 export async function namesBesideLock(directory: string): Promise<readonly string[]> {
   const names = await readdir(directory);
   return names.filter((name) => !name.startsWith(`${LOCK_NAME}-`));
 }
 
 /**
- * Records the identity of an initialised store. An application that embeds a node reads no record,
- * so the directory also gets a marker, unless the storage has written its own.
+ * Records the identity of an initialized store. Applications that embed a node don't read this
+ * record, so we also write a marker file unless the storage adapter has already written one.
  */
 export async function markUsed(
   directory: string,

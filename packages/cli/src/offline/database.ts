@@ -1,5 +1,6 @@
-// Finds the database of `openDatabase` in the data of a cluster. The snapshot of a node only names
-// the files of its database, so `recover` needs a copy of them too.
+// Locates the SQLite database (see `openDatabase`) in a cluster's data. A node's snapshot only
+// refers to the database files rather than containing them, so `recover` has to copy those files
+// too.
 
 import { createReadStream, existsSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -14,26 +15,27 @@ import { DatabaseFolder, type SnapshotReport } from "./storages.ts";
 import { importSqlite } from "./sqlite-package.ts";
 import { copySqliteFile } from "./sqlite-file.ts";
 
-/** More than the header of a database in a snapshot. */
+/** How much of a snapshot to read to be sure of getting the whole database header. */
 const START_BYTES = 1024;
 
 /**
- * Copies the files that the snapshot of `clusterData` needs, if it has a database. `from` is the
- * old directory.
+ * Copies any database files that the cluster's snapshot depends on. `from` is the old data
+ * directory.
  *
- * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if those files are corrupted: the new cluster has no peer
- * that could mend them.
+ * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the files are corrupted, because the new cluster won't
+ * have a peer to repair them from.
  */
 export async function copyDatabase(
   { source }: ClusterData,
   { from, to }: { readonly from: string; readonly to: string },
 ): Promise<void> {
   const report = source && (await databaseOf(source, from));
-  // Before the first checkpoint, the database is only in the log.
+  // Until the first checkpoint, the database exists only in the log, so check the marker as well as
+  // the snapshot.
   const original = new DatabaseFolder(from);
   const newFolder = new DatabaseFolder(to);
   if (report !== undefined || original.isMarked()) await newFolder.mark();
-  // A restored node may have stopped before it has imported its backup.
+  // If the node was restored from a backup, it may have stopped before importing the file.
   if (existsSync(original.restoredFile)) await copySqliteFile({ file: original.restoredFile, to });
   if (report === undefined) return;
   checkIntact(report);
@@ -45,12 +47,12 @@ export async function copyDatabase(
   await nodeFileSystem.syncDirectory(to);
 }
 
-/** Returns the database in a file of `snapshot save`, if that file has one. */
+/** Inspects the database in a backup file written by `snapshot save`, if there is one. */
 export async function databaseInBackup(file: string): Promise<DatabaseReport | undefined> {
   return databaseOf(await openSnapshotFile(file), file);
 }
 
-/** Verifies the database of an intact snapshot file in the directory `data`, if it has one. */
+/** Verifies the database, if any, that an intact snapshot in the `data` directory refers to. */
 export async function databaseInDirectory(data: string, { file, index }: SnapshotReport) {
   const read = async (start: number, length: number) =>
     Buffer.concat(await createReadStream(file, { start, end: start + length - 1 }).toArray());
@@ -58,7 +60,10 @@ export async function databaseInDirectory(data: string, { file, index }: Snapsho
   return inspect(data, { index, start: await read(headerBytes, START_BYTES) });
 }
 
-/** Rejects if the data ends inside the import of its database. */
+/**
+ * Returns true if the cluster data contains a database. Rejects if the data ends partway through a
+ * database import.
+ */
 export async function hasDatabase(data: ClusterData): Promise<boolean> {
   try {
     await replayDatabase({ snapshot: data.source?.chunks(), entries: data.entries });
@@ -72,7 +77,8 @@ export async function hasDatabase(data: ClusterData): Promise<boolean> {
 
 async function databaseOf({ snapshot, chunks }: SnapshotSource, data: string) {
   for await (const start of chunks()) {
-    // Without `await`, a rejection would be unhandled while the loop closes the snapshot.
+    // The `await` is needed here. Without it, a rejection would go unhandled while the loop is
+    // closing the snapshot.
     return await inspect(data, { index: snapshot.index, start });
   }
   return undefined;

@@ -1,4 +1,4 @@
-// The part of `restore --to`: writes the database of a cluster as an ordinary SQLite file.
+// Implements `restore --to`, which exports a cluster's database as an ordinary SQLite file.
 
 import { lstatSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
@@ -10,8 +10,8 @@ import type { Source } from "./source.ts";
 import { importSqlite } from "./sqlite-package.ts";
 
 /**
- * Creates `file`, which has passed `rejectExisting`, and resolves with its size in bytes. A failure
- * leaves no file behind.
+ * Writes the database to `file` and resolves with its size in bytes. The caller must check the path
+ * with `rejectExisting` first. No file is left behind if the export fails.
  */
 export async function exportDatabase(file: string, source: Source): Promise<number> {
   await nodeFileSystem.makeDirectory(dirname(file));
@@ -19,7 +19,8 @@ export async function exportDatabase(file: string, source: Source): Promise<numb
   const partial = join(scratch.path, "database");
   const sizeBytes = await writePages(partial, source);
   source.signal?.throwIfAborted();
-  // The rename alone would replace a file that has appeared during the download.
+  // Create the file exclusively first, because the rename would silently overwrite any file that
+  // appeared during the download.
   await writeFile(file, "", { flag: "wx" });
   await renameDurably(partial, file);
   return sizeBytes;
@@ -38,7 +39,10 @@ async function writePages(path: string, source: Source): Promise<number> {
   });
 }
 
-/** SQLite would apply an old journal to the new file, and corrupt it. */
+/**
+ * Throws if the file already exists. Also throws if there's a leftover WAL or journal, because
+ * SQLite would apply it to the new file and corrupt it.
+ */
 export function rejectExisting(file: string): void {
   for (const path of [file, `${file}-wal`, `${file}-journal`]) {
     if (lstatSync(path, { throwIfNoEntry: false }) === undefined) continue;

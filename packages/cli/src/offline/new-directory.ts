@@ -1,8 +1,9 @@
-// Creates a data directory so that no node ever starts from an incomplete one.
+// Creates a data directory in a way that prevents a node from ever starting on a half-written one.
 //
-// Our own storages write a scratch directory beside the target, which one rename makes the target.
-// Another storage may derive a place elsewhere from the path, so it writes the target itself. After
-// a crash, the record in the directory says that it is unfinished.
+// The built-in storage adapters write to a temporary directory next to the target, which is then
+// atomically renamed into place. A third-party adapter might use the path to derive some other
+// location, so it has to write to the target directly. In that case, the directory's storage record
+// marks it as unfinished if we crash partway through.
 
 import { existsSync } from "node:fs";
 import { mkdir, readdir, realpath, rename, rm, stat } from "node:fs/promises";
@@ -17,9 +18,12 @@ import { hasOnlyWaited } from "./waited-directory.ts";
 
 export type NewDirectory = {
   readonly directory: string;
-  /** The key of the storage's row. */
+  /** The storage adapter's key in the adapter table. */
   readonly storage: string;
-  /** False if the storage has written no file into the directory. A move would lose the data. */
+  /**
+   * False if the storage adapter keeps its data outside the directory, in which case moving the
+   * directory would lose the data.
+   */
   readonly isMovable: boolean;
 };
 
@@ -27,7 +31,7 @@ type Fill<Result> = (target: Place) => Promise<Result>;
 
 const OCCUPIED = new Set(["QUORATE_DATA_LOCKED", "QUORATE_STORAGE_REJECTED/alreadyInitialised"]);
 
-/** Creates the directory of `into`. `fill` writes the place that it receives, which is empty. */
+/** Creates the data directory for `into`, calling `fill` with an empty location to populate. */
 export async function createDirectory<Result>(
   into: Place,
   fill: Fill<Result>,
@@ -39,7 +43,8 @@ export async function createDirectory<Result>(
   if (ownType === undefined) {
     return { directory, storage: storage.type, ...(await fillInPlace(into, fill)) };
   }
-  // A rename would replace a symbolic link, and so put the data beside its volume.
+  // Resolve symlinks first. Otherwise the rename would replace the link itself, and the data would
+  // end up outside the volume it points to.
   const target = existsSync(directory) ? await realpath(directory) : directory;
   await rejectMountPoint(target);
   await nodeFileSystem.makeDirectory(dirname(target));
@@ -47,19 +52,22 @@ export async function createDirectory<Result>(
   const partial = join(scratch.path, "new");
   await mkdir(partial, { mode: 0o700 });
   const result = await fill({ directory: partial, storage });
-  // A supervisor may have started the node again during a long download.
+  // Check again, because a process supervisor may have restarted the node during a long download.
   const content = await rejectUsed(target);
   if (content === "waited") await rename(target, join(scratch.path, "replaced"));
   await renameDurably(partial, target);
   return { directory, storage: storage.type, isMovable: true, ...result };
 }
 
-/** The storage receives the path as it was written, as it does from `start`. */
+/**
+ * Populates the target directory directly. The storage adapter gets the path exactly as the user
+ * wrote it, just as it would from `start`.
+ */
 async function fillInPlace<Result>(into: Place, fill: Fill<Result>) {
   const { directory, storage } = into;
   const wasMissing = !existsSync(directory);
   await using _ = await lockDirectory(directory);
-  // Another command may have filled the directory before this one got the lock.
+  // Another command may have written to the directory before we acquired the lock.
   if ((await namesBesideLock(directory)).length > 0) throw notEmpty(directory);
   try {
     await writeRecord(directory, { storage: storage.type, state: "unfinished" });
@@ -87,24 +95,30 @@ async function identityAt({ directory, storage }: Place): Promise<StoreIdentity>
   });
 }
 
-/** Rejects unless the directory is missing, empty, or of a stopped node that has only waited. */
+/**
+ * Rejects unless the directory is missing, is empty, or belongs to a stopped node that never got
+ * past waiting for a cluster.
+ */
 export async function rejectUsed(directory: string): Promise<"none" | "waited"> {
   const names = await readdir(directory).catch((error: unknown) => {
     if (codeOf(error) === "ENOENT") return [];
-    // The path is a file, which counts as a used directory.
+    // The path is a file, so treat it like a non-empty directory.
     if (codeOf(error) === "ENOTDIR") return [directory];
     throw error;
   });
   if (names.length === 0) return "none";
   const isReplaceable = await hasOnlyWaited(directory, names).catch((error: unknown) => {
-    // A store that cannot be read may have data.
+    // If the store can't be read, assume that it contains data.
     throw codeOf(error) === "QUORATE_DATA_LOCKED" ? error : notEmpty(directory, error);
   });
   if (!isReplaceable) throw notEmpty(directory);
   return "waited";
 }
 
-/** The final rename cannot replace the root of a volume. */
+/**
+ * Rejects if the directory is a mount point, because the final rename wouldn't be able to replace
+ * it.
+ */
 async function rejectMountPoint(directory: string): Promise<void> {
   const target = await stat(directory).catch(() => undefined);
   if (target === undefined) return;

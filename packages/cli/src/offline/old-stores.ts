@@ -1,8 +1,8 @@
-// Opens the stores of a stopped node for `recover`.
+// Opens a stopped node's stores for `recover`.
 //
-// Loading a store may change its files, for example to repair a torn write. So our own storages
-// load a copy. No port tells where another storage keeps its data, so that storage loads the
-// original, as a start of the node would.
+// Loading a store can modify its files, for example to repair a torn write, so with the built-in
+// storage adapters we load a copy. The storage interface doesn't tell us where a third-party
+// adapter keeps its data, so in that case we load the original, just as starting the node would.
 
 import { existsSync } from "node:fs";
 import { cp, mkdir, readdir } from "node:fs/promises";
@@ -24,15 +24,17 @@ import {
   storesIn,
 } from "./storages.ts";
 
-/** A data directory, and the storage that reads or writes it. */
+/** A data directory and the storage adapter used to access it. */
 export type Place = { readonly directory: string; readonly storage: SelectedStorage };
 
 type Work<Result> = (data: ClusterData) => Promise<Result>;
 
 /**
- * Runs `work` with the data of a stopped node. Rejects with `QUORATE_DATA_LOCKED` if the node runs.
+ * Calls `work` with a stopped node's data. Rejects with `QUORATE_DATA_LOCKED` if the node is still
+ * running.
  *
- * A copy is made on the volume of `into`, because the old volume may be read-only or full.
+ * The temporary copy is made on the same volume as `into`, because the old volume may be read-only
+ * or full.
  */
 export async function withOldData<Result>(
   old: Place,
@@ -52,14 +54,17 @@ export async function withOldData<Result>(
   return await work(await readClusterData(copy));
 }
 
-/** Rejects with `QUORATE_DATA_LOCKED` if the node runs. */
+/**
+ * Copies a node's log and snapshot files. Rejects with `QUORATE_DATA_LOCKED` if the node is still
+ * running.
+ */
 export async function copyStoreFiles(
   type: StorageType,
   { from, to }: { readonly from: string; readonly to: string },
 ): Promise<void> {
   await storeFilesIn(from, type);
   await rejectRunning(from, type);
-  // List the files again: the node may have changed them before it stopped.
+  // List the files again, in case the node changed them just before it stopped.
   const names = await storeFilesIn(from, type);
   await mkdir(to);
   for (const name of names) await cp(join(from, name), join(to, name));
@@ -83,8 +88,9 @@ async function withOriginal<Result>(
 ): Promise<Result> {
   const record = readRecord(directory);
   const names = await readdir(directory).catch(() => []);
-  // A node with another directory may be using the store, and only that directory has its lock.
-  // The directory of an embedded node has a marker, but no record.
+  // Make sure this really is the node's data directory. Otherwise a node with a different directory
+  // could be using the store, and locking this one wouldn't detect that. Note that an embedded
+  // node's directory has a marker file but no storage record.
   const isOfNode = record === undefined ? hasOtherMarker(names) : record.state === "used";
   if (!isOfNode) throw noStore(directory, storage.type);
   await using _ = await lockDirectory(directory);

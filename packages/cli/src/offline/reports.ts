@@ -1,5 +1,5 @@
-// Formats what the file storage reports about a data directory, as text and as JSON. The commands
-// in ../commands/disk.ts print the results.
+// Formats the file storage's reports about a data directory as text or JSON, for the commands in
+// ../commands/disk.ts to print.
 
 import { basename } from "node:path";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
@@ -7,17 +7,18 @@ import { bytesText } from "../program/table.ts";
 import type { Corruption, LogReport, ReportedEntry, SegmentReport } from "./storages.ts";
 import type { DatabaseReport } from "@quorate/sqlite/offline/internal";
 
-/** Describes files that are intact, but do not belong together. */
+/** Describes files that are individually intact but inconsistent with each other. */
 export type Inconsistency = Pick<Corruption, "code" | "file" | "means" | "remedy">;
 
 export type Log = Omit<LogReport, "metadata"> & {
   /**
-   * The id in the metadata. An empty store has an id too, although it belongs to no cluster yet.
+   * The cluster ID from the metadata. Even an empty store has one, although it doesn't belong to a
+   * cluster yet.
    */
   readonly clusterId: string | undefined;
 };
 
-/** The number of bytes that are printed of an entry's data. */
+/** How many bytes of each entry's data to print. */
 const PREVIEW_BYTES = 40;
 
 const verifiedLine = field("verified", "every byte is intact");
@@ -51,7 +52,10 @@ export function describeLog(log: Log): string {
   return corruption === undefined ? text : text + describeProblem(corruption);
 }
 
-/** Returns one line without its end. Bytes that are not printable ASCII appear as dots. */
+/**
+ * Formats an entry as one line, without a trailing newline. Bytes that aren't printable ASCII are
+ * shown as dots.
+ */
 export function describeEntry({ index, term, kind, data, file, offset }: ReportedEntry): string {
   const start = Buffer.from(data.subarray(0, PREVIEW_BYTES)).toString("latin1");
   const preview = start.replaceAll(/[^\x20-\x7e]/g, ".") + (data.length > PREVIEW_BYTES ? "…" : "");
@@ -79,7 +83,7 @@ export function describeCorrupted(
   return `${log.directory}: corrupted\n${problems.map(describeProblem).join("")}`;
 }
 
-/** Describes an intact database. */
+/** Describes a database that has passed verification. */
 export function describeDatabase(database: DatabaseReport | undefined): string {
   if (database === undefined) return "";
   return describePages(database) + verifiedLine;
@@ -90,7 +94,7 @@ function describePages({ sizeBytes, files }: DatabaseReport): string {
   return field("database", `${bytesText(sizeBytes)} of SQLite pages in ${place}`);
 }
 
-/** Describes a verified file of `snapshot save`. */
+/** Describes a verified backup file written by `snapshot save`. */
 export function describeSavedSnapshot(
   file: string,
   saved: ChecksummedSnapshot & { readonly node: string; readonly cluster: string },
@@ -103,7 +107,8 @@ export function describeSavedSnapshot(
 }
 
 /**
- * Describes a verified file of `db.backup`. It has no checksums, so only its structure is known.
+ * Describes a verified SQLite file written by `db.backup`. These files don't have checksums, so
+ * only their structure can be verified.
  */
 export function describeSqliteFile(file: string, sizeBytes: number): string {
   return (
@@ -173,7 +178,7 @@ function describeProblem(problem: Corruption | Inconsistency): string {
   return `${title}, offset ${problem.offset}\n${comparison}${advice}`;
 }
 
-/** Returns an indented line with a name and a value, including the end of the line. */
+/** Formats a name and value as an indented line, including the trailing newline. */
 function field(name: string, value: string): string {
   return `  ${name.padEnd(11)} ${value}\n`;
 }

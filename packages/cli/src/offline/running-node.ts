@@ -1,4 +1,4 @@
-// Detects that a node still runs on a data directory, without a write to that directory.
+// Detects whether a node is still running on a data directory, without writing to the directory.
 
 import { join } from "node:path";
 import { dataLocked } from "@quorate/contracts/adapter-kit";
@@ -15,18 +15,24 @@ export async function rejectRunning(data: string, type: StorageType): Promise<vo
   }
 }
 
-/** Opening the storage would show the lock too, but would move its WAL into the database. */
+/**
+ * Probes the lock with a read-only connection. Opening the storage adapter would also detect the
+ * lock, but it would checkpoint the WAL into the database.
+ */
 function isLocked(file: string): boolean {
-  // An import would make older versions of Node print a warning for every directory.
+  // Load node:sqlite lazily. With a static import, older versions of Node.js would print a warning
+  // even for directories that don't use SQLite.
   const sqlite = process.getBuiltinModule("node:sqlite");
   const probe = new sqlite.DatabaseSync(file, { readOnly: true });
   try {
-    // In any other mode, SQLite creates an index of the WAL beside the file.
+    // Use exclusive locking mode, because in any other mode SQLite creates a WAL index next to the
+    // file.
     probe.exec("pragma locking_mode = exclusive; pragma schema_version");
     return false;
   } catch (error) {
-    // A reader cannot get the exclusive lock, so the probe also fails if no node runs. Corruption
-    // is reported later, when the copy is opened.
+    // A read-only connection can't take an exclusive lock, so the probe fails even when no node is
+    // running, and only SQLITE_BUSY counts. Any corruption will be reported later, when the copy is
+    // opened.
     return Object(error).errcode === SQLITE_BUSY;
   } finally {
     probe.close();

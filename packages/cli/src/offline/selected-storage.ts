@@ -1,4 +1,4 @@
-// Finds the row of the program's table with which `recover` and `restore` open a data directory.
+// Chooses the storage adapter that `recover` and `restore` use to open a data directory.
 
 import { readdir } from "node:fs/promises";
 import { files } from "@quorate/storage-file";
@@ -17,23 +17,29 @@ import {
   storesOf,
 } from "./storages.ts";
 
-/** The section `storage` of a configuration. */
+/** The `storage` section of a configuration. */
 export type StorageSection = { readonly type: string | undefined; readonly options: object };
 
 export type SelectedStorage = {
-  /** The key of the row. */
+  /** The storage adapter's key in the adapter table. */
   readonly type: string;
   /** Creates the stores for a directory without opening them. */
   create(directory: string): Promise<Stores & { readonly ownType: StorageType | undefined }>;
 };
 
-/** The command `quorate` has no table of its own, and serves applications with either storage. */
+/**
+ * The built-in storage adapters. The `quorate` CLI doesn't have its own adapter table, but needs to
+ * work with applications that use either one.
+ */
 const ownRows: Adapters["storages"] = {
   file: ({ directory, options, onEvent }) => files(directory, { ...options, onEvent }),
   sqlite: ({ directory, options }) => sqlite(directory, options),
 };
 
-/** Returns the storage of a section. The default type is `file`, as for `start`. */
+/**
+ * Returns the storage adapter that a config section selects. As with `start`, the type defaults to
+ * `file`.
+ */
 export function selectStorage(
   { storages }: Adapters,
   { type = "file", options }: StorageSection,
@@ -61,14 +67,17 @@ export function selectStorage(
   };
 }
 
-/** Returns the storage of a used directory. Its files decide, unless the section has a type. */
+/**
+ * Returns the storage adapter for an existing data directory. If the config section doesn't specify
+ * a type, it's detected from the directory's files.
+ */
 export async function selectStorageOf(
   directory: string,
   adapters: Adapters,
   section: StorageSection,
 ): Promise<SelectedStorage> {
   if (section.type !== undefined) return selectStorage(adapters, section);
-  // Opening the directory reports why it cannot be read.
+  // Ignore errors here, because they'll be reported when the directory is opened.
   const names = await readdir(directory).catch(() => []);
   const kind = markedKind(names);
   const marked = Object.keys(adapters.storages).find((type) => type === kind);

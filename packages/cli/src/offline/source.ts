@@ -1,4 +1,4 @@
-// The data that a restore reads: a saved snapshot, or one point of an archive.
+// The input to a restore, which is either a backup file or a restore point in an archive.
 
 import { type ClusterData, clusterDataFromSnapshot } from "@quorate/raft";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
@@ -6,11 +6,16 @@ import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 export type Source = ClusterData & {
   readonly cluster: string;
   readonly node: string;
-  /** The time of the last entry, in ms since 1970. Only an archive has it. */
+  /**
+   * The last entry's timestamp, in milliseconds since the Unix epoch. Only available for archives.
+   */
   readonly timeMs?: number;
-  /** Aborted by Ctrl-C. */
+  /** Aborts when the user presses Ctrl-C. */
   readonly signal: AbortSignal | undefined;
-  /** Called before the check of a new directory, which takes a while for a large state. */
+  /**
+   * Called after the new directory is written but before it's checked, which can take a while if
+   * the state is large.
+   */
   readonly onWritten?: () => void;
 };
 
@@ -20,7 +25,7 @@ export async function readBackup(file: string, signal: AbortSignal | undefined):
   return { ...abortable(clusterDataFromSnapshot(opened), signal), cluster, node, signal };
 }
 
-/** Returns the same data, whose streams throw after `signal` is aborted. */
+/** Wraps the data so that its streams throw once `signal` is aborted. */
 export function abortable(data: ClusterData, signal: AbortSignal | undefined): ClusterData {
   async function* untilAborted<Item>(items: AsyncIterable<Item>): AsyncIterable<Item> {
     for await (const item of items) {

@@ -1,7 +1,9 @@
-// The part of `restore` and `snapshot inspect` for an ordinary SQLite file, as `db.backup` writes.
+// Lets `restore` and `snapshot inspect` handle ordinary SQLite files, such as those written by
+// `db.backup`.
 //
-// `restore` only puts the file into the new data directory. The application imports it, because an
-// import may need the functions and extensions of the application's option `setup`.
+// `restore` only copies the file into the new data directory. The import is left to the
+// application, because it may need functions and extensions that are registered by the
+// application's `setup` option.
 
 import { createReadStream, realpathSync, statSync } from "node:fs";
 import { basename, dirname } from "node:path";
@@ -11,7 +13,10 @@ import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { copyDurably } from "../files/output-file.ts";
 import { checkNoWalIsMissing, DatabaseFolder } from "./storages.ts";
 
-/** "Database File Format", section 1.3. */
+/**
+ * The header string that starts every SQLite file. See section 1.3 of SQLite's "Database File
+ * Format".
+ */
 const MAGIC = "SQLite format 3\0";
 const SQLITE_ERROR = 1;
 
@@ -21,7 +26,9 @@ export async function isSqliteFile(path: string): Promise<boolean> {
   return Buffer.concat(start).toString("latin1") === MAGIC;
 }
 
-/** Returns the size of an intact file. Throws `QUORATE_SNAPSHOT_CORRUPT` for a corrupted file. */
+/**
+ * Verifies a SQLite file and returns its size. Throws `QUORATE_SNAPSHOT_CORRUPT` if it's corrupted.
+ */
 export function verifySqliteFile(file: string): { readonly sizeBytes: number } {
   rejectFileOfNode(realpathSync(file));
   rejectJournal(realpathSync(file));
@@ -35,14 +42,17 @@ export function verifySqliteFile(file: string): { readonly sizeBytes: number } {
   });
 }
 
-/** Copies the file into the data directory `to`, where `openDatabase` finds it. */
+/** Copies the file into the `to` data directory, where `openDatabase` will pick it up. */
 export async function copySqliteFile({ file, to }: { file: string; to: string }): Promise<void> {
   const database = new DatabaseFolder(to);
   await database.mark();
   await copyDurably({ from: file, to: database.restoredFile });
 }
 
-/** The latest writes of a node are only in its log. */
+/**
+ * Rejects a database file from a node's data directory, because the node's latest writes may exist
+ * only in its log.
+ */
 function rejectFileOfNode(file: string): void {
   const folder = dirname(file);
   const data = dirname(folder);
@@ -55,7 +65,10 @@ function rejectFileOfNode(file: string): void {
   });
 }
 
-/** A copy of the file alone would lack commits, or contain a part of a transaction. */
+/**
+ * Rejects a file that has a non-empty WAL or journal. Copying the file on its own could lose
+ * commits or capture a partial transaction.
+ */
 function rejectJournal(file: string): void {
   for (const journal of [`${file}-wal`, `${file}-journal`]) {
     if (!statSync(journal, { throwIfNoEntry: false })?.size) continue;
@@ -68,15 +81,18 @@ function rejectJournal(file: string): void {
 }
 
 function findProblem(file: string, sizeBytes: number): string | undefined {
-  // An import would make older versions of Node print a warning for every backup.
+  // Load node:sqlite lazily. With a static import, older versions of Node.js would print a warning
+  // even for backups that don't use SQLite.
   const sqlite = process.getBuiltinModule("node:sqlite");
   let database: DatabaseSync | undefined;
   try {
     checkNoWalIsMissing(file);
-    // Otherwise SQLite creates a WAL and its index beside the file, or fails on a read-only volume.
+    // Open the file as immutable. Otherwise SQLite would create a WAL and WAL index next to it, or
+    // fail on a read-only volume.
     const immutable = new URL("?immutable=1", pathToFileURL(file));
     database = new sqlite.DatabaseSync(immutable, { readOnly: true });
-    // SQLite fills the missing end of a page with zeros, and no check notices that inside a value.
+    // Check for truncation ourselves. SQLite pads a partial page with zeros, and its integrity
+    // checks won't notice if the zeros fall inside a value.
     if (sizeBytes % Number(pragma(database, "page_size")) !== 0) return "it is cut short";
     const result = checkIntegrity(database);
     return result === "ok" ? undefined : result;
@@ -98,7 +114,8 @@ function checkIntegrity(database: DatabaseSync): string {
       if (Object(error).errcode !== SQLITE_ERROR) throw error;
     }
   }
-  // The schema uses a function that only the application has. Its import repeats these checks.
+  // Neither check could run because the schema uses an application-defined function. The
+  // application will run them again when it imports the file.
   return "ok";
 }
 

@@ -1,5 +1,5 @@
-// Only `@quorate/sqlite` reads the formats of a database. It is an optional peer, so it is loaded
-// only for data that has a database.
+// Loads `@quorate/sqlite`, the only package that understands the database formats. It's an optional
+// peer dependency, so we only load it when the data actually contains a database.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
 

@@ -1,7 +1,9 @@
-// The file that ties a data directory to one store, if the storage is not one of Quorate's own.
+// The storage record is a file that ties a data directory to one particular store when a
+// third-party storage adapter is used.
 //
-// Such a storage may keep its data anywhere, and need write no file into the directory. Without the
-// record, a wrong option or a missing volume would give the node an older store, or an empty one.
+// These adapters can keep their data anywhere, and might not write anything to the directory.
+// Without the record, a wrong option or an unmounted volume could start the node on an outdated or
+// empty store.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,12 +15,12 @@ import { writeOutputFile } from "../files/output-file.ts";
 const RECORD_NAME = "service-storage.json";
 
 const recordSchema = v.object({
-  /** The key of the storage's row. */
+  /** The storage adapter's key in the adapter table. */
   storage: v.string(),
   /**
-   * - `new`: no node has voted with the store, which may still lack its identity.
-   * - `unfinished`: `restore` or `recover` has begun to fill the store.
-   * - `used`: the store has its identity.
+   * - `new`: no node has voted using this store, and it might not have an identity yet.
+   * - `unfinished`: `restore` or `recover` started writing to the store but hasn't finished.
+   * - `used`: the store has been given its identity.
    */
   state: v.picklist(["new", "unfinished", "used"]),
   incarnation: v.optional(v.string()),
@@ -30,7 +32,10 @@ const REJOIN_HINT =
   "If the data of this node is lost, move the directory aside while a majority runs, and start " +
   "the node with an empty directory and an empty store.";
 
-/** Returns undefined if the directory is missing or has no record. */
+/**
+ * Reads a directory's storage record. Returns undefined if the directory or the record doesn't
+ * exist.
+ */
 export function readRecord(directory: string): StorageRecord | undefined {
   const file = join(directory, RECORD_NAME);
   try {
@@ -42,13 +47,16 @@ export function readRecord(directory: string): StorageRecord | undefined {
   }
 }
 
-/** Resolves when the record is durable. */
+/** Writes the storage record and flushes it to disk. */
 export async function writeRecord(directory: string, record: StorageRecord): Promise<void> {
   await writeOutputFile(join(directory, RECORD_NAME), [`${JSON.stringify(record)}\n`], 0o600);
   await nodeFileSystem.syncDirectory(directory);
 }
 
-/** Throws unless the row `type` may load the directory. Call it first: a load may write files. */
+/**
+ * Throws unless the `type` storage adapter is allowed to load the directory. Call this before
+ * loading, because loading can write files.
+ */
 export function checkRow(directory: string, { storage, state }: StorageRecord, type: string): void {
   if (state === "unfinished") {
     throw mismatch(
@@ -65,7 +73,7 @@ export function checkRow(directory: string, { storage, state }: StorageRecord, t
   );
 }
 
-/** Throws unless the loaded store, which has this identity, is the store of the record. */
+/** Throws unless the loaded store's identity, `found`, matches the storage record. */
 export function checkStore(
   directory: string,
   { storage, state, incarnation }: StorageRecord,

@@ -1,5 +1,5 @@
-// The two storages whose files the command line knows. It uses any other storage only through its
-// ports: see selected-storage.ts.
+// Describes the two built-in storage adapters, whose file layouts the CLI understands. Any other
+// adapter is only accessed through the storage interfaces (see selected-storage.ts).
 
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
 import { markerFileName } from "@quorate/contracts/adapter-kit";
@@ -10,7 +10,7 @@ import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
 import { UsageError } from "../program/cli.ts";
 import { readRecord } from "./storage-record.ts";
 
-// For commands that inspect a data directory.
+// Re-exported for the commands that inspect a data directory.
 export {
   type Corruption,
   inspectFileLog,
@@ -26,8 +26,8 @@ const storageTypes = ["file", "sqlite"] as const;
 export type StorageType = (typeof storageTypes)[number];
 
 /**
- * The names of the files of each storage. A storage rejects a data directory that contains the
- * `identity` file of another storage.
+ * The file names used by each storage adapter. An adapter refuses to open a data directory that
+ * contains another adapter's `identity` file.
  */
 export const filesOfStorage: Readonly<
   Record<StorageType, { readonly identity: string; readonly names: RegExp }>
@@ -41,8 +41,8 @@ export const filesOfStorage: Readonly<
 };
 
 /**
- * Recognizes the files of the log and of the snapshots in a data directory. Neither storage has
- * used a directory without one of the `identities`.
+ * Recognizes log and snapshot files in a data directory. If none of the `identities` files is
+ * present, neither built-in storage adapter has used the directory.
  */
 export const storeFiles = {
   isOne: (name: string): boolean =>
@@ -50,26 +50,27 @@ export const storeFiles = {
   identities: Object.values(filesOfStorage).map(({ identity }) => identity) as readonly string[],
 };
 
-/** Returns the kind of storage, ours or not, that has left its marker among these files. */
+/** Returns the storage type, built-in or third-party, whose marker file appears in `names`. */
 export function markedKind(names: readonly string[]): string | undefined {
   return names.flatMap((name) => /^raft-log\.([a-z\d]+)$/.exec(name)?.[1] ?? []).at(-1);
 }
 
-/** True if a storage that is not one of our own has left its marker among these files. */
+/** Returns true if `names` includes a third-party storage adapter's marker file. */
 export function hasOtherMarker(names: readonly string[]): boolean {
   const kind = markedKind(names);
   return kind !== undefined && !Object.hasOwn(filesOfStorage, kind);
 }
 
 /**
- * Returns the storage that has written a directory with these files. Throws for any other storage,
- * because an operator who is told that a directory has no data may delete it.
+ * Detects which built-in storage adapter wrote a directory. Throws for any other adapter rather
+ * than reporting that there's no data, which might lead an operator to delete the directory.
  */
 export function storageTypeOf(directory: string, names: readonly string[]): StorageType {
   const kind = readRecord(directory)?.storage ?? markedKind(names);
   const type = storageTypes.find((each) => each === kind);
   if (type !== undefined) return type;
-  // The file storage reports an empty directory, and the loss of its own marker.
+  // If the directory is empty or the marker file is missing, let the file storage report the
+  // problem.
   if (kind === undefined && (names.length === 0 || names.some(storeFiles.isOne))) return "file";
   const found = kind === undefined ? "files of no known storage" : `the storage "${kind}"`;
   throw new UsageError(
@@ -81,8 +82,8 @@ export function storageTypeOf(directory: string, names: readonly string[]): Stor
 }
 
 /**
- * Returns the type of stores that are our own, unwrapped, and in this directory. The key of their
- * row does not tell, because a program may give any key to any storage.
+ * Returns the storage type if these are unwrapped built-in stores located in `directory`. We can't
+ * rely on the adapter table's key, because an application can register any adapter under any key.
  */
 export function ownTypeOf(
   { storage, snapshots }: NodeStores,

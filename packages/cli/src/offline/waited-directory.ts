@@ -1,5 +1,6 @@
-// Recognizes the directory of a node that has only waited, as an empty node does beside a used
-// archive. It has no vote and no entry, so a new cluster can replace it without any loss.
+// Recognizes the data directory of a node that never got past waiting for a cluster, which happens
+// when an empty node finds that its archive is already in use. The node has no votes or log
+// entries, so a new cluster can safely replace its directory.
 
 import { readdirSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -10,15 +11,21 @@ import { createScratch } from "../files/output-file.ts";
 import { copyStoreFiles } from "./old-stores.ts";
 import { DatabaseFolder, storageTypeOf, storeFiles, storesIn } from "./storages.ts";
 
-/** The locks and the socket that a killed node leaves behind. */
+/** Matches the lock files and socket that a killed node leaves behind. */
 const LEFTOVER = /^((snapshot-|driver-)?lock-\d+-[\da-f]+\.(sock|lock|tmp)|driver\.sock)$/;
-/** The files that `openDatabase` writes before the cluster has a database. */
+/** Matches the files that `openDatabase` writes before the cluster has a database. */
 const UNCREATED_DATABASE =
   /^(database-0\.[a-z]+(-shm|-wal|\.tmp)?|open(-shm|-wal)?|modified\.txt|scratch-.+)$/;
-/** A blank store is smaller. The limit avoids a copy of a large store at every start. */
+/**
+ * Blank stores are always smaller than this, so checking the size first avoids copying a large
+ * store on every startup.
+ */
 const MAX_BLANK_BYTES = 32 * 2 ** 20;
 
-/** `names` lists the directory. Rejects with `QUORATE_DATA_LOCKED` if its node still waits. */
+/**
+ * Returns true if the directory, whose contents are listed in `names`, holds no data worth keeping.
+ * Rejects with `QUORATE_DATA_LOCKED` if its node is still running.
+ */
 export async function hasOnlyWaited(directory: string, names: readonly string[]): Promise<boolean> {
   if (!names.every((name) => isWrittenAtStart(directory, name))) return false;
   for (const lock of ["lock", "snapshot-lock", "driver-lock"] as const) {
@@ -27,19 +34,26 @@ export async function hasOnlyWaited(directory: string, names: readonly string[])
   }
   const hasLog = names.some((name) => storeFiles.identities.includes(name));
   if (hasLog) return hasBlankStores(directory, names.filter(storeFiles.isOne));
-  // The start has ended before its first file. With any file, the node may have its log elsewhere.
+  // There's no log here, so the directory is only safe to replace if the node stopped before
+  // writing its first file. If there are any files, the node might be keeping its log elsewhere.
   const entries = readdirSync(directory, { recursive: true, withFileTypes: true });
   return entries.every((entry) => entry.isDirectory() || LEFTOVER.test(entry.name));
 }
 
-/** Any other file may be the operator's, and must not be deleted. */
+/**
+ * Returns true for files that a node creates at startup. Anything else could belong to the operator
+ * and must not be deleted.
+ */
 function isWrittenAtStart(directory: string, name: string): boolean {
   const { path } = new DatabaseFolder(directory);
   if (name !== basename(path)) return storeFiles.isOne(name) || LEFTOVER.test(name);
   return readdirSync(path).every((file) => UNCREATED_DATABASE.test(file));
 }
 
-/** Loads a copy, because a load may change the files of a node with data. */
+/**
+ * Checks a copy of the stores, because loading the originals could modify the files of a node that
+ * does have data.
+ */
 async function hasBlankStores(directory: string, names: readonly string[]): Promise<boolean> {
   const sizeBytes = names.reduce((sum, name) => sum + statSync(join(directory, name)).size, 0);
   if (sizeBytes > MAX_BLANK_BYTES) return false;

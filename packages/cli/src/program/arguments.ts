@@ -1,5 +1,5 @@
-// Arguments and options for the commands of an application: names, JSON values, and the consistency
-// of a read.
+// Helpers for the arguments and options of application-defined commands: names, JSON values and
+// read consistency.
 
 import type { ClientReadOptions } from "@quorate/client";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -10,15 +10,18 @@ import { type Command, Option } from "commander";
 import { UsageError } from "./cli.ts";
 import { milliseconds, wholeNumber } from "./options.ts";
 
-/** The values of the options of `addReadOptions`. Pass them to a query as its options. */
+/**
+ * The parsed values of the options added by `addReadOptions`. You can pass them directly as a
+ * query's options.
+ */
 export type ReadFlags = Pick<
   ClientReadOptions,
   "consistency" | "maxAgeMs" | "minIndex" | "forward"
 >;
 
 /**
- * Returns the value of an argument that is valid JSON, and any other argument as a string. Throws
- * `UsageError` for an integer that JavaScript would round.
+ * Parses an argument as JSON, or returns it as a string if it isn't valid JSON. Throws `UsageError`
+ * if it contains an integer that JavaScript can't represent exactly.
  */
 export function parseJsonOrString(
   argument: string,
@@ -38,7 +41,7 @@ export function parseJsonOrString(
 
 /**
  * Adds `--consistency`, `--max-age-ms`, `--min-index` and `--forward` to a command, and returns the
- * command. If the user combines options that exclude each other, the exit code is 2.
+ * command. Passing incompatible options makes the command exit with code 2.
  */
 export function addReadOptions(command: Command): Command {
   checkArgument(schema.port("command of commander", "addOption", "hook"), "command", command);

@@ -1,5 +1,5 @@
-// One run of the command line. Every built-in command gets its streams, the shared options and the
-// credentials from here.
+// Holds the state of a single CLI invocation. Built-in commands get their output streams, shared
+// options and credentials from here.
 
 import type { FetchFunction } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
@@ -12,35 +12,45 @@ import type { OwnProcess } from "../lock/own-process.ts";
 import { exitCodes } from "./exit-codes.ts";
 import { escapeControls } from "./terminal.ts";
 
-/** The parts of the process that the command line uses. Tests replace them. */
+/** The parts of the process that the CLI depends on, abstracted so that tests can replace them. */
 export type CliIo = {
-  /** Writes data for scripts. */
+  /** Writes output that scripts may consume. */
   stdout(text: string): void;
-  /** Writes errors and hints for people. */
+  /** Writes human-readable errors and hints. */
   stderr(text: string): void;
   readonly env: Environment;
   /** True if stdout is a terminal. */
   readonly isTerminal: boolean;
-  /** Aborted when stdout has lost its reader. Commands that print without end then stop. */
+  /** Aborts when the reader of stdout closes the pipe, so that streaming commands know to stop. */
   readonly readerLeft?: AbortSignal;
-  /** After this call, Ctrl-C aborts the returned signal, so that the command can clean up. */
+  /**
+   * Starts catching Ctrl-C, which then aborts the returned signal so that the command can clean up.
+   */
   readonly catchInterrupt?: () => AbortSignal;
-  /** The process for the command `lock`. Default: no terminal, and only the standard streams. */
+  /**
+   * Process controls for the `lock` command. If omitted, it assumes there's no terminal and passes
+   * on only the standard streams.
+   */
   readonly process?: OwnProcess | undefined;
-  /** Default: the global `fetch`. */
+  /** Defaults to the global `fetch`. */
   readonly fetch?: FetchFunction;
-  /** Registers a function that replaces the exit code if an uncaught exception ends the process. */
+  /**
+   * Registers a callback that can override the exit code if the process crashes with an uncaught
+   * exception.
+   */
   readonly onCrash?: (replaceExitCode: (exitCode: number) => number) => void;
-  /** Runs a node until it stops. Resolves with the exit code. */
+  /** Runs a node until it stops, then resolves with the exit code. */
   startNode(file: string | undefined, flags: Readonly<Record<string, unknown>>): Promise<number>;
 };
 
 type Stream = "stdout" | "stderr";
 
-/** A mistake in the arguments of a command. The program prints it and ends with exit code 2. */
+/**
+ * Thrown when a command's arguments are invalid. The CLI prints the error and exits with code 2.
+ */
 export class UsageError extends Error {
   override readonly name = "UsageError";
-  /** Tells the user what to do. */
+  /** Tells the user how to fix the problem. */
   readonly hint: string;
 
   constructor(message: string, hint: string) {
@@ -49,27 +59,42 @@ export class UsageError extends Error {
   }
 }
 
-/** The state of one command while it runs. */
+/** The state of the command that's currently running. */
 export class Cli {
-  /** The root command. It collects the shared options, before or after the name of a command. */
+  /**
+   * The root command. Shared options are collected here, whether they come before or after the
+   * subcommand name.
+   */
   readonly program: Command;
-  /** The streams escape control characters, unless stdout is a pipe or a file. */
+  /**
+   * Output streams that escape control characters. Stdout is left unescaped when it's a pipe or a
+   * file.
+   */
   readonly io: CliIo;
-  /** Writes to stdout with colours and cursor movements. The caller must escape foreign text. */
+  /**
+   * Writes raw output to stdout, allowing colours and cursor movement. The caller must escape any
+   * untrusted text.
+   */
   readonly draw: (text: string) => void;
-  /** The exit code if the command does not throw. */
+  /** The exit code to use if the command doesn't throw. */
   exitCode: number = exitCodes.ok;
-  /** The number of changes that have taken effect, may have taken effect, or are in flight. */
+  /** Counts the changes that have been applied, might have been applied or are still in flight. */
   possibleChanges = 0;
-  /** The error of the last change whose outcome is unknown. */
+  /** The error from the most recent change that failed with an unknown outcome. */
   errorOfChange: unknown;
-  /** True once the command `lock` has its lock, and starts its program. */
+  /** Set once the `lock` command has acquired its lock and is about to start the program. */
   hasHeldLock = false;
-  /** The cluster id in the first response. Later requests of the command require this id. */
+  /**
+   * The cluster ID from the first response. The command's later requests must reach the same
+   * cluster.
+   */
   clusterId: string | undefined;
-  /** The remedy, if a request has failed as it does at a wrong port. See `wrongPortHintOf`. */
+  /**
+   * The hint to show if a request failed in a way that suggests the wrong port was used. See
+   * `wrongPortHintOf`.
+   */
   wrongPortHint: string | undefined;
-  /** Replaces a missing `QUORATE_ADMIN`. */
+  /** The address to use when `QUORATE_ADMIN` isn't set. */
   defaultAdmin = "";
   #fetch: FetchFunction | undefined;
   readonly #changesInFlight = new Set<Promise<unknown>>();
@@ -90,12 +115,15 @@ export class Cli {
     return this.program.getOptionValue("output") === "json";
   }
 
-  /** Returns the value of `--timeout-ms`, or else the default of the command. */
+  /** Returns the value of `--timeout-ms`, falling back to the command's default. */
   timeoutMs(defaultMs = 10_000): number {
     return this.program.getOptionValue("timeoutMs") ?? defaultMs;
   }
 
-  /** Returns the URLs of the nodes. Throws `UsageError` if there is none, or if one is not HTTP. */
+  /**
+   * Returns the nodes' URLs. Throws `UsageError` if there aren't any, or if one of them isn't an
+   * HTTP URL.
+   */
   endpoints(): readonly string[] {
     const list: string =
       this.program.getOptionValue("endpoints") ??
@@ -114,7 +142,10 @@ export class Cli {
     );
   }
 
-  /** Returns the address at which this machine reaches a node with the same `QUORATE_ADMIN`. */
+  /**
+   * Returns the address for reaching a node that was started on this host with the same
+   * `QUORATE_ADMIN`.
+   */
   #adminEndpoint(): string {
     const admin = this.io.env["QUORATE_ADMIN"]?.trim() || this.defaultAdmin;
     const port = /^(?:0\.0\.0\.0:|\[::\]:)?(\d+)$/.exec(admin)?.[1];
@@ -122,10 +153,10 @@ export class Cli {
   }
 
   /**
-   * Makes a change that is not safe to retry. If the command fails from now on, its outcome is
-   * unknown, unless `makeChange` has rejected with the outcome "none".
+   * Makes a change that isn't safe to retry. From this point on, any failure of the command is
+   * reported as an unknown outcome, unless `makeChange` itself rejects with the outcome "none".
    *
-   * Rejects with `QUORATE_ABORTED` after `endChanges`.
+   * Rejects with `QUORATE_ABORTED` if `endChanges` has already been called.
    */
   async change<Result>(makeChange: () => Promise<Result>): Promise<Result> {
     if (this.#rejectsChanges) throw tooLate();
@@ -138,7 +169,10 @@ export class Cli {
     }
   }
 
-  /** Rejects later changes, and waits for those in flight. Then `possibleChanges` is final. */
+  /**
+   * Stops accepting new changes and waits for the ones in flight. Once this resolves,
+   * `possibleChanges` is final.
+   */
   async endChanges(): Promise<void> {
     this.#rejectsChanges = true;
     await Promise.allSettled(this.#changesInFlight);
@@ -155,7 +189,7 @@ export class Cli {
     }
   }
 
-  /** Stores the display names in a response, for the texts that the command prints later. */
+  /** Remembers the node display names from a response, so that later output can use them. */
   learnNames(nodes: readonly { readonly id: string; readonly name: string }[]): void {
     for (const { id, name } of nodes) this.#names.set(id, name);
   }
@@ -164,22 +198,26 @@ export class Cli {
     return this.#names.get(id) ?? id;
   }
 
-  /** Returns a text with display names in place of ids. */
+  /** Replaces the node IDs in `text` with display names. */
   forPeople(text: string): string {
     return replaceIds(text, (id) => this.nameOf(id));
   }
 
-  /** Prints `json` as one line with `-o json`, and `text` otherwise. */
+  /** Prints `json` on a single line if `-o json` was given, or `text` otherwise. */
   print(json: object, text: string, stream: Stream = "stdout"): void {
     this.io[stream](this.isJson ? `${JSON.stringify(json)}\n` : text);
   }
 
-  /** Prints the result of a built-in command like `print`, with the version of the JSON format. */
+  /**
+   * Prints a built-in command's result. Works like `print`, but adds a schema version to the JSON.
+   */
   report(details: object, text: string, stream?: Stream): void {
     this.print({ schemaVersion: 1, ...details }, this.forPeople(text), stream);
   }
 
-  /** Sends a request with the token and the certificates. The first request reads their files. */
+  /**
+   * Sends a request using the configured token and certificates, whose files are read on first use.
+   */
   readonly fetch: FetchFunction = async (url, init) => {
     const sources = { flags: this.program.opts(), variables: this.io.env };
     this.#fetch ??= fetchWithCredentials(sources, this.io.fetch);
@@ -191,8 +229,9 @@ export class Cli {
 }
 
 /**
- * Returns an endpoint without final slashes, so that a route can be appended. It also removes a
- * password, because endpoints are printed and saved. Throws `UsageError` unless the URL is HTTP.
+ * Normalizes an endpoint by stripping trailing slashes, so that a route can be appended. Any
+ * password is also removed, because endpoints get printed and saved. Throws `UsageError` if the
+ * endpoint isn't an HTTP or HTTPS URL.
  */
 export function baseOf(endpoint: string): string {
   const url = URL.parse(endpoint);

@@ -1,5 +1,5 @@
-// What the commands of an application get from the command line: a client of the cluster, output,
-// and writes that end with the right exit code.
+// The API that the CLI provides to application-defined commands: a cluster client, output helpers,
+// and writes that produce the right exit code on failure.
 
 import type { StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
@@ -10,15 +10,16 @@ import type { ServiceDefinition } from "../service/start-service.ts";
 import type { Cli } from "./cli.ts";
 import { planCall, sendCall, type WriteResult } from "./write.ts";
 
-/** The argument of the option `commands`. */
+/** The argument passed to the `commands` callback. */
 export type CommandContext<S extends State> = {
-  /** The root command, of the library commander. Add the commands of the application to it. */
+  /** The root Commander command. Add your application's commands to it. */
   readonly program: Command;
   /** Returns a client for queries, watches and change feeds. Close it with `await using`. */
   connect(): ReadingClient<S>;
   /**
-   * Sends the one call that `makeCall` returns. The call takes effect once, even if it is retried
-   * after a failover. If the command fails after a call may have taken effect, the exit code is 4.
+   * Sends the single call that `makeCall` returns. The call is applied exactly once, even if it's
+   * retried after a failover. If the command fails after a call might have been applied, it exits
+   * with code 4.
    *
    * @example
    * const { result } = await cli.write((call) => call.sales.add("tea"));
@@ -27,49 +28,60 @@ export type CommandContext<S extends State> = {
     makeCall: (call: PlannedCalls<S>) => PlannedCall<Result>,
   ): Promise<WriteResult<Result>>;
   /**
-   * Adds the option `--idempotency-key` to a command, and returns the command. A key identifies one
-   * call, so a second `write` of that command rejects with `QUORATE_ARGUMENT_INVALID`.
+   * Adds the `--idempotency-key` option to a command, and returns the command. A key identifies a
+   * single call, so if the command calls `write` a second time, it rejects with
+   * `QUORATE_ARGUMENT_INVALID`.
    */
   addIdempotencyKey(command: Command): Command;
-  /** Prints `json` as one line with `-o json`, and `text` otherwise. `text` ends its own lines. */
+  /**
+   * Prints `json` on a single line if `-o json` was given, or `text` otherwise. `text` must include
+   * its own trailing newline.
+   */
   print(json: object, text: string): void;
   /**
-   * Returns the options for a watch or a change feed, which end it when stdout loses its reader.
+   * Returns options for a watch or change feed that make it stop when the reader of stdout closes
+   * the pipe.
    */
   watchOptions(): { readonly timeoutMs: number; readonly signal: AbortSignal };
 };
 
-/** A client without commands. Use `write` for commands, so that unknown outcomes are reported. */
+/**
+ * A read-only client. Writes must go through `write` instead, so that unknown outcomes are reported
+ * correctly.
+ */
 export type ReadingClient<S extends State> = AsyncDisposable &
   Pick<StateClient<S>, "read" | "watch" | "changes" | "lastIndex" | "lastTerm" | "close">;
 
 export function createCommandContext<S extends State>(
   cli: Cli,
-  // Without the option, `S` has no definitions.
+  // If the `state` option is omitted, `S` has no definitions, so an empty object is a valid
+  // default.
   { state = {} as S, describeRejection }: Partial<ServiceDefinition<S>>,
 ): CommandContext<S> {
-  /** Undefined unless the running command has the option `--idempotency-key`. */
+  /** Only set if the running command supports `--idempotency-key`. */
   let keyFlags: { readonly idempotencyKey?: string } | undefined;
   let hasCalledWrite = false;
   const readers: StateClient<S>[] = [];
-  // Otherwise a command could write to a restored cluster what it has read from the old cluster.
+  // Pin the command to the cluster it has read from. Otherwise it could read from the old cluster
+  // and then write that data to a restored one.
   const adoptClusterOfReaders = (): void => {
     for (const reader of readers) cli.clusterId ??= reader.clusterId;
   };
   async function write<Result>(makeCall: (call: PlannedCalls<S>) => PlannedCall<Result>) {
     const plan = planCall(state, makeCall);
     const hasKeyOption = keyFlags !== undefined;
-    // This also applies if the user has passed no key. The hint for an unknown outcome names the
-    // key of one write, and a retry with that key would apply the other write twice.
+    // Reject a second write even if the user didn't pass a key. After an unknown outcome we suggest
+    // retrying with one write's key, and doing that would apply the other write twice.
     if (hasKeyOption && hasCalledWrite) throw secondWrite();
     hasCalledWrite = true;
     adoptClusterOfReaders();
     const idempotencyKey = keyFlags?.idempotencyKey ?? crypto.randomUUID();
     const result = await sendCall(cli, plan, { idempotencyKey, hasKeyOption, describeRejection });
-    return result as WriteResult<Result>; // the result has the type of its command
+    return result as WriteResult<Result>; // the definition determines the result type
   }
   const writesInFlight = new Set<Promise<unknown>>();
-  // The process ends after the action, so a write that was not awaited could be lost unnoticed.
+  // The process exits after the action, so wait for any writes that weren't awaited. Otherwise they
+  // could be silently lost.
   cli.program.hook("postAction", async () => {
     await Promise.all([cli.endChanges(), ...writesInFlight]);
   });
@@ -78,12 +90,13 @@ export function createCommandContext<S extends State>(
     connect() {
       adoptClusterOfReaders();
       const reader = connectClient<S>(cli);
-      // Once the cluster is known, every new client requires it.
+      // Once the cluster ID is known, new clients are already pinned to it and don't need tracking.
       if (cli.clusterId === undefined) readers.push(reader);
       return reader;
     },
     write(makeCall) {
-      // The action gets this promise, so an ignored failure remains an unhandled rejection.
+      // Return the chained promise, so that a failure the action ignores still surfaces as an
+      // unhandled rejection.
       const writing = write(makeCall).finally(() => writesInFlight.delete(writing));
       writesInFlight.add(writing);
       return writing;
@@ -112,7 +125,7 @@ function secondWrite(): QuorateError {
   });
 }
 
-/** Accepts the same keys as the header `Idempotency-Key`. */
+/** Accepts the same keys as the `Idempotency-Key` header. */
 function parseKey(text: string): string {
   if (/^[!-~]{1,128}$/.test(text)) return text;
   throw new InvalidArgumentError("It must be 1 to 128 visible ASCII characters.");

@@ -1,17 +1,20 @@
-// Lets the values of a command begin with a dash. Commander would reject `-----BEGIN` as an unknown
-// option. It would read `-Value` as `-V`, print the version, and end with success.
+// Allows a command's values to start with a dash. By default, Commander rejects `-----BEGIN` as an
+// unknown option, and it treats `-Value` as `-V`, so it prints the version and exits successfully.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Command } from "commander";
 
 const withDashedValues = new WeakSet<Command>();
-/** Such a word stays an option, so that a misspelled option is never stored as a value. */
+/**
+ * Arguments that match this are always treated as options, so that a misspelled option is never
+ * stored as a value.
+ */
 const optionPattern = /^(?:-h$|--[a-z][\w-]*(?:=|$))/i;
 
 /**
- * Lets all arguments of a command but the first begin with a dash, and returns the command. A value
- * that looks like `--word` or equals a short option still needs `--` before it. Each option of the
- * command must take either no value or exactly one.
+ * Allows every argument except the first to start with a dash, and returns the command. Values that
+ * look like `--word` or match a short option still need a `--` in front of them. Each of the
+ * command's options must take at most one value.
  */
 export function allowDashedValues(command: Command): Command {
   checkArgument(schema.port("command of commander", "showHelpAfterError"), "command", command);
@@ -21,7 +24,7 @@ export function allowDashedValues(command: Command): Command {
   );
 }
 
-/** Moves the arguments of a command with `allowDashedValues` behind `--`. */
+/** Moves the positional arguments after a `--` if the command uses `allowDashedValues`. */
 export function separateValues(program: Command, argv: readonly string[]): readonly string[] {
   let command = program;
   const options = [...program.options];
@@ -37,7 +40,8 @@ export function separateValues(program: Command, argv: readonly string[]): reado
       others.push(word);
     } else if (option?.required === true) {
       const value = unread.shift();
-      // Otherwise `--` would become the missing value.
+      // The option's value is missing. Leave the arguments alone, or the `--` we insert would be
+      // taken as its value.
       if (value === undefined) return argv;
       others.push(word, value);
     } else if (option === undefined && isOperand(word, command, operands.length)) {
@@ -52,6 +56,6 @@ export function separateValues(program: Command, argv: readonly string[]): reado
 function isOperand(word: string, command: Command, position: number): boolean {
   const expectsValue = position > 0 && position < command.registeredArguments.length;
   if (expectsValue) return !optionPattern.test(word);
-  // Elsewhere, only a negative number may begin with a dash.
+  // In any other position, the only operand that can start with a dash is a negative number.
   return command.commands.length === 0 && !/^-[^\d.]/.test(word);
 }

@@ -1,5 +1,5 @@
-// The exit code of every error, and the titles and remedies of the errors that only the command
-// line has. The exit codes are a published interface.
+// Maps errors to exit codes, and defines titles and hints for CLI-specific errors. The exit codes
+// are part of the public API.
 
 import { conditionCatalogue, incidentCatalogue } from "@quorate/contracts";
 import { descriptionOf } from "@quorate/contracts/internal";
@@ -15,7 +15,7 @@ export const exitCodes = {
   unreachable: 6,
 } as const;
 
-/** The general description of an error code. An error may have a more specific hint. */
+/** The generic description of an error code. Individual errors may carry a more specific hint. */
 type Description = { readonly title: string; readonly hint: string; readonly exitCode: number };
 
 const { failure, usage, noLeader, preconditionFailed, unreachable } = exitCodes;
@@ -24,7 +24,7 @@ function entry(exitCode: number, title: string, hint: string): Description {
   return { exitCode, title, hint };
 }
 
-// The errors that only the command line has.
+// Errors that are specific to the CLI.
 const ownErrors: Readonly<Record<string, Description>> = {
   QUORATE_CONFIG_INVALID: entry(
     usage,
@@ -51,7 +51,7 @@ const systemError = entry(
 
 const permissionHint = "Run the command as a user with access to this path, or use another path.";
 
-/** The remedies for frequent errors of the operating system. */
+/** Hints for common operating system errors. */
 const systemHints: Readonly<Record<string, string>> = {
   EACCES: permissionHint,
   EEXIST: "Use another path, or move the existing file away.",
@@ -64,7 +64,8 @@ const systemHints: Readonly<Record<string, string>> = {
 };
 
 /**
- * Remedies that name commands and configuration keys. They replace the remedies for HTTP callers.
+ * Hints that refer to CLI commands and config keys. They override the default hints, which are
+ * written for HTTP clients.
  */
 const hints: Readonly<Record<string, string>> = {
   QUORATE_STATE_DIVERGED:
@@ -94,7 +95,10 @@ const hints: Readonly<Record<string, string>> = {
     "Use a separate certificate for each node, as quorate tls init creates them.",
 };
 
-/** Any other error ends with `failure`. An unknown outcome overrides the exit code of its error. */
+/**
+ * Errors that aren't listed here exit with `failure`. If the outcome is unknown, that takes
+ * precedence over the error's own exit code.
+ */
 const exitCodesOfErrors: Readonly<Record<string, number>> = {
   QUORATE_NOT_LEADER: noLeader,
   QUORATE_NO_LEADER: noLeader,
@@ -119,21 +123,24 @@ const exitCodesOfErrors: Readonly<Record<string, number>> = {
   "QUORATE_TLS_FAILED/certificateMismatch": usage,
   QUORATE_OPTIONS_INVALID: usage,
   QUORATE_ARGUMENT_INVALID: usage,
-  // These can fail although the command was typed correctly.
+  // These aren't usage errors, because they can happen even when the command was typed correctly.
   "QUORATE_OPTIONS_INVALID/address": failure,
   "QUORATE_ARGUMENT_INVALID/notEncodable": failure,
   "QUORATE_INPUT_INVALID/malformedBytes": failure,
   "QUORATE_REQUEST_INVALID/timeout": failure,
 };
 
-/** All error codes in the tables of this file. */
+/** Every error code that appears in this file's tables. */
 export const catalogueCodes: readonly string[] = Object.keys({
   ...ownErrors,
   ...hints,
   ...exitCodesOfErrors,
 });
 
-/** Returns the description of a result of `fullCodeOf`, or a general one if no table has it. */
+/**
+ * Looks up the description for a code returned by `fullCodeOf`, falling back to a generic one if
+ * the code is unknown.
+ */
 export function describeCode(fullCode: string): Description {
   const [code = ""] = fullCode.split("/");
   if (/^E[A-Z]+$/.test(code)) {

@@ -1,7 +1,8 @@
-// Turns the error of a command into a message and an exit code.
+// Turns a command's error into a message and an exit code.
 //
-// The outcome of an error covers only the step that has failed, but a script retries the whole
-// command. So the reported outcome is unknown if any step may have taken effect: see `Cli.change`.
+// An error's outcome only describes the step that failed, but a script will retry the whole
+// command. We therefore report an unknown outcome if any step might have taken effect (see
+// `Cli.change`).
 
 import { codeOf, fullCodeOf, QuorateError } from "@quorate/contracts";
 import { CommanderError } from "commander";
@@ -11,28 +12,34 @@ import { describeCode, exitCodes } from "./exit-codes.ts";
 const EARLIER_STEP_WARNING =
   "An earlier step of this command may have taken effect. Check that before you retry it.";
 
-/** Prints the error and its remedy, and resolves with the exit code. */
+/** Prints the error and its hint, then resolves with the exit code. */
 export async function reportFailure(cli: Cli, error: unknown): Promise<number> {
-  // Commander also throws after it has printed the help or the version.
+  // Commander also throws after printing the help or version, which isn't a failure.
   if (error instanceof CommanderError && error.exitCode === 0) return exitCodes.ok;
-  // Other branches of a `Promise.all` still run. Their writes would falsify the reported outcome.
+  // Other branches of a `Promise.all` may still be running. Let their writes settle first, or we
+  // could report the wrong outcome.
   await cli.endChanges();
   const exitCode = printError(cli, error);
   if (hasEarlierChange(cli, error)) cli.io.stderr(`  ${EARLIER_STEP_WARNING}\n`);
   return exitCodeOfFailure(cli, exitCode);
 }
 
-/** Returns 4 if the failed command may have made a change, and `exitCode` otherwise. */
+/**
+ * Returns 4 (unknown outcome) if the failed command might have changed something, or `exitCode`
+ * otherwise.
+ */
 export function exitCodeOfFailure(cli: Cli, exitCode: number): number {
-  // For the command `lock`, the exit code 4 means that its program has not started.
+  // For the `lock` command, exit code 4 promises that the program never started, so don't use it
+  // once the lock has been acquired.
   if (cli.hasHeldLock) return exitCode;
-  // An unknown outcome matters more to a script than the cause of the failure.
+  // A script needs to know that the outcome is unknown more than it needs to know why the command
+  // failed.
   return cli.possibleChanges > 0 ? exitCodes.outcomeUnknown : exitCode;
 }
 
-/** Returns the exit code that the error has if the command has changed nothing. */
+/** Prints the error and returns the exit code to use if the command didn't change anything. */
 function printError(cli: Cli, error: unknown): number {
-  // Commander has printed its message already.
+  // Commander has already printed its own message.
   if (error instanceof CommanderError) return exitCodes.usage;
   if (error instanceof UsageError) {
     printText(cli, error);
@@ -44,29 +51,37 @@ function printError(cli: Cli, error: unknown): number {
     cli.io.stderr(`error: ${trace ?? String(error)}\n`);
     return exitCodes.failure;
   }
-  // The errors of other libraries may have a `hint` and `details` too, but of any type.
+  // Errors from other libraries may also have `hint` and `details` properties, but we can't trust
+  // their types.
   const details = isOurError(error) ? error : { message: error.message };
   const fullCode = fullCodeOf(error);
   const hint = hintOf(cli, fullCode, details);
   if (cli.isJson) printJson(cli, details, { code, hint });
-  // The message of a system error begins with its code.
+  // System error messages already start with their code, so avoid printing it twice.
   const hasCode = error.message.startsWith(`${code}: `);
   printText(cli, { message: hasCode ? error.message : `${fullCode}: ${error.message}`, hint });
   if (isOurError(error) && error.docs !== undefined) cli.io.stderr(`  See ${error.docs}\n`);
   return describeCode(fullCode).exitCode;
 }
 
-/** Also accepts an error from another copy of `@quorate/contracts`, where `instanceof` fails. */
+/**
+ * Also checks the name, because `instanceof` fails for errors from another copy of
+ * `@quorate/contracts`.
+ */
 function isOurError(error: Error): error is QuorateError {
   return error instanceof QuorateError || error.name === "QuorateError";
 }
 
-/** An error of the operating system has a code, but none of the other fields of `QuorateError`. */
+/**
+ * Chooses the hint to print. The error is partial because system errors have a code but none of the
+ * other `QuorateError` fields.
+ */
 function hintOf(cli: Cli, code: string, { hint, details }: Partial<QuorateError>): string {
   if (code === "QUORATE_UNREACHABLE" && cli.wrongPortHint !== undefined) return cli.wrongPortHint;
-  // A node's hint for a missing token names an HTTP header, which the user cannot set here.
+  // The node's hint for a missing token refers to an HTTP header, which CLI users can't set
+  // directly.
   if (code === "QUORATE_UNAUTHENTICATED") return describeCode(code).hint;
-  // The hint of the library cannot name the flags that select one of the choices.
+  // Use our own hint, because the library doesn't know which CLI flags select one of the choices.
   if (code.startsWith("QUORATE_NOT_RESTORABLE") && details?.["choices"] !== undefined) {
     return describeCode(code).hint;
   }
@@ -95,9 +110,10 @@ function printText(cli: Cli, { message, hint }: { message: string; hint: string 
   cli.io.stderr(`error: ${message}\n  ${hint.replaceAll("\n", "\n  ")}\n`);
 }
 
-/** Returns true if a change may have taken effect, apart from the change that has failed. */
+/** Returns true if any change other than the one that failed might have taken effect. */
 function hasEarlierChange({ possibleChanges, errorOfChange }: Cli, error: unknown): boolean {
-  // A command may wrap the error of its change, to replace the hint.
+  // Check the cause too, because a command may wrap the original error in order to replace its
+  // hint.
   const errors = [error, error instanceof Error ? error.cause : undefined];
   const hasChangeFailed = errorOfChange !== undefined && errors.includes(errorOfChange);
   return possibleChanges > (hasChangeFailed ? 1 : 0);

@@ -1,27 +1,29 @@
-// The options that several commands share.
+// Options that are shared by several commands.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { nameHint, namePattern } from "../config/values.ts";
 import { UsageError } from "./cli.ts";
 
-/** The values of `addAddresses`. */
+/** The parsed values of the options added by `addAddresses`. */
 export type Addresses = {
   readonly peer?: string;
   readonly http?: string;
   readonly client?: string;
 };
 
-/** Node fires a timer with a longer delay at once. */
+/** The longest delay that Node.js timers support. Anything longer fires immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
-/** Parses a duration that a timer can wait for. */
+/** Parses a duration in milliseconds, rejecting values that would overflow a timer. */
 export const milliseconds = wholeNumber(1, {
   to: MAX_TIMER_MS,
   expected: `a whole number of milliseconds from 1 to ${MAX_TIMER_MS}`,
 });
 
-/** Adds the options of every command that sends requests to a cluster. `Cli` reads their values. */
+/**
+ * Adds the options common to all commands that talk to a cluster. Their values are read by `Cli`.
+ */
 export function addClusterOptions(command: Command): Command {
   return addOutputOption(command)
     .option(
@@ -51,7 +53,7 @@ export function addOutputOption(command: Command): Command {
   );
 }
 
-/** Adds the options for the addresses of a member. */
+/** Adds the options that specify a member's addresses. */
 export function addAddresses(command: Command): Command {
   return command
     .option("--peer <address>", "the node's address for other nodes, HOST:PORT")
@@ -60,8 +62,8 @@ export function addAddresses(command: Command): Command {
 }
 
 /**
- * Returns a parser for an option of commander. It accepts the whole numbers from `from` to `to`,
- * both inclusive. `expected` completes the error message "It must be …".
+ * Returns a Commander option parser that accepts whole numbers between `from` and `to`, inclusive.
+ * `expected` completes the error message "It must be …".
  */
 export function wholeNumber(
   from: number,
@@ -81,7 +83,7 @@ export function wholeNumber(
   };
 }
 
-/** Throws `UsageError` unless `name` is a valid name for a cluster, node or token. */
+/** Throws `UsageError` if `name` isn't a valid cluster, node or token name. */
 export function requireName(name: string): void {
   if (!namePattern.test(name)) throw new UsageError(`"${name}" is not a valid name`, nameHint);
 }

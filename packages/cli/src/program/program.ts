@@ -1,4 +1,4 @@
-// Puts the commands together, and runs one of them.
+// Registers all the CLI's commands and runs the one that was requested.
 
 import type { State } from "@quorate/state";
 import type { Command } from "commander";
@@ -27,12 +27,12 @@ import { separateValues } from "./dashed-values.ts";
 import { exitCodeOfFailure, reportFailure } from "./failure.ts";
 import { addClusterOptions } from "./options.ts";
 
-/** The port of `admin` in the applications of `npm create quorate`. */
+/** The `admin` port used by applications generated with `npm create quorate`. */
 const TEMPLATE_ADMIN = "8101";
 
 /**
- * Runs one command, and resolves with its exit code. `argv` begins after the name of the program.
- * Rejects only if the option `commands` throws.
+ * Runs a command and resolves with its exit code. `argv` shouldn't include the program name. Only
+ * rejects if the `commands` callback throws.
  */
 export async function runCommand<S extends State>(
   argv: readonly string[],
@@ -42,7 +42,7 @@ export async function runCommand<S extends State>(
   const cli = new Cli(options.name, io);
   if (options.state === undefined) cli.defaultAdmin = TEMPLATE_ADMIN;
   io.onCrash?.((exitCode) => exitCodeOfFailure(cli, exitCode));
-  // A subcommand copies these settings when it is created, so they come first.
+  // Apply these settings first, because subcommands copy them when they're created.
   cli.program.exitOverride().configureOutput({
     writeOut: (text) => io.stdout(text),
     writeErr: (text) => io.stderr(text),
@@ -64,14 +64,15 @@ export async function runCommand<S extends State>(
 }
 
 /**
- * Returns true if a state has the definition of @quorate/locks under the name `locks`. Without a
- * state, the program may meet any cluster, so it offers the commands for locks too.
+ * Returns true if the state includes the @quorate/locks definition under the name `locks`. Also
+ * returns true if there's no state, because the CLI could then be used with any cluster and should
+ * offer the lock commands.
  */
 export function hasLocks(state: State | undefined): boolean {
   return state === undefined || state["locks"]?.kind === "locks";
 }
 
-/** The help lists the commands in this order. */
+/** Registers the commands in the order they should appear in the help. */
 async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): Promise<void> {
   const startsNodes = options.state !== undefined;
   const { adapters = defaultAdapters } = options;
@@ -100,7 +101,10 @@ async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): P
   addCompletion(cli);
 }
 
-/** Lists `--endpoints` and the other shared options in the help of an application's commands. */
+/**
+ * Makes `--endpoints` and the other shared options appear in the help for application-defined
+ * commands.
+ */
 function showSharedOptions(command: Command): void {
   if (command.commands.length === 0) addClusterOptions(command);
   for (const subcommand of command.commands) showSharedOptions(subcommand);

@@ -1,5 +1,5 @@
-// Shows the progress of a download on stderr. It prints whole lines, which suit a log as well as a
-// terminal, and nothing for a short download.
+// Reports download progress on stderr. It prints whole lines so that the output works in log files
+// as well as terminals, and it stays silent for short downloads.
 
 import type { CliIo } from "./cli.ts";
 import { bytesText } from "./table.ts";
@@ -9,7 +9,7 @@ type Progress = { readonly doneBytes: number; readonly totalBytes: number };
 
 const INTERVAL_MS = 2000;
 
-/** Returns a function for `onProgress`. It prints at most one line for each percent. */
+/** Returns an `onProgress` callback that prints at most one line per percentage point. */
 export function progressPrinter({ io }: Output): (progress: Progress) => void {
   let printedAtMs = performance.now();
   let printedPercent: number | undefined;

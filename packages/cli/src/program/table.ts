@@ -1,12 +1,12 @@
-// Formats tables, durations, sizes and counts in the same way for all commands.
+// Formats tables, durations, sizes and counts consistently across all commands.
 
 type Cell = string | number | undefined | { readonly bold: string };
 
-/** East Asian scripts and emoji, which take two columns of a terminal. */
+/** Matches East Asian characters and emoji, which take up two columns in a terminal. */
 const wide =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60\p{Emoji_Presentation}]/gu;
 
-/** Returns the lines of a table, with two spaces between columns. An undefined cell is a dash. */
+/** Formats a table with two spaces between columns. Undefined cells are shown as a dash. */
 export function tableText(head: readonly string[], body: readonly (readonly Cell[])[]): string {
   const rows = [head, ...body];
   const widths = head.map((_, column) =>
@@ -21,7 +21,8 @@ export function tableText(head: readonly string[], body: readonly (readonly Cell
 }
 
 /**
- * Replaces control characters, so that text from a node cannot forge rows or control a terminal.
+ * Returns a cell's text with control characters replaced, so that data from a node can't forge rows
+ * or inject terminal escape sequences.
  */
 function textOf(cell: Cell): string {
   const content = cell instanceof Object ? cell.bold : cell;
@@ -47,7 +48,7 @@ export function countText(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
-/** Returns a text such as "3 voters and 1 learner". */
+/** Formats member counts, for example "3 voters and 1 learner". */
 export function membersText(counts: { readonly voters: number; readonly all: number }): string {
   const voters = countText(counts.voters, "voter");
   const learners = counts.all - counts.voters;

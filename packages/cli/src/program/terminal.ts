@@ -1,9 +1,12 @@
-// Makes text from nodes, clients and files safe to print, so that the text can neither control a
-// terminal nor forge lines of output.
+// Sanitizes text from nodes, clients and files before it's printed, so that it can't inject
+// terminal escape sequences or forge lines of output.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
-/** Escapes control characters other than line breaks and tabs. A JSON text keeps its value. */
+/**
+ * Escapes all control characters except newlines and tabs. The escapes are valid JSON, so JSON
+ * output still parses to the same value.
+ */
 export function escapeControls(text: string): string {
   return text.replaceAll(
     /[^\P{Cc}\n\t]/gu,
@@ -12,7 +15,8 @@ export function escapeControls(text: string): string {
 }
 
 /**
- * Returns a name for one line of output: as a JSON string if it has control characters or quotes.
+ * Makes a name safe to print on one line, by formatting it as a JSON string if it contains control
+ * characters or quotes.
  */
 export function quoteName(name: string): string {
   checkArgument(schema.string, "name", name);

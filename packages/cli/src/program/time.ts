@@ -1,10 +1,13 @@
-// Reads and prints points in time. A printed time is valid as an argument.
+// Parses and formats timestamps. Any timestamp we print can be passed back in as an argument.
 
 import { InvalidArgumentError } from "commander";
 
 const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(Z|[+-]\d\d:?\d\d)$/;
 
-/** Requires a zone, because a guess could miss the intended moment by hours. */
+/**
+ * Parses a timestamp. The time zone is required, because guessing it could put us hours away from
+ * the time the user meant.
+ */
 export function parseTime(text: string): Date {
   const [, day, clock, zone] = TIME.exec(text) ?? [];
   if (day === undefined) {
@@ -13,7 +16,7 @@ export function parseTime(text: string): Date {
     );
   }
   const time = new Date(`${day}T${clock}${zone}`);
-  // JavaScript reads 30 February as a day in March.
+  // JavaScript rolls dates like 30 February over into March, so check that the date round-trips.
   if (Number.isNaN(time.getTime()) || !timeText(Date.parse(day)).startsWith(day)) {
     throw new InvalidArgumentError("The calendar has no such time.");
   }

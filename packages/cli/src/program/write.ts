@@ -1,5 +1,5 @@
-// The write of an application's command: one call under one idempotency key. `command-context.ts`
-// offers it as `write`.
+// Implements the `write` method that command-context.ts offers to application-defined commands.
+// Each write sends a single call with its own idempotency key.
 
 import type { ClientCallOptions } from "@quorate/client";
 import { fullCodeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
@@ -11,27 +11,27 @@ import type { ServiceDefinition } from "../service/start-service.ts";
 import type { Cli } from "./cli.ts";
 import { describeCode } from "./exit-codes.ts";
 
-/** The result of a command of the state, and the position of the call in the log. */
+/** The result of a state command, along with the call's position in the log. */
 export type WriteResult<Result> = {
   readonly result: Result;
   readonly index: number;
   readonly term: number;
-  /** True if an earlier call had the same idempotency key, and this is the result of that call. */
+  /** True if this is the saved result of an earlier call that used the same idempotency key. */
   readonly replayed: boolean;
   readonly idempotencyKey: string;
 };
 
 type WriteOptions = Pick<ServiceDefinition<State>, "describeRejection"> & {
   readonly idempotencyKey: string;
-  /** True if the command has the option `--idempotency-key`. */
+  /** True if the CLI command supports `--idempotency-key`. */
   readonly hasKeyOption: boolean;
 };
 
 type Caller = (input: unknown, options: ClientCallOptions) => Promise<unknown>;
 
 /**
- * Returns the call that `makeCall` describes, and sends nothing. Throws `QUORATE_ARGUMENT_INVALID`
- * unless `makeCall` makes exactly one call, without options, and returns it.
+ * Captures the call that `makeCall` describes without sending it. Throws `QUORATE_ARGUMENT_INVALID`
+ * unless `makeCall` makes exactly one call, passes no options to it, and returns it.
  */
 export function planCall<S extends State>(
   state: S,
@@ -54,7 +54,7 @@ export function planCall<S extends State>(
   });
 }
 
-/** Sends a call. Rejects with an error whose message and hint are for the user of the command. */
+/** Sends a call. If it fails, the error's message and hint are adapted for CLI users. */
 export async function sendCall(
   cli: Cli,
   { path, input }: Call,
@@ -67,7 +67,7 @@ export async function sendCall(
   };
   await using client = connectClient(cli);
   const [definition = "", command = ""] = path.split(".");
-  // A client has a function for every name.
+  // The client returns a function for any name, so this can't be undefined.
   const call = client.call[definition]?.[command] as Caller;
   try {
     const result = await cli.change(() => call(input, { idempotencyKey, onResult }));
@@ -80,20 +80,22 @@ export async function sendCall(
 }
 
 /**
- * Returns the error with which a node reports a rejection over HTTP. Undefined for other errors.
+ * Converts a rejected call into the same error that a node would report over HTTP. Returns
+ * undefined for any other kind of error.
  */
 function explainRejection(
   error: unknown,
   describeRejection: ServiceDefinition<State>["describeRejection"],
 ): QuorateError | undefined {
-  // Without the type of the state, `rejectionOf` cannot know the codes and the facts.
+  // The cast is needed because `rejectionOf` can't infer the codes and details without the state's
+  // type.
   const rejection = rejectionOf(error) as { code: string; details: unknown } | undefined;
   if (rejection === undefined) return undefined;
   const { code, details } = rejection;
   return new QuorateError({
     code,
     message: describeRejection?.(code, details) ?? messageOf(error),
-    // Only the codes of Quorate have a known remedy.
+    // We only have hints for Quorate's own error codes, not for application-defined ones.
     hint: isQuorateError(error)
       ? describeCode(fullCodeOf({ code, details })).hint
       : "The rejected call has changed nothing.",
@@ -103,12 +105,13 @@ function explainRejection(
   });
 }
 
-/** Returns an error with an unknown outcome, whose hint says how to retry the write safely. */
+/** Wraps an unknown-outcome error with a hint that explains how to retry the write safely. */
 function withRemedy(
   cause: QuorateError,
   { idempotencyKey, hasKeyOption }: WriteOptions,
 ): QuorateError {
-  // A new cluster may not have the key of a write that it contains.
+  // Don't suggest retrying with the key if the cluster has changed, because the new cluster might
+  // contain the write but not its idempotency key.
   if (!hasKeyOption || cause.code === "QUORATE_CLUSTER_CHANGED") {
     const hint = "Read back before you retry it: the write may have taken effect.";
     return copyError(cause, { outcome: "unknown", cause, hint });

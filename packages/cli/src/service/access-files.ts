@@ -1,5 +1,5 @@
-// Reloads the files that control access while a node runs: the certificates of the HTTP port and of
-// the client port, and the key `access` of the configuration file.
+// Reloads access control settings while a node is running. This covers the TLS certificates for the
+// HTTP and client ports, and the `access` key in the config file.
 
 import { statSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
@@ -15,9 +15,9 @@ type Service = Pick<RunningService, "setAccess" | "setHttpTls" | "setClientTls">
 
 const RELOAD_MS = 2000;
 
-/** The files that control access to one node. */
+/** Watches the files that control access to a node. */
 export class AccessFiles {
-  /** The certificates that were loaded last, in the form of the options of each port. */
+  /** The most recently loaded certificates, in the format that each port's options expect. */
   readonly ports: Record<Port, { tls?: CertificateSet }> = { http: {}, client: {} };
   readonly #checked: CheckedConfig;
   readonly #logger: Pick<Logger, "info" | "warn">;
@@ -26,9 +26,12 @@ export class AccessFiles {
   #service: Service | undefined;
   #access: Access | undefined;
   #timer: NodeJS.Timeout | undefined;
-  /** Identifies the version of the configuration file that was loaded last. */
+  /** A fingerprint of the config file as it was last loaded, used to detect changes. */
   #version: string | undefined;
-  /** The warning that was logged last. It is not logged again while the file has this mistake. */
+  /**
+   * The last warning we logged, so that we don't keep repeating it while the file has the same
+   * error.
+   */
   #problem: string | undefined;
 
   constructor(checked: CheckedConfig, logger: Pick<Logger, "info" | "warn">, monitor: NodeMonitor) {
@@ -38,7 +41,7 @@ export class AccessFiles {
     this.#monitor = monitor;
   }
 
-  /** Loads the certificates. Rejects with `QUORATE_TLS_FAILED/unusable`. */
+  /** Loads the certificates. Rejects with `QUORATE_TLS_FAILED/unusable` if they can't be used. */
   async load(): Promise<void> {
     const { config } = this.#checked;
     const { keptConditions } = this.#monitor;
@@ -67,10 +70,10 @@ export class AccessFiles {
     }
   }
 
-  /** Applies every later change of the files to the running service. */
+  /** Starts applying changes in the files to the running service. */
   follow(service: Service): void {
     this.#service = service;
-    // The files may have changed while the node started.
+    // The certificates may have changed while the node was starting.
     this.#applyTls();
     const { source } = this.#checked;
     if (source !== undefined) {
@@ -78,7 +81,7 @@ export class AccessFiles {
     }
   }
 
-  /** Stops reading the files. Idempotent. */
+  /** Stops watching the files. It's safe to call this more than once. */
   close(): void {
     clearInterval(this.#timer);
     for (const certificate of this.#certificates) certificate.close();
@@ -94,7 +97,7 @@ export class AccessFiles {
     try {
       const stats = statSync(file);
       const version = [stats.ino, stats.size, stats.ctimeMs].join();
-      // A pipe cannot be read again.
+      // Only reload regular files, because a pipe can't be read a second time.
       if (!stats.isFile() || version === this.#version) return;
       const { access } = load().config;
       if (!isDeepStrictEqual(access, this.#access)) {

@@ -1,8 +1,8 @@
-// Frees the buffers of large values with cheap collections of V8's young generation.
+// Frees the buffers used for large values by triggering cheap collections of V8's young generation.
 //
-// Buffers lie outside of the heap, so they do not fill the young generation. But V8 counts them as
-// growth of the old generation, which is small in a node. Every few large values would then cause a
-// full collection, and those collections would take half of the CPU time.
+// Buffers are allocated off-heap, so they never fill the young generation. However, V8 counts them
+// towards the growth of the old generation, which is small in a Quorate node. Left alone, it would
+// run a full GC every few large values and spend half of the CPU time doing so.
 
 import { constants, type PerformanceEntry, PerformanceObserver } from "node:perf_hooks";
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
@@ -11,36 +11,48 @@ import { runInNewContext } from "node:vm";
 const MiB = 2 ** 20;
 
 /**
- * The young generation is collected after this many bytes of new buffers. With fewer, the buffers
- * of a pending call would survive two collections, and move to the old generation.
+ * Collect the young generation after this many bytes of new buffers. With a lower threshold, a
+ * pending call's buffers would survive two collections and be promoted to the old generation.
  */
 const COLLECT_BYTES = 24 * MiB;
-/** After this many bytes of new buffers, the heap may grow fast to make room for the rest. */
+/**
+ * After this many bytes of new buffers, let the heap grow quickly to make room for the ones that
+ * follow.
+ */
 const GROW_BYTES = 4 * MiB;
-/** The growth between two full collections. V8 itself chooses at most 300 %; 0 lets it choose. */
+/**
+ * How much the heap may grow between full collections. A value of 0 lets V8 decide, and it never
+ * picks more than 300%.
+ */
 const GROWTH_PERCENT = { fast: 300, automatic: 0 };
-/** Limits the garbage that fast growth may leave, so that a small container does not overflow. */
+/**
+ * Caps the garbage that can build up during fast growth, so that a small container doesn't run out
+ * of memory.
+ */
 const GARBAGE = { maxBytes: 256 * MiB, shareOfMemory: 1 / 12 };
 const CHECK_MS = 20;
-/** The checks end after this many without a collection, so that they do not wake an idle node. */
+/**
+ * Stop polling after this many checks without a collection, so that the timer doesn't keep waking
+ * an idle node.
+ */
 const MAX_IDLE_CHECKS = 50;
 
-/** Checks the size of all buffers for a while after each full collection. */
+/** Polls total buffer memory for a while after each full collection. */
 export class BufferCollector {
   readonly #maxGarbageBytes: number;
   #timer: NodeJS.Timeout | undefined;
   #idleChecks = 0;
-  /** The lowest size of all buffers since the latest collection. */
+  /** The lowest total buffer size seen since the last collection. */
   #lowestBytes = 0;
   #growthPercent = GROWTH_PERCENT.automatic;
   #gc: NodeJS.GCFunction | undefined;
 
-  /** `memoryBytes` is the memory that the process may use. */
+  /** `memoryBytes` is the amount of memory available to the process. */
   constructor(memoryBytes: number) {
     this.#maxGarbageBytes = Math.min(GARBAGE.maxBytes, GARBAGE.shareOfMemory * memoryBytes);
   }
 
-  /** Runs until the process ends, and does not keep it alive. */
+  /** Starts the collector, which runs until the process exits but doesn't keep it alive. */
   start(): void {
     new PerformanceObserver((list) => {
       if (list.getEntries().some(isFullCollection)) this.#afterCollection();
@@ -61,7 +73,8 @@ export class BufferCollector {
       this.#pause();
       return;
     }
-    // V8 frees buffers in the background, so their size falls some time after a collection.
+    // V8 frees buffers in the background, so the total can keep falling for a while after a
+    // collection.
     this.#lowestBytes = Math.min(this.#lowestBytes, bufferBytes);
     const newBytes = bufferBytes - this.#lowestBytes;
     if (newBytes >= GROW_BYTES) this.#setGrowth(GROWTH_PERCENT.fast);
@@ -90,7 +103,10 @@ function isFullCollection(entry: PerformanceEntry): boolean {
   return Reflect.get(entry, "detail")?.kind === constants.NODE_PERFORMANCE_GC_MAJOR;
 }
 
-/** Returns V8's function `gc`. The flag adds it only to new contexts. */
+/**
+ * Returns V8's `gc` function. Setting the flag at run time only affects new contexts, so we have to
+ * create one to get it.
+ */
 function exposeGc(): NodeJS.GCFunction | undefined {
   setFlagsFromString("--expose-gc");
   return runInNewContext("globalThis.gc");

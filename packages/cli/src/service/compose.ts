@@ -1,4 +1,5 @@
-// Creates the adapters that a configuration selects. Each receives its section, and checks it.
+// Creates the adapters that a configuration selects. Each adapter is given its own config section
+// and is responsible for validating it.
 
 import { isQuorateError, messageOf, QuorateError, type Transport } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
@@ -6,7 +7,9 @@ import type { NodeStores } from "@quorate/raft";
 import type { StorageContext } from "../adapters.ts";
 import type { CheckedConfig, Rows } from "../config/types.ts";
 
-/** With a broker, a configuration may have no address for peers. */
+/**
+ * A placeholder for broker-based transports, where the configuration might not have a peer address.
+ */
 const NO_ADDRESS = { host: "127.0.0.1", port: 0 };
 
 const results: Readonly<Record<keyof Rows, schema.Schema>> = {
@@ -19,8 +22,9 @@ const results: Readonly<Record<keyof Rows, schema.Schema>> = {
 };
 
 /**
- * Lets the adapters check their sections, and opens nothing. Resolves with all warnings about the
- * configuration, and with `isRemote` of its transport. Rejects with `QUORATE_CONFIG_INVALID`.
+ * Has each adapter validate its config section, without opening anything. Resolves with all the
+ * configuration warnings and the transport's `isRemote` flag, or rejects with
+ * `QUORATE_CONFIG_INVALID`.
  */
 export async function checkAdapters(
   checked: CheckedConfig,
@@ -59,7 +63,10 @@ function create<Adapter>(
   return createAdapter({ section, type: config[section].type, file: source?.file }, callRow);
 }
 
-/** Calls a row. The error of an adapter names only its option, so this adds the section. */
+/**
+ * Calls an adapter factory. Adapter errors only name the option, so this prefixes them with the
+ * config section.
+ */
 export async function createAdapter<Adapter>(
   { section, type, file }: { section: keyof Rows; type: string; file?: string | undefined },
   callRow: () => Adapter | Promise<Adapter>,

@@ -1,22 +1,26 @@
-// Tunes V8's heap for a process that runs only a node.
+// Tunes V8's heap for a process that's dedicated to running a node.
 
 import { PerformanceObserver } from "node:perf_hooks";
 import { getHeapSpaceStatistics, setFlagsFromString } from "node:v8";
 import { BufferCollector } from "./buffer-collector.ts";
 
-/** The usual size of both semi-spaces together. It holds hundreds of pending calls of clients. */
+/**
+ * The normal combined size of the two semi-spaces, which is enough for hundreds of pending client
+ * calls.
+ */
 const USUAL_BYTES = 16 * 1024 * 1024;
 /**
- * The generation grows beyond its usual size if a quarter of a semi-space is still in use after
- * this many collections in a row. That happens with many concurrent HTTP requests.
+ * Let the young generation grow beyond its normal size if a quarter of a semi-space is still in use
+ * after this many consecutive collections. This happens when there are many concurrent HTTP
+ * requests.
  */
 const CROWDED_COLLECTIONS = 8;
 
 /**
- * Changes flags of V8 for the whole process. Does nothing in Bun and Deno. Node's options
- * `--max-semi-space-size` and `--heap-growing-percent` take precedence.
+ * Sets V8 flags for the whole process. Does nothing on Bun or Deno. If Node.js was started with
+ * `--max-semi-space-size` or `--heap-growing-percent`, those settings take precedence.
  *
- * @param memoryBytes The memory that the process may use.
+ * @param memoryBytes The amount of memory available to the process.
  */
 export function tuneHeap(memoryBytes: number): void {
   if ("bun" in process.versions || "deno" in process.versions) return;
@@ -25,12 +29,12 @@ export function tuneHeap(memoryBytes: number): void {
 }
 
 /**
- * Under load V8 grows the young generation to 128 MiB, which doubles the memory of a node. The
- * option for its size works only on the command line of Node, so this stops its growth instead.
+ * Under load, V8 grows the young generation to 128 MiB, which doubles a node's memory usage. The
+ * maximum size can only be set on the Node.js command line, so we limit the growth factor instead.
  */
 function limitYoungGeneration(): void {
-  // With pretenuring, one slow commit would make V8 allocate all later calls in the old generation.
-  // There they would stay long after they have ended.
+  // With pretenuring enabled, a single slow commit would make V8 allocate all later calls in the
+  // old generation, where they'd linger long after completing.
   setFlagsFromString("--no-allocation-site-pretenuring");
   let factor = 2;
   let crowded = 0;
@@ -39,7 +43,8 @@ function limitYoungGeneration(): void {
     if (young === undefined) return;
     const isCrowded = 8 * young.space_used_size > young.space_size;
     crowded = isCrowded ? crowded + 1 : 0;
-    // V8 shrinks the generation of an idle process. It may then grow again.
+    // V8 shrinks the young generation when the process is idle, so allow it to grow back
+    // afterwards.
     const mayGrow = 2 * young.space_size <= USUAL_BYTES || crowded >= CROWDED_COLLECTIONS;
     const wanted = mayGrow ? 2 : 1;
     if (wanted !== factor) setFlagsFromString(`--semi-space-growth-factor=${wanted}`);
@@ -47,7 +52,7 @@ function limitYoungGeneration(): void {
   }).observe({ entryTypes: ["gc"] });
 }
 
-/** Returns the options with which Node was started. */
+/** Returns the flags that Node.js was started with. */
 function runtimeFlags(): string {
   return [process.env["NODE_OPTIONS"], ...process.execArgv].join(" ");
 }

@@ -1,18 +1,17 @@
-// Writes the log to standard output without waiting for its reader, so that a blocked log collector
-// cannot stop the node.
+// Writes the log to stdout without blocking, so that a stalled log collector can't stall the node.
 
 import { constants, fstatSync, openSync, writeSync } from "node:fs";
 import type { MetricTable } from "@quorate/raft";
 
 /**
- * Returns the number of bytes that were written. Throws if none were, with `EAGAIN` for a full
- * pipe.
+ * Returns the number of bytes written. Throws if nothing could be written, for example with
+ * `EAGAIN` when the pipe is full.
  */
 type Write = (bytes: Uint8Array) => number;
 
 const RETRY_MS = 1000;
 
-/** A destination for pino. Lines that cannot be written at once are dropped and counted. */
+/** A pino destination that drops and counts any lines it can't write immediately. */
 export class LogOutput {
   readonly metrics: MetricTable = {
     quorate_log_lines_dropped_total: [
@@ -22,13 +21,16 @@ export class LogOutput {
   };
   readonly #write: Write;
   readonly #describeDropped: (lines: number) => string;
-  /** The remaining bytes of a line that was written only in part. */
+  /** The unwritten remainder of a partially written line. */
   #rest = new Uint8Array();
   #droppedLines = 0;
   #droppedTotal = 0;
   #retry: NodeJS.Timeout | undefined;
 
-  /** `describeDropped` returns the line that reports dropped lines when the reader reads again. */
+  /**
+   * `describeDropped` formats the line that reports how many lines were dropped, which is written
+   * once the reader catches up.
+   */
   constructor(describeDropped: (lines: number) => string, write: Write = writeToStdout()) {
     this.#describeDropped = describeDropped;
     this.#write = write;
@@ -41,9 +43,7 @@ export class LogOutput {
     this.#retry ??= setInterval(() => this.#reportDropped(), RETRY_MS).unref();
   }
 
-  /**
-   * Reports the dropped lines, if there are any. Returns false if the report cannot be written yet.
-   */
+  /** Logs how many lines were dropped, if any. Returns false if the output is still blocked. */
   #reportDropped(): boolean {
     if (this.#droppedLines === 0) return true;
     if (!this.#writeLine(this.#describeDropped(this.#droppedLines))) return false;
@@ -53,7 +53,10 @@ export class LogOutput {
     return true;
   }
 
-  /** Returns true if at least a part of the line was written. The rest precedes the next line. */
+  /**
+   * Returns true if at least part of the line was written. Any remainder is written before the next
+   * line.
+   */
   #writeLine(line: string): boolean {
     try {
       while (this.#rest.length > 0) this.#rest = this.#rest.subarray(this.#write(this.#rest));
@@ -67,8 +70,8 @@ export class LogOutput {
 }
 
 /**
- * Opens a pipe or a terminal a second time. The first descriptor may be shared with other
- * processes, and they would fail if it became non-blocking.
+ * Returns a function that writes to stdout. Pipes and terminals are reopened, because the original
+ * descriptor may be shared with other processes that would fail if we made it non-blocking.
  */
 function writeToStdout(): Write {
   const descriptor = fstatSync(1).isFile() ? 1 : openWithoutBlocking();
@@ -82,8 +85,8 @@ function openWithoutBlocking(): number {
       constants.O_WRONLY | constants.O_NONBLOCK | constants.O_NOCTTY,
     );
   } catch {
-    // The output is a socket, or the system is not Linux. Node makes descriptor 1 non-blocking when
-    // it creates `process.stdout`.
+    // Either stdout is a socket or we're not on Linux. Fall back to descriptor 1, which Node.js
+    // makes non-blocking when it creates `process.stdout`.
     return process.stdout.fd;
   }
 }

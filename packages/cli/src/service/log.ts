@@ -1,4 +1,4 @@
-// The service's value for the option `logger`: JSON for programs, or text for people.
+// Implements the service's `logger` option, which produces either JSON or human-readable text.
 
 import type { Logger as NodeLogger } from "@quorate/contracts";
 import { formatLogLine, type LogLine } from "@quorate/raft/internal";
@@ -13,8 +13,8 @@ type Line = Omit<LogLine, "text"> & {
 };
 
 /**
- * Returns a logger that writes JSON lines. If the configuration has no `id`, each line gets the
- * current result of `displayName`.
+ * Returns a logger that writes JSON lines. If the configuration doesn't set an `id`, each line
+ * identifies the node by the current value of `displayName`.
  */
 export function createLogger(
   { cluster, id, log }: Pick<Config, "cluster" | "id" | "log">,
@@ -34,7 +34,10 @@ export function createLogger(
   );
 }
 
-/** Returns the option `logger`. The type of an event becomes `msg`, and its sentence `text`. */
+/**
+ * Adapts a pino logger to the node's `logger` option. The event type is logged as `msg`, and the
+ * human-readable message as `text`.
+ */
 export function nodeLoggerOf(logger: Logger): NodeLogger {
   type Fields = { readonly event?: string; readonly node?: string };
   const at = (level: keyof NodeLogger) => (fields: Fields, text: string) => {
@@ -44,9 +47,12 @@ export function nodeLoggerOf(logger: Logger): NodeLogger {
   return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
 }
 
-/** Converts a JSON line of the logger to text. A line without a sentence shows its fields. */
+/**
+ * Converts a JSON log line to human-readable text. If the line doesn't have a `text` message, its
+ * fields are printed instead.
+ */
 export function prettyLine(json: string, usesColor: boolean): string {
-  // `createLogger` has written this line.
+  // The cast is safe because the line came from `createLogger`.
   const line = JSON.parse(json) as Line;
   const { level, time, cluster: _cluster, node, msg, hint, repeats, ...details } = line;
   const fields = Object.entries(details).map(([name, value]) => `${name}=${fieldText(value)}`);

@@ -1,9 +1,16 @@
-// Refuses to start a cluster node on a version of Node.js on which it would fail later.
+// Checks the Node.js version at startup, so that a node doesn't start on an old version only to
+// fail later.
 
-/** The same as `engines.node` in package.json. The SQLite storage sets this minimum. */
+/**
+ * Must match `engines.node` in package.json. This is the oldest version that the SQLite storage
+ * supports.
+ */
 export const requiredNode = ">=22.13";
 
-/** Returns why the version `found` of Node.js is too old, or undefined if it is new enough. */
+/**
+ * Returns an error message if the `found` Node.js version is too old, or undefined if it's
+ * supported.
+ */
 export function nodeVersionProblem(
   found: string,
   wanted: string = requiredNode,

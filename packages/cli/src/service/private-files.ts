@@ -1,5 +1,5 @@
-// Removes the permissions of other users from a node's files. The stores create private files, but
-// files from a copy or an archive may be readable by all.
+// Makes a node's files inaccessible to other users. The stores create their files with private
+// permissions, but files that were copied or extracted from an archive may be world-readable.
 
 import { statSync } from "node:fs";
 import { chmod, readdir } from "node:fs/promises";
@@ -9,19 +9,21 @@ import { storeFiles } from "../offline/storages.ts";
 const GROUP_AND_OTHERS = 0o077;
 
 /**
- * Removes all permissions of group and others from the stores' files in a directory. Resolves with
- * the names of the files that it has changed.
+ * Removes all group and other permissions from the store files in a directory, and resolves with
+ * the names of the files it changed.
  *
- * The directory keeps its permissions, because it may hold other files too. Files of other users
- * are not changed.
+ * The directory's own permissions are left alone, because it may contain unrelated files. Files
+ * owned by other users are skipped.
  */
 export async function makeStoreFilesPrivate(directory: string): Promise<readonly string[]> {
-  // The store creates a missing directory later, or reports why the directory cannot be read.
+  // Ignore errors here. The store will create the directory if it's missing, or report why it can't
+  // be read.
   const names = await readdir(directory).catch(() => []);
   const changed: string[] = [];
   for (const name of names.filter(storeFiles.isOne)) {
     const path = join(directory, name);
-    // The previous process may still run, and delete files.
+    // The file may be gone by now, because the previous process could still be running and deleting
+    // files.
     const { mode = 0, uid } = statSync(path, { throwIfNoEntry: false }) ?? {};
     if ((mode & GROUP_AND_OTHERS) === 0 || uid !== process.getuid?.()) continue;
     await chmod(path, mode & 0o700);

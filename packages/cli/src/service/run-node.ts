@@ -1,5 +1,6 @@
-// The command `start`: runs a node in this process until a signal or a failure stops it.
-// It owns the signals, the output and the heap of the process. `server.ts` starts the node.
+// Implements the `start` command, which runs a node in this process until it fails or receives a
+// signal. This file handles process-wide concerns (signals, output and heap tuning), while
+// server.ts starts the node itself.
 
 import modules from "node:module";
 import { isatty } from "node:tty";
@@ -15,12 +16,15 @@ import { prettyLine } from "./log.ts";
 import { LogOutput } from "./log-output.ts";
 import { type LogDestination, type ServerDefinition, startServer } from "./server.ts";
 
-/** A node needs up to 10 s to hand over its vote. Process managers should allow 15 s. */
+/**
+ * The graceful shutdown timeout. A node can take up to 10 s to hand over its vote, so process
+ * managers should allow 15 s.
+ */
 const SHUTDOWN_MS = 14_000;
 
 /**
- * Starts a node, and resolves with the exit code if the node fails later. Rejects if the node
- * cannot start. On SIGTERM or SIGINT, it closes the node and ends the process with code 0.
+ * Starts a node, rejecting if it can't start. If the node fails later, resolves with the exit code.
+ * On SIGTERM or SIGINT, shuts the node down and exits the process with code 0.
  */
 export async function runNode<S extends State>(
   definition: ServerDefinition<S>,
@@ -33,10 +37,12 @@ export async function runNode<S extends State>(
   const waiting = Promise.withResolvers<undefined>();
   const log = { ...logToStdout(checked.config), onWaiting: () => waiting.resolve(undefined) };
   const starting = startServer(definition, checked, log);
-  // The handlers are installed at once, so that a signal during the start also closes the node.
+  // Install the handlers right away, so that a signal during startup also shuts the node down
+  // cleanly.
   const signalHandlers = closeWithGrace({ delay: SHUTDOWN_MS, logger: false }, async ({ err }) => {
     if (err !== undefined) tell(`error: ${err.stack ?? err.message}\n`);
-    // A start that still waits for another process would outlast the time for the shutdown.
+    // If startup is blocked on another process, don't wait for it, because that would exceed the
+    // shutdown timeout.
     const started = await Promise.race([starting, waiting.promise]).catch(() => undefined);
     await started?.close();
   });
@@ -44,7 +50,8 @@ export async function runNode<S extends State>(
     signalHandlers.uninstall();
     throw error;
   });
-  // Node writes its compile cache when the process exits, so a killed node would never write it.
+  // Flush the compile cache now. Node.js normally writes it on exit, which never happens if the
+  // process is killed.
   if ("flushCompileCache" in modules) modules.flushCompileCache();
   tuneHeap(memoryOfProcess().processBytes);
 

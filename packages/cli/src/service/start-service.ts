@@ -1,5 +1,6 @@
-// Starts one node of a service over given adapters, and serves it. It reads no configuration and
-// handles no signals, so an application can also embed it. `server.ts` calls it for `start`.
+// Starts a service node with the given adapters and serves requests for it. This doesn't read any
+// configuration or handle signals, so applications can embed it too. The `start` command calls it
+// through server.ts.
 
 import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { StateNode } from "@quorate/node";
@@ -8,34 +9,35 @@ import type { CommandFailure, State } from "@quorate/state";
 import type { StartOptions } from "quorate";
 import { checkOptions, launch, startOptions } from "quorate/internal";
 
-/** The parts of a service that are the same on all of its nodes. */
+/** The parts of a service that are the same on every node. */
 export type ServiceDefinition<S extends State> = {
   readonly state: S;
-  /** The name of the program, as the title of the OpenAPI document. Default: `Quorate`. */
+  /** The application's name, used as the title of the OpenAPI document. Defaults to `Quorate`. */
   readonly name?: string;
-  /** The version of the program, for `--version` and for the status of a node. */
+  /** The application's version, shown by `--version` and in the node's status. */
   readonly version: string;
   /**
-   * A Hono app with the routes of the application, or a function that imports it. With a function,
-   * the commands that start no node do not load the routes. Default: none.
+   * An optional Hono app with the application's routes, or a function that imports one. Pass a
+   * function to avoid loading the routes for commands that don't start a node.
    */
   readonly routes?: ServeOptions["routes"] | (() => Promise<ServeOptions["routes"]>);
 } & Pick<ServeOptions, "beforeAuthentication" | "describeRejection">;
 
-/** The options of `start` and of `serve`, without those in `ServiceDefinition`. */
+/** The options for `start` and `serve`, except for those covered by `ServiceDefinition`. */
 export type ServiceOptions<S extends State> = Omit<StartOptions<S>, "state" | "admin"> &
   Omit<ServeOptions, keyof ServiceDefinition<S>>;
 
-/** A running node of a service. */
+/** A running service node. */
 export type RunningService<S extends State> = ServedNode & { readonly node: StateNode<S> };
 
 /**
- * A number takes up to nine bytes in a call, and as few as four in JSON. With this limit, a call
- * can hold every body of 1 MiB, which is the limit of HTTP.
+ * Large enough to hold any request body up to the 1 MiB HTTP limit. An encoded call can be bigger
+ * than its JSON body, because a number that takes four bytes in JSON can take up to nine in the
+ * call.
  */
 const MAX_COMMAND_BYTES = 2.5 * 1024 * 1024;
 
-/** Starts a node of a service. Rejects with the errors of `start` and `serve`. */
+/** Starts a service node. Rejects with the same errors as `start` and `serve`. */
 export async function startService<S extends State>(
   definition: ServiceDefinition<S>,
   options: ServiceOptions<S>,
@@ -49,7 +51,8 @@ export async function startService<S extends State>(
   const onCommandFailed = ({ path, error }: CommandFailure): void =>
     onDefect(new Error(`the command ${path} has thrown`, { cause: error }));
   const ofNode = { onCommandFailed, version, ...optionsOfNode(options), limits, state };
-  // The configuration has already applied the variables, which `start` would read again.
+  // Call `checkOptions` and `launch` directly, because `start` would reread environment variables
+  // that the configuration has already applied.
   await checkOptions(ofNode);
   const node = await launch(ofNode);
   try {
@@ -74,7 +77,10 @@ export async function startService<S extends State>(
   }
 }
 
-/** Throws `QUORATE_OPTIONS_INVALID` if a function returns something other than a Hono app. */
+/**
+ * Loads the routes. Throws `QUORATE_OPTIONS_INVALID` if `routes` is a function that doesn't return
+ * a Hono app.
+ */
 async function loadRoutes(
   routes: ServiceDefinition<State>["routes"],
 ): Promise<ServeOptions["routes"]> {
@@ -88,9 +94,9 @@ async function loadRoutes(
   return app;
 }
 
-/** Drops the options that are only for `serve`, because `start` rejects unknown options. */
+/** Removes the options that only apply to `serve`, because `start` rejects unknown options. */
 function optionsOfNode<Options extends object>(options: Options): Options {
   const known = Object.entries(options).filter(([name]) => name in startOptions);
-  // The caller uses only the options of `start`, and all of them are kept.
+  // The cast is safe because the caller only uses `start` options, and we keep all of those.
   return Object.fromEntries(known) as Options;
 }

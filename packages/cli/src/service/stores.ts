@@ -1,5 +1,5 @@
-// Creates the stores of a node. If they are not Quorate's own, it also locks their directory and
-// ties it to them: see claim.ts and storage-record.ts in ../offline.
+// Creates a node's stores. For third-party storage adapters, this also locks the data directory and
+// ties it to the store (see claim.ts and storage-record.ts in ../offline).
 
 import { readdir } from "node:fs/promises";
 import { type LogStorage, QuorateError } from "@quorate/contracts";
@@ -19,14 +19,17 @@ import { DatabaseFolder, hasOtherMarker, markedKind, ownTypeOf } from "../offlin
 import { composeStores } from "./compose.ts";
 
 export type ClaimedStores = NodeStores & {
-  /** Call it after the node has closed the stores. */
+  /** Unlocks the data directory. Call this after the node has closed the stores. */
   release(): Promise<void>;
 };
 
-/** A data directory, and the key of its storage's row. */
+/** A data directory and its storage adapter's key in the adapter table. */
 type Claim = { readonly directory: string; readonly type: string };
 
-/** Rejects with `QUORATE_DATA_LOCKED` or `QUORATE_STORAGE_MISMATCH`, as does the storage's load. */
+/**
+ * Creates the stores and claims their directory. Both this function and the returned storage's
+ * `load` can reject with `QUORATE_DATA_LOCKED` or `QUORATE_STORAGE_MISMATCH`.
+ */
 export async function claimStores(
   checked: CheckedConfig,
   { onEvent, onWaiting }: Pick<StorageContext, "onEvent"> & Pick<PredecessorOptions, "onWaiting">,
@@ -50,7 +53,10 @@ export async function claimStores(
   }
 }
 
-/** Resolves with undefined for the directory of an embedded node, which has only a marker. */
+/**
+ * Reads or creates the storage record. Resolves with undefined if the directory came from an
+ * embedded node, which only writes a marker file.
+ */
 async function claimRecord(claim: Claim): Promise<StorageRecord | undefined> {
   const { directory, type } = claim;
   const found = readRecord(directory);
@@ -66,7 +72,10 @@ async function claimRecord(claim: Claim): Promise<StorageRecord | undefined> {
   return record;
 }
 
-/** Returns a storage that loads only the store of the record, and records a new identity. */
+/**
+ * Wraps a storage adapter so that it refuses to load a store that doesn't match the record, and
+ * updates the record when the store is given an identity.
+ */
 function withRecord(
   storage: LogStorage,
   claim: Claim,
@@ -84,7 +93,8 @@ function withRecord(
       return stored;
     },
     async initialise(identity) {
-      // Otherwise a crash could leave an identity that the next start takes for another node's.
+      // Record the incarnation before initializing the store. Otherwise a crash could leave behind
+      // an identity that looks like another node's on the next startup.
       const { incarnation } = identity;
       await writeRecord(directory, { storage: type, state: "new", incarnation });
       await storage.initialise(identity);
@@ -107,7 +117,10 @@ function withRecord(
   };
 }
 
-/** A storage that ignores markers would start the node without its votes and entries. */
+/**
+ * Builds the error for a directory written by a different storage adapter. Without this check, an
+ * adapter that ignores marker files would start the node without its votes and log entries.
+ */
 async function otherStorage({ directory, type }: Claim): Promise<QuorateError> {
   const kind = markedKind(await readdir(directory));
   return new QuorateError({

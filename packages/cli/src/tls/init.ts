@@ -1,5 +1,5 @@
-// Creates a folder with the certificates of a cluster: an authority, and a certificate for each
-// node and client. A repeated run adds the missing files.
+// Creates a directory of certificates for a cluster: a CA, plus a certificate for each node and
+// client. Running it again adds any files that are missing.
 
 import { existsSync } from "node:fs";
 import { certificateIdentity } from "@quorate/connection/certificates";
@@ -14,22 +14,22 @@ import {
   writePair,
 } from "./authority.ts";
 
-/** The options of `initTls`. */
+/** Options for `initTls`. */
 export type InitOptions = {
   readonly directory: string;
   readonly cluster: string;
   readonly nodes: readonly string[];
-  /** The host names and IP addresses at which clients reach a node. Default: none. */
+  /** Returns the host names and IP addresses that clients use to reach a node. Defaults to none. */
   readonly hostsOf?: (id: string) => readonly string[];
-  /** Names of clients that get a certificate. */
+  /** The names of the clients to issue certificates for. */
   readonly clients?: readonly string[];
-  /** How long the certificates are valid. The authority is valid ten times as long. */
+  /** How many days the certificates are valid for. The CA is valid for ten times as long. */
   readonly validDays: number;
-  /** If true, replaces the existing certificates of nodes and clients. */
+  /** If true, existing node and client certificates are replaced. */
   readonly renew: boolean;
 };
 
-/** The paths of the certificate and the key of one node or client. */
+/** The certificate and key paths for a node or client. */
 export type NodeFiles = {
   readonly id: string;
   readonly cert: string;
@@ -37,7 +37,7 @@ export type NodeFiles = {
   readonly isNew: boolean;
 };
 
-/** The paths of the files in the folder. `ca` is the certificate of the authority. */
+/** The paths of the files in the certificate directory. `ca` is the CA certificate. */
 export type InitResult = {
   readonly ca: string;
   readonly caKey: string;
@@ -47,11 +47,11 @@ export type InitResult = {
 };
 
 /**
- * Creates the missing files in the folder. It never replaces the authority, and replaces other
- * certificates only with `renew`.
+ * Creates any files that are missing from the certificate directory. The CA is never replaced, and
+ * other certificates are only replaced if `renew` is set.
  *
- * Rejects with `QUORATE_CONFIG_INVALID` if a name cannot be used, and with
- * `QUORATE_TLS_FAILED/unusable` if the folder has an authority without its key.
+ * Rejects with `QUORATE_CONFIG_INVALID` if a name can't be used, or with
+ * `QUORATE_TLS_FAILED/unusable` if the directory contains a CA certificate without its key.
  */
 export async function initTls(options: InitOptions): Promise<InitResult> {
   const { directory, cluster, validDays, hostsOf } = options;
@@ -106,8 +106,9 @@ function rejectInvalidNames(names: readonly string[]): void {
 }
 
 /**
- * Throws if two names lead to the same file. For example, a node named `ca` or `ca-key` would
- * overwrite the key of the authority. The comparison ignores the case, as some file systems do.
+ * Throws if two names map to the same file. For example, a node called `ca` or `ca-key` would
+ * overwrite the CA's private key. The comparison ignores case because some file systems are
+ * case-insensitive.
  */
 function rejectSharedFiles(directory: string, names: readonly string[]): void {
   const seen = new Set<string>();

@@ -1,12 +1,12 @@
-// Replaces the authority in a folder of certificates while the cluster runs. Three steps keep the
-// nodes able to verify each other at every moment:
+// Rotates the CA in a certificate directory while the cluster is running. This takes three steps,
+// so that the nodes can verify each other throughout:
 //
-// 1. All nodes trust the old and the new authority.
-// 2. All nodes present certificates of the new authority.
-// 3. All nodes trust only the new authority.
+// 1. All nodes trust both the old and the new CA.
+// 2. All nodes present certificates signed by the new CA.
+// 3. All nodes trust only the new CA.
 //
-// Until the last step is done, `ca-next.pem` holds both authorities, the new one first. An
-// interrupted rotation therefore continues with the same two authorities.
+// Until the last step completes, `ca-next.pem` holds both CA certificates, with the new one first.
+// This lets an interrupted rotation resume with the same two CAs.
 
 import { X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, rmSync } from "node:fs";
@@ -25,30 +25,33 @@ import {
   writePair,
 } from "./authority.ts";
 
-/** A change of the files, and the test of whether a node has loaded that change. */
+/**
+ * One step of a rotation: a change to the files, and a way to check whether a node has loaded it.
+ */
 export type RotationStep = {
-  /** Completes "every node …" in messages. */
+  /** Describes the step's result. Must complete the sentence "every node …". */
   readonly result: string;
   write(): Promise<void>;
-  /** Takes the certificates in the status of one node. */
+  /** Returns true if the certificates reported in a node's status reflect this step. */
   isLoadedBy(certificates: readonly LoadedCertificate[]): boolean;
 };
 
-/** The extended key usage of a TLS server. RFC 5280, 4.2.1.12. */
+/** The extended key usage OID for TLS servers (RFC 5280, section 4.2.1.12). */
 const SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
 
 type Rotation = {
   readonly directory: string;
-  /** The new authority. */
+  /** The new CA's certificate and key. */
   readonly next: Pair;
-  /** The certificate of the old authority. */
+  /** The old CA's certificate. */
   readonly old: X509Certificate;
   readonly validDays: number;
 };
 
 /**
- * Yields the three steps. Take the next step only when every node has loaded the previous step.
- * Throws `QUORATE_TLS_FAILED/unusable` if the folder has no authority with its key.
+ * Yields the three rotation steps. Don't advance to the next step until every node has loaded the
+ * previous one. Throws `QUORATE_TLS_FAILED/unusable` if the directory doesn't contain a CA and its
+ * key.
  */
 export async function* rotationSteps(
   directory: string,
@@ -67,7 +70,8 @@ export async function* rotationSteps(
   const isRotated = (name: string): boolean => name === oldName || name === nextName;
 
   const trusted = readCertificates(ca.cert);
-  // Empty if an earlier run has reached step 3. The nodes must not trust the old authority again.
+  // This is empty if an earlier run reached step 3, which stops a resumed rotation from making the
+  // nodes trust the old CA again.
   const oldIfTrusted = trusted.filter((each) => subjectOf(each) === oldName);
   const unrelated = trusted.filter((each) => !isRotated(subjectOf(each)));
   const trust = (authorities: readonly (X509Certificate | string)[]): Promise<void> =>
@@ -77,7 +81,7 @@ export async function* rotationSteps(
     result: "trusts the new authority",
     write: () => trust([...oldIfTrusted, next.cert]),
     isLoadedBy: (loaded) => {
-      // A node that uses neither authority may belong to another cluster.
+      // Don't count a node that uses neither CA, since it may belong to a different cluster.
       const usesFolder = loaded.some((each) => [each.issuer, ...each.authorities].some(isRotated));
       const trustsOnlyOld = loaded.some(
         ({ authorities }) => authorities.includes(oldName) && !authorities.includes(nextName),
@@ -105,39 +109,44 @@ export async function* rotationSteps(
   rmSync(caNext.key);
 }
 
-/** Creates a new authority. Its `cert` has the new certificate, followed by the current one. */
+/**
+ * Creates the new CA. The returned `cert` contains the new certificate followed by the current one.
+ */
 async function createSuccessor(ca: Pair, validDays: number): Promise<Pair> {
   const authority = readAuthority(ca);
   if (authority === undefined) throw noAuthority(ca.cert);
   const current = new X509Certificate(authority.cert);
-  // `createAuthority` writes the name of the cluster into the subject.
+  // Extract the cluster name from the subject. This pattern must match the format that
+  // `createAuthority` writes.
   const cluster = / of (\S+) \(/.exec(current.subject)?.[1] ?? "a cluster";
   const { cert, key } = await createAuthority({ cluster, validDays });
   return { cert: cert + String(current), key };
 }
 
 /**
- * Replaces a key and its certificate, if the old authority has issued that certificate to a node or
- * a client. The new certificate has the same names. Ignores all other files.
+ * Replaces a node or client's key and certificate if the certificate was issued by the old CA,
+ * keeping the same names. Any other file is ignored.
  */
 async function reissue(rotation: Rotation, fileName: string): Promise<void> {
   const { directory, next, old, validDays } = rotation;
   const files = filesOf(directory, fileName.replace(/-key\.pem$/, ""));
   if (!fileName.endsWith("-key.pem") || !existsSync(files.cert)) return;
   const pair = { cert: readTextFile(files.cert), key: readTextFile(files.key) };
-  // An interrupted run may have replaced the key, but not yet the certificate.
+  // The key might not match, because an interrupted run could have replaced the key but not the
+  // certificate.
   const certificate = certificateOfKey(pair) ?? new X509Certificate(pair.cert);
   if (certificate.ca || !certificate.checkIssued(old)) return;
 
   const [identity] = identitiesOf(certificate);
   const hostMatches = certificate.subjectAltName?.matchAll(/(?:DNS|IP Address):([^,]+)/g) ?? [];
-  // A certificate without a list of uses permits all uses.
+  // A certificate without an extended key usage list can be used for any purpose.
   const permitsServer = certificate.keyUsage?.includes(SERVER_AUTH) ?? true;
   const replacement = await issueCertificate({
     authority: next,
     validDays,
     identity,
-    // Node returns undefined for a missing subject, although its type is a string.
+    // Node.js returns undefined for an empty subject, even though the property is typed as a
+    // string.
     subject: certificate.subject && subjectOf(certificate).replace(/^CN=/, ""),
     hosts: Array.from(hostMatches, ([, host = ""]) => host),
     isServer: identity !== undefined || permitsServer,

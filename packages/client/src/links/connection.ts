@@ -1,5 +1,5 @@
-// The connection to the client port of one node. It sends all requests of one turn of the event
-// loop in one frame, and queues the requests that exceed the node's `maxInFlight`.
+// A connection to one node's client port. Requests made in the same event loop turn are sent in a
+// single frame, and any that would exceed the node's `maxInFlight` limit are queued.
 
 import {
   encodeFrame,
@@ -33,17 +33,17 @@ import { tokenFor } from "./credentials.ts";
 import { denied, lost, type Receiver, type Sent } from "./link.ts";
 
 /**
- * A request that is queued or in flight.
+ * A request that's queued or in flight.
  *
- * This is a class for the sake of the garbage collector. V8 allocates an object literal in its old
- * generation if earlier objects of that literal lived long. There they would keep ended calls in
- * memory.
+ * This is a class rather than an object literal to avoid V8's pretenuring. If objects from a
+ * literal tend to be long-lived, V8 allocates later ones directly in the old generation, where they
+ * would keep completed calls in memory.
  */
 class OpenRequest implements Sent {
   readonly request: EncodedRequest;
-  /** Undefined after the request has ended or was discarded. */
+  /** Cleared when the request completes or is discarded. */
   receiver: Receiver | undefined;
-  /** Undefined until it is sent. */
+  /** Assigned when the request is sent. */
   id: number | undefined;
   readonly #connection: Connection;
 
@@ -54,14 +54,16 @@ class OpenRequest implements Sent {
   }
 
   discard(): void {
-    // A request that was not sent stays in the queue, and `#flush` skips it. Removing it here would
-    // take quadratic time when many calls end at once.
+    // Leave an unsent request in the queue for `#flush` to skip. Removing it here would take
+    // quadratic time when many calls end at once.
     if (this.receiver !== undefined && this.id !== undefined) this.#connection.cancel(this.id);
     this.receiver = undefined;
   }
 }
 
-/** Pings detect a hanging node or a broken network path well before a call times out. */
+/**
+ * Keepalive pings detect a hung node or a broken network path well before a call would time out.
+ */
 const timeouts = { handshakeMs: 5000, keepAliveMs: 2000, frameMs: 30_000, idleMs: 6000 };
 const overdue: Readonly<Record<Overdue, string>> = {
   handshake: `no welcome within ${timeouts.handshakeMs} ms`,
@@ -84,21 +86,26 @@ export class Connection {
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
   readonly #frames = new MessageWriter("requests");
-  /** The requests that were sent and await a response, by id. */
+  /** Requests that are waiting for a response, keyed by ID. */
   readonly #open = new RecentMap<OpenRequest>();
-  /** The requests that were not sent yet, in order. */
+  /** Requests that haven't been sent yet, oldest first. */
   #queue: OpenRequest[] = [];
   #state: "greeting" | "ready" | "ended" = "greeting";
   #isFull = false;
   #isFlushScheduled = false;
   #maxInFlight = 1;
-  /** The number of watches in `#open`. They do not count against `maxInFlight`. */
+  /**
+   * The number of watches in `#open`, tracked separately because they don't count towards
+   * `maxInFlight`.
+   */
   #watches = 0;
   #nextId = 1;
-  /** The cluster of the node; undefined while the node belongs to none. */
+  /** The node's cluster ID, or undefined if it hasn't joined a cluster yet. */
   #nodeClusterId: string | undefined;
 
-  /** Dials at once. After `onEnd` is called, the connection must not be used. */
+  /**
+   * Starts connecting immediately. The connection must not be used after `onEnd` has been called.
+   */
   constructor(settings: ConnectSettings, endpoint: string, onEnd: () => void) {
     this.#settings = settings;
     this.#endpoint = endpoint;
@@ -122,13 +129,19 @@ export class Connection {
     });
   }
 
-  /** Makes a node of another cluster reject all requests that are not sent yet. */
+  /**
+   * Pins the connection to a cluster. If the node belongs to a different one, it will reject every
+   * request sent from now on.
+   */
   requireCluster(clusterId: string): void {
     const { kind, content } = encodeRequest({ type: "cluster", clusterId });
     this.#frames.add(0, kind, content);
   }
 
-  /** Sends a request at the end of this turn, or later if too many requests are in flight. */
+  /**
+   * Queues a request to be sent at the end of this event loop turn, or later if too many are
+   * already in flight.
+   */
   send(request: EncodedRequest, receiver: Receiver): Sent {
     const open = new OpenRequest(this, request, receiver);
     this.#queue.push(open);
@@ -137,8 +150,8 @@ export class Connection {
   }
 
   /**
-   * Abandons a request that was sent, which makes room for the next. The node ends a watch, and
-   * drops a command that still waits in its queue.
+   * Cancels an in-flight request, freeing its slot for the next one. If it's a watch, the node ends
+   * it. If it's a command that's still in the node's queue, the node drops it.
    */
   cancel(id: number): void {
     if (this.#open.get(id)?.request.kind === watchKind) this.#watches -= 1;
@@ -148,8 +161,8 @@ export class Connection {
   }
 
   /**
-   * Sends the queued requests that fit, and then ends the connection. Their responses are
-   * discarded.
+   * Sends as many queued requests as the in-flight limit allows, then closes the connection without
+   * waiting for their responses.
    */
   close(): void {
     if (this.#state === "ready") this.#flush();
@@ -157,7 +170,7 @@ export class Connection {
     this.#channel.end();
   }
 
-  /** Ends the connection, and fails all its requests with this error. */
+  /** Closes the connection immediately and fails all of its requests with `error`. */
   abandon(error: QuorateError): void {
     const pending = [...this.#open.values(), ...this.#queue];
     this.#stop();
@@ -220,8 +233,8 @@ export class Connection {
     else if (type === "welcome") this.#onWelcome(readWelcome(payload));
     else if (type === "rejection") {
       const { code, reason, detail } = readRejection(payload);
-      // Only a rejected hello is final. If a token is revoked later, the next connection may have a
-      // new token.
+      // An authentication failure is only fatal during the handshake. If the token is revoked
+      // mid-connection, reconnecting may pick up a new one.
       const isDenied = code === "QUORATE_UNAUTHENTICATED" && this.#state === "greeting";
       this.#destroy(
         `${fullCodeOf({ code, reason })}: ${detail}`,
@@ -246,7 +259,7 @@ export class Connection {
         continue;
       }
       const open = this.#open.get(message.id);
-      // The call may have timed out or been aborted.
+      // Ignore late responses to calls that have already timed out or been aborted.
       if (open === undefined) continue;
       const { request, receiver } = open;
       if (request.kind !== watchKind) {

@@ -1,30 +1,30 @@
-// Adds a token and certificates to requests. Without the option `insecure`, a token is sent
-// unencrypted only to loopback addresses.
+// Attaches bearer tokens and TLS certificates to requests. Unless the `insecure` option is set, a
+// token is never sent in plaintext to anything but a loopback address.
 
 import { QuorateError } from "@quorate/contracts";
 import { isLoopback } from "@quorate/contracts/adapter-kit";
 import { type FetchFunction, isClientPort } from "./link.ts";
 import { platform, readCertificates, type TlsOptions } from "./sockets.ts";
 
-/** How a client identifies itself, and which servers it trusts. */
+/** Options that control how the client authenticates and which servers it trusts. */
 export type Credentials = {
   /**
-   * The bearer token. A function is called for each connection and HTTP request, so it can return a
-   * new token. Default: none.
+   * The bearer token. To rotate tokens, pass a function, which is called for every new connection
+   * and HTTP request. By default, no token is sent.
    */
   readonly token?: string | (() => string) | undefined;
   /**
-   * Allows sending the token to `tcp://` and `http://` endpoints beyond loopback addresses. Default
-   * false.
+   * Allows the token to be sent unencrypted to non-loopback `tcp://` and `http://` endpoints.
+   * Defaults to false.
    */
   readonly insecure?: boolean | undefined;
-  /** Certificates for `tls://` and `https://` endpoints. Not in browsers. */
+  /** Certificates for `tls://` and `https://` endpoints. Not supported in browsers. */
   readonly tls?: TlsOptions | undefined;
 };
 
 /**
- * Returns the token for a URL. Throws `QUORATE_TLS_FAILED/required`, or `QUORATE_OPTIONS_INVALID`
- * if the token is malformed.
+ * Returns the token to send to `url`. Throws `QUORATE_TLS_FAILED/required` if it would be sent
+ * unencrypted, or `QUORATE_OPTIONS_INVALID` if it's malformed.
  */
 export function tokenFor(url: string, { token, insecure }: Credentials): string | undefined {
   if (token === undefined) return undefined;
@@ -37,9 +37,11 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
     throw new QuorateError({ code: "QUORATE_TLS_FAILED", reason: "required", message, hint });
   }
   const text = typeof token === "function" ? token() : token;
-  // RFC 6750, section 2.1. The error does not quote the token.
+  // The token syntax comes from RFC 6750, section 2.1. The token is secret, so keep it out of the
+  // error message.
   const isValid = typeof text === "string" && /^[\w.~+/=-]+$/.test(text);
-  // The hello of a client port has only 1 KiB. Over HTTP, a page may send a long signed token.
+  // The hello frame on a client port is limited to 1 KiB. HTTP gets a higher limit because browsers
+  // may send long signed tokens.
   const maxLength = isClientPort(url) ? 512 : 4096;
   if (isValid && text.length <= maxLength) return text;
   const message = `the token must have 1 to ${maxLength} letters, digits and characters of -._~+/=`;
@@ -48,10 +50,11 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
 }
 
 /**
- * Returns a `fetch` that sends the credentials. Throws `QUORATE_TLS_FAILED/unusable`.
+ * Returns a `fetch` function that attaches the credentials to each request. Throws
+ * `QUORATE_TLS_FAILED/unusable` if the certificates can't be used.
  *
- * The returned function rejects with the errors of `tokenFor`. It follows no redirects, because
- * their URLs would escape that check. Bodies must be strings or bytes. If the option `fetch` is
+ * The returned function rejects if `tokenFor` throws. It doesn't follow redirects, because the new
+ * URL would bypass that check. Request bodies must be strings or bytes. If the `fetch` option is
  * set, `tls` is ignored.
  */
 export function fetchWith(
@@ -65,13 +68,17 @@ export function fetchWith(
       request.headers = { ...headersOf(init), authorization: `Bearer ${token}` };
     }
     const ownFetch = url.startsWith("https:") ? https : undefined;
-    // Browsers throw if `fetch` is called as a method of another object.
+    // Use a local variable, because browsers throw if `fetch` is called as a method of another
+    // object.
     const send = options.fetch ?? ownFetch ?? fetch;
     return await send(url, request);
   };
 }
 
-/** Returns a `fetch` on top of `node:https`. The global `fetch` has no options for certificates. */
+/**
+ * Implements `fetch` on top of `node:https`, because the global `fetch` doesn't accept custom
+ * certificates.
+ */
 function httpsFetch(tls: TlsOptions): FetchFunction {
   const certificates = readCertificates(tls);
   return (url, init) =>

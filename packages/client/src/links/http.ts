@@ -1,4 +1,4 @@
-// Sends requests over HTTP with `fetch`: for browsers, and for networks that allow only HTTP.
+// Sends requests over HTTP using `fetch`, for browsers and for networks that only allow HTTP.
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/adapter-kit";
@@ -21,15 +21,17 @@ type Exchange = {
   readonly endpoint: string;
   readonly request: EncodedRequest;
   readonly receiver: Receiver;
-  /** The cluster of the client; undefined until its first result. */
+  /** The cluster that the client is pinned to, or undefined if it doesn't know the ID yet. */
   readonly clusterId: string | undefined;
   readonly onKeyWindow: (windowMs: number) => void;
 };
 
-/** Error codes which prove that no connection was made, so the request was not sent. */
+/**
+ * Error codes that mean the connection was never established, so the request can't have been sent.
+ */
 const notConnected: ReadonlySet<string> = new Set([
   "ECONNREFUSED",
-  "ConnectionRefused", // of Bun
+  "ConnectionRefused", // Bun's equivalent
   "ENOTFOUND",
   "EAI_AGAIN",
   "EHOSTUNREACH",
@@ -37,7 +39,7 @@ const notConnected: ReadonlySet<string> = new Set([
   "UND_ERR_CONNECT_TIMEOUT",
 ]);
 
-/** Posts one request, and passes the results in its response to the receiver. */
+/** Sends a request as an HTTP POST and passes each result in the response to the receiver. */
 export function post(
   { clock, fetch }: ConnectSettings,
   { endpoint, request, receiver, clusterId, onKeyWindow }: Exchange,
@@ -55,7 +57,7 @@ export function post(
     discard();
     receiver.onLost(error);
   };
-  // A node that hangs does not close the connection, and `fetch` would wait for it without limit.
+  // A hung node leaves the connection open, so without an idle timeout `fetch` would wait forever.
   const expectProgress = (): void => {
     const onSilence = (): void =>
       lose(lost(endpoint, `no sign of life for ${maxSilenceMs} ms`, "unknown"));
@@ -92,8 +94,9 @@ export function post(
     return request.kind === openStreamKind ? readStream(response) : readBody(response);
   };
   const onNoResponse = async (error: unknown): Promise<void> => {
-    // Behind a load balancer, another node may have executed the request. But no command is sent
-    // before the cluster id is known, so until then a request cannot have had an effect.
+    // If there's a load balancer, a different node may have executed the request, so the outcome is
+    // unknown. The exception is when we don't have a cluster ID yet, because commands aren't sent
+    // until we do.
     const outcome = clusterId === undefined ? "none" : "unknown";
     const rejection = await originRejection(endpoint, { signal: ending.signal, outcome });
     lose(rejection ?? failureOf(error, endpoint));
@@ -117,7 +120,10 @@ function initOf({ kind, content }: EncodedRequest, clusterId: string | undefined
   };
 }
 
-/** Calls `onFrames` with the complete frames whenever bytes arrive, until it returns false. */
+/**
+ * Reads a streamed response, passing complete frames to `onFrames` as they arrive. Stops early if
+ * `onFrames` returns false.
+ */
 async function readFrames(
   { body }: Response,
   onFrames: (frames: readonly Uint8Array[]) => boolean,
@@ -135,8 +141,8 @@ function clusterIdIn({ headers }: Response): string | undefined {
 }
 
 /**
- * Returns the error for a response without a result. It is the rejection of a node, or comes from
- * a proxy, a login page or another service.
+ * Converts a response that doesn't contain a result into an error. Either a node rejected the
+ * request, or the response came from something else, such as a proxy or a login page.
  */
 async function errorIn(response: Response, endpoint: string): Promise<QuorateError> {
   const { status, headers, body } = response;
@@ -159,17 +165,20 @@ async function errorIn(response: Response, endpoint: string): Promise<QuorateErr
   });
 }
 
-/** Returns the error for a `fetch` that has rejected. Errors about credentials stay unchanged. */
+/**
+ * Converts a `fetch` failure into a `QuorateError`. Credential errors are passed through unchanged.
+ */
 function failureOf(error: unknown, endpoint: string): QuorateError {
   const ofCredentials = /^QUORATE_(?:TLS_FAILED|OPTIONS_INVALID)$/;
   if (isQuorateError(error) && ofCredentials.test(error.code)) return error;
   return lost(endpoint, describeFailure(error), wasNotSent(error) ? "none" : "unknown");
 }
 
-/** Returns true if an error of `fetch` proves that the server has not received the request. */
+/** Returns true if a `fetch` error proves that the request never reached the server. */
 export function wasNotSent(error: unknown): boolean {
   const causes = causesOf(error);
-  // `fetch` rejects some ports by itself, and a port without TLS fails the handshake.
+  // `fetch` refuses to connect to certain ports, and the TLS handshake fails if the server is
+  // speaking plaintext. In both cases, the request hasn't been sent.
   const beforeConnection = /^bad port$|wrong.version.number/i;
   if (causes.some((cause) => beforeConnection.test(messageOf(cause)))) return true;
   const codes = causes.flatMap((cause) => codeOf(cause) ?? []);
@@ -177,8 +186,8 @@ export function wasNotSent(error: unknown): boolean {
 }
 
 /**
- * Returns true for the error codes with which Node rejects the certificate of a server. No request
- * has been sent at that point.
+ * Returns true if a Node.js error code means that the server's certificate was rejected. This
+ * happens during the handshake, before any request is sent.
  */
 export function isUntrusted(code: string): boolean {
   return /^(?:CERT_|UNABLE_TO_|ERR_TLS_CERT_)|SELF_SIGNED/.test(code);

@@ -1,31 +1,31 @@
-// The types and errors that both kinds of link share: client ports (`connection.ts`) and HTTP
-// (`http.ts`).
+// Types and errors shared by the two ways of reaching a node: client ports (`connection.ts`) and
+// HTTP (`http.ts`).
 
 import { codeOf, fullCodeOf, type Outcome, QuorateError, reasonOf } from "@quorate/contracts";
 import { descriptionOf } from "@quorate/contracts/internal";
 
-/** The part of `fetch` that the client uses. It must honour `init.signal`. */
+/** The subset of `fetch` that the client uses. Implementations must honour `init.signal`. */
 export type FetchFunction = (url: string, init: RequestInit) => Promise<Response>;
 
-/** Receives the response to one request, or its loss. */
+/** Callbacks that receive a request's response, or are told that it won't arrive. */
 export type Receiver = {
-  /** Called when the response to a request for a stream begins. */
+  /** Called when a streamed response starts. */
   onOpen?(): void;
   /**
-   * Receives an encoded result or failure, and the id of the node's cluster if it has one. For a
-   * watch, it is called repeatedly until a failure. For other requests, it is called once.
+   * Called with an encoded result or failure, and the node's cluster ID if it has one. A watch
+   * receives responses until it fails, whereas other requests receive just one.
    */
   onResponse(response: Uint8Array, clusterId: string | undefined): void;
   /**
-   * Called if no further response will arrive. With `outcome: "none"`, the request has not reached
-   * the node.
+   * Called when no more responses will arrive. If the error has `outcome: "none"`, the request
+   * never reached the node.
    */
   onLost(error: QuorateError): void;
 };
 
 /**
- * A request in flight. After `discard`, its receiver is no longer called, and a watch ends.
- * `discard` is idempotent.
+ * A handle to an in-flight request. Calling `discard` stops any further calls to the receiver and,
+ * for a watch, ends it. `discard` is idempotent.
  */
 export type Sent = { discard(): void };
 
@@ -34,22 +34,24 @@ export function isClientPort(endpoint: string): boolean {
 }
 
 /**
- * Returns a URL without credentials, query and trailing slashes, so that a route can be appended.
+ * Strips the credentials, query string and trailing slashes from a URL so that a route can be
+ * appended to it.
  */
 export function baseOf({ protocol, host, pathname }: URL): string {
   return `${protocol}//${host}${pathname.replace(/\/+$/, "")}`;
 }
 
 /**
- * Returns the error for a request that a node has rejected without effect, for example because of
- * its credentials or its size.
+ * Returns the error for a request that a node rejected without executing it, for example because it
+ * was unauthorized or too large.
  */
 export function denied(
   endpoint: string,
   rejection: { code: string; reason?: unknown; detail: unknown; hint?: unknown },
 ): QuorateError {
   const { code, detail } = rejection;
-  // Prefer the hint of the catalogue. The node's hint is written for users of plain HTTP.
+  // Prefer the hint from the error catalogue, because the node's hint is aimed at people calling
+  // the HTTP API directly.
   const hintOfNode = typeof rejection.hint === "string" ? rejection.hint : "";
   const hint = descriptionOf(fullCodeOf(rejection))?.hint ?? hintOfNode;
   return new QuorateError({
@@ -69,8 +71,9 @@ export function lost(endpoint: string, reason: string, outcome: Outcome): Quorat
 }
 
 /**
- * Returns an error and all errors nested in it. `fetch` wraps the system's error in `cause`, and a
- * connection to several addresses fails with an `AggregateError` that has no message.
+ * Flattens an error and its nested errors into a list. The useful one is often buried: `fetch`
+ * wraps system errors in `cause`, and connecting to a host with several addresses fails with an
+ * `AggregateError` that has an empty message.
  */
 export function causesOf(error: unknown): readonly unknown[] {
   if (!(error instanceof Error)) return [error];
@@ -78,7 +81,7 @@ export function causesOf(error: unknown): readonly unknown[] {
   return [error, ...nested, ...(error.cause === undefined ? [] : causesOf(error.cause))];
 }
 
-/** Returns the code and the message of a network error. */
+/** Formats a network error's code and underlying message as a single string. */
 export function describeFailure(error: unknown): string {
   const causes = causesOf(error);
   const code = causes.map(codeOf).find((found) => found !== undefined);

@@ -1,12 +1,13 @@
-// Finds out whether a request of a page has failed because the node rejects the page's origin. A
-// browser reports that like a failure of the network, so the client asks the node.
+// Detects whether a browser request failed because the node doesn't allow the page's origin.
+// Browsers make CORS failures look like network errors, so the client has to ask the node in a
+// separate request.
 
 import { fullCodeOf, type Outcome, QuorateError } from "@quorate/contracts";
 import { clientPath } from "../protocol/http.ts";
 
 /**
- * Resolves with the rejection. Resolves with undefined outside browsers, and if the node reports no
- * rejection.
+ * Resolves with a `QUORATE_FORBIDDEN/origin` error if the node rejects this page's origin. Resolves
+ * with undefined if it doesn't, or if we aren't running in a browser.
  */
 export async function originRejection(
   endpoint: string,
@@ -15,8 +16,8 @@ export async function originRejection(
   const origin: unknown = Reflect.get(globalThis, "origin");
   if (typeof origin !== "string" || origin === new URL(endpoint).origin) return undefined;
   try {
-    // The client's own `fetch` may add a token or another header. That would need a CORS preflight,
-    // which is what has failed.
+    // Use the global `fetch`, because the client's own may add a token or other headers. Those
+    // would trigger a CORS preflight, which is exactly what just failed.
     const response = await fetch(endpoint + clientPath, { cache: "no-store", signal });
     const problem: unknown = await response.json();
     if (fullCodeOf(problem) !== "QUORATE_FORBIDDEN/origin") return undefined;

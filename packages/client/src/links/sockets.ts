@@ -1,28 +1,28 @@
-// Channels over TCP and TLS, in Node, Deno and Bun. The platform's modules are loaded only when a
-// connection is dialled, so that browsers can load this file.
+// TCP and TLS channels for Node.js, Deno and Bun. Built-in modules aren't loaded until a connection
+// is dialled, so this file is safe to import in a browser.
 
 import { type ArrangedCertificates, CertificateArranger } from "@quorate/connection";
 import { QuorateError } from "@quorate/contracts";
 import { channelOf, type Dial } from "../protocol/channel.ts";
 import { describeFailure } from "./link.ts";
 
-/** Certificates and key for `tls://` and `https://` endpoints, as PEM strings. */
+/** PEM-encoded certificates and private key for `tls://` and `https://` endpoints. */
 export type TlsOptions = {
   /**
-   * The root or intermediate authorities that may have signed the nodes' certificates. Default: the
-   * authorities of the platform.
+   * The root or intermediate CAs to trust when verifying the nodes' certificates. Defaults to the
+   * platform's CAs.
    */
   readonly ca?: string;
-  /** The certificate of this client, if the nodes require one. */
+  /** The client certificate, if the nodes require one. */
   readonly cert?: string;
   readonly key?: string;
-  /** The name in the servers' certificates, if it is not the host of the endpoint. */
+  /** The name to expect in the nodes' certificates, if it differs from the endpoint's host name. */
   readonly servername?: string;
 };
 
 /**
- * Returns a `Dial` for the platform's sockets. Throws `QUORATE_TLS_FAILED/unusable` if a string in
- * `tls` cannot be read completely.
+ * Returns a `Dial` that uses the platform's sockets. Throws `QUORATE_TLS_FAILED/unusable` if any
+ * PEM string in `tls` can't be fully parsed.
  */
 export function socketDial(tls: TlsOptions = {}): Dial {
   const certificates = readCertificates(tls);
@@ -32,7 +32,7 @@ export function socketDial(tls: TlsOptions = {}): Dial {
     const port = Number(url.port);
     const isTls = url.protocol === "tls:";
     const node = platform();
-    // TLS does not allow an IP address as the server name (RFC 6066, section 3).
+    // SNI doesn't allow an IP address as the server name (RFC 6066, section 3).
     const servername = tls.servername ?? (/^[\d.]+$|:/.test(host) ? "" : host);
     const socket = isTls
       ? node
@@ -53,9 +53,9 @@ export function socketDial(tls: TlsOptions = {}): Dial {
 }
 
 /**
- * Returns a function that returns the options of `node:tls` for a new connection. The options
- * change when a certificate in `tls` expires or becomes valid. Throws
- * `QUORATE_TLS_FAILED/unusable`.
+ * Parses the certificates in `tls` and returns a function that builds the `node:tls` options for
+ * each new connection. The options can't be computed just once, because they change when a
+ * certificate expires or becomes valid. Throws `QUORATE_TLS_FAILED/unusable`.
  */
 export function readCertificates(tls: TlsOptions): () => ArrangedCertificates {
   const arranger = new CertificateArranger(tls);
@@ -63,7 +63,10 @@ export function readCertificates(tls: TlsOptions): () => ArrangedCertificates {
   return () => ({ ...arranger.at(Date.now()), ...trust });
 }
 
-/** Returns Node's `process`, which loads modules without an import. Throws in browsers. */
+/**
+ * Returns the Node.js `process` object, which lets us load built-in modules without importing them.
+ * Throws in browsers.
+ */
 export function platform(): NodeJS.Process {
   if (typeof globalThis.process?.getBuiltinModule === "function") return globalThis.process;
   const message =

@@ -1,9 +1,10 @@
-// Carries all watches of a client over HTTP in one response. A browser opens at most six
-// connections to an origin, so a response for each watch would leave none for calls.
+// Multiplexes all of a client's HTTP watches over a single streamed response. Browsers only open
+// six connections per origin, so using one per watch would soon leave none for calls.
 //
-// A short request starts and ends watches in the open stream. A load balancer may send that request
-// to a node that does not have the stream. The client then replaces the stream by a new one with
-// all its watches, and receives only the results that differ.
+// Watches are added to and removed from the open stream with separate, short requests. A load
+// balancer may route one of those to a node that doesn't hold the stream. If so, the client opens a
+// replacement stream with all of its watches, and the node only sends the results that have
+// changed.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { EncodedRequest } from "../protocol/requests.ts";
@@ -16,43 +17,49 @@ import {
 import { randomKey } from "../random-key.ts";
 import type { Receiver, Sent } from "./link.ts";
 
-/** Posts a request, as `post` of `http.ts` does. */
+/** Sends an HTTP request. See `post` in `http.ts`. */
 type Post = (endpoint: string, request: EncodedRequest, receiver: Receiver) => Sent;
 
 type Watch = {
   readonly id: number;
   readonly content: Uint8Array;
   readonly receiver: Receiver;
-  /** The digest of the latest result, from this stream or an earlier one. */
+  /**
+   * The digest of the latest result. It carries over to a replacement stream, so that unchanged
+   * results aren't sent again.
+   */
   digest: string | undefined;
-  /** The progress of the watch in the current stream. */
+  /** How far the watch has got on the current stream. */
   state: "unsent" | "sent" | "live";
 };
 
 type Stream = {
   readonly id: string;
   readonly response: Sent;
-  /** `unreachable` means that a change did not reach the node that has this stream. */
+  /** `unreachable` means that a change request didn't reach the node holding this stream. */
   state: "opening" | "open" | "changing" | "unreachable";
-  /** The ids of the watches that have ended in the client, but not yet at the node. */
+  /** The IDs of watches that have ended locally but that the node hasn't been told about yet. */
   ended: number[];
-  /** Abandons the change that is in flight. */
+  /** Cancels the in-flight change request. */
   discardChange?: () => void;
 };
 
 /**
- * How long the end of a watch is held back. A feed starts its next watch soon after it ends one,
- * and one request then does both.
+ * How long to wait before telling the node that a watch has ended. A change feed starts a new watch
+ * soon after ending the previous one, so the delay lets a single request do both.
  */
 const END_DELAY_MS = 100;
 /**
- * This is shorter than a watch waits for its first response, so that a replacement stream can still
- * deliver that response in time.
+ * The timeout for change requests. It's shorter than a watch's timeout for its first response, so
+ * that there's still time to deliver that response on a replacement stream.
  */
 const CHANGE_TIMEOUT_MS = 1000;
-/** Limits the inputs of all watches together, because one request must be able to carry them. */
+/**
+ * The limit on the combined size of all watch inputs, since they all have to fit in the request
+ * that opens a stream.
+ */
 const MAX_CONTENT_BYTES = 1024 * 1024;
-/** Errors that concern a node, and not one watch. */
+/** Error codes that indicate a problem with the node rather than with an individual watch. */
 const aboutNode = /^QUORATE_(?:UNREACHABLE|STALE_TOO_OLD|NO_LEADER|MEMBER_BEHIND|CLOSED)$/;
 
 export class WatchStream {
@@ -72,13 +79,17 @@ export class WatchStream {
   }
 
   /**
-   * The endpoint that new watches must use. Undefined if there is no watch, so that any will do.
+   * The endpoint that new watches must use in order to share the stream. Undefined if there are no
+   * watches, in which case any endpoint will do.
    */
   get endpoint(): string | undefined {
     return this.#watches.size > 0 ? this.#endpoint : undefined;
   }
 
-  /** Starts a watch at the end of this turn. Throws `QUORATE_BUSY` or `QUORATE_TOO_LARGE`. */
+  /**
+   * Adds a watch, which starts at the end of this event loop turn. Throws `QUORATE_BUSY` if there
+   * are too many watches, or `QUORATE_TOO_LARGE` if their inputs are too large.
+   */
   add(endpoint: string, content: Uint8Array, receiver: Receiver): Sent {
     if (this.#watches.size >= maxStreamWatches) throw tooManyWatches();
     if (this.#contentBytes + content.length > MAX_CONTENT_BYTES) throw inputsTooLarge();
@@ -93,16 +104,16 @@ export class WatchStream {
   }
 
   /**
-   * Called after a watch has failed. If the node has responded to no watch, fails all watches, so
-   * that they move together. Otherwise they could fail and return in turns, and keep each other at
-   * that node.
+   * Called when a watch fails. If the node hasn't answered any watch, this fails them all so that
+   * they move to another node together. Otherwise they could take turns failing and rejoining, and
+   * the stream would never leave the unhealthy node.
    */
   onWatchFailed(endpoint: string, error: QuorateError): void {
     if (endpoint !== this.#endpoint || !aboutNode.test(error.code)) return;
     if (!this.#hasWatch(({ digest }) => digest !== undefined)) this.#loseAll(error);
   }
 
-  /** Call it after all watches have ended. */
+  /** Closes the stream. All watches must have ended first. */
   close(): void {
     this.#cancelDelay?.();
     this.#disconnect();
@@ -137,7 +148,10 @@ export class WatchStream {
     });
   }
 
-  /** Tells the node which watches have begun and ended, unless an earlier request is in flight. */
+  /**
+   * Tells the node which watches have started and ended. Does nothing while an earlier request is
+   * still in flight.
+   */
   #update(): void {
     const stream = this.#stream;
     if (this.#watches.size === 0) return;
@@ -146,8 +160,8 @@ export class WatchStream {
     } else if (stream.state === "open") {
       this.#change(stream);
     } else if (stream.state === "unreachable") {
-      // Wait for the first responses. Otherwise a busy feed would replace each stream before slower
-      // watches have a result.
+      // Wait until every watch has had its first response before replacing the stream. Otherwise a
+      // busy change feed would keep replacing it and starve the slower watches.
       if (!this.#hasWatch(({ state }) => state === "sent")) this.#open();
     }
   }
@@ -177,8 +191,8 @@ export class WatchStream {
       for (const watch of added) watch.state = "unsent";
       this.#continueAs(stream, "unreachable");
     };
-    // Only the added watches fail. A new stream would exceed the rate limit too, and the other
-    // watches would lose their stream.
+    // When rate limited, only fail the watches being added. Opening a replacement stream would hit
+    // the same limit and would disconnect the existing watches too.
     const onLimited = (error: QuorateError): void => {
       stream.discardChange?.();
       stream.state = "open";
@@ -213,8 +227,8 @@ export class WatchStream {
     watch.digest = digest;
     if (digest === undefined) {
       this.#forget(watch);
-      // The node ends a stream that has no watches. Disconnect first, so that the next watch is not
-      // added to that stream.
+      // The node closes a stream once its last watch ends. Disconnect now so that we don't add the
+      // next watch to a stream that's about to close.
       if (!this.#hasWatch(({ state }) => state !== "unsent")) this.#disconnect();
     }
     if (stream !== this.#stream || stream.state === "unreachable") this.#deferUpdate();

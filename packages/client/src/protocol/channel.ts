@@ -1,28 +1,29 @@
-// The part of a socket that clients and nodes use. TCP and TLS sockets implement it, and tests use
-// pairs of queues.
+// The minimal socket interface that clients and nodes rely on. It's backed by TCP or TLS sockets in
+// production and by in-memory queues in tests.
 
 import { systemClock } from "@quorate/contracts";
 
-/** How long the other side may take to read the last bytes, in ms. */
+/** How long a graceful close waits for the other end to read any remaining data, in ms. */
 const LINGER_MS = 3000;
 
-/** One end of a connection that carries bytes. */
+/** One end of a bidirectional byte stream. */
 export type ByteChannel = {
   /**
-   * Returns false if the writer should wait for `onDrain`. The caller must not change the bytes
-   * afterwards.
+   * Writes `bytes`, which the caller must not modify afterwards. Returns false to signal
+   * backpressure, in which case the caller should wait for `onDrain`.
    */
   write(bytes: Uint8Array): boolean;
   /**
-   * Sends what was written, and then closes. Closes anyway if the other side does not read it soon.
+   * Flushes buffered data and then closes the channel. If the other end doesn't read the data
+   * promptly, the channel is closed anyway.
    */
   end(): void;
-  /** Closes at once. Unsent bytes are lost. */
+  /** Closes the channel immediately, discarding any unsent data. */
   destroy(): void;
-  /** Stops reading until `resume`. */
+  /** Stops reading until `resume` is called. */
   pause(): void;
   resume(): void;
-  /** Returns the number of bytes that were written but not yet sent. */
+  /** Returns the number of bytes that have been written but not yet sent. */
   bufferedBytes(): number;
 };
 
@@ -30,7 +31,8 @@ export type ByteChannelEvents = {
   onData(bytes: Uint8Array): void;
   onDrain(): void;
   /**
-   * Called once, whichever side has closed the channel. `reason` is a phrase for error messages.
+   * Called exactly once, regardless of which end closed the channel. `reason` is a phrase for use
+   * in error messages.
    */
   onClose(reason: string): void;
 };
@@ -41,7 +43,10 @@ export type Dial = (
   events: ByteChannelEvents & { onOpen(): void },
 ) => ByteChannel;
 
-/** Wraps a socket of `node:net` or `node:tls`. The caller subscribes to the socket's events. */
+/**
+ * Wraps a `node:net` or `node:tls` socket as a `ByteChannel`. The caller is responsible for
+ * subscribing to the socket's events.
+ */
 export function channelOf(socket: {
   readonly writableLength: number;
   write(bytes: Uint8Array): boolean;

@@ -1,9 +1,9 @@
-// The error for a caller that reaches another cluster than its own. Both clients and nodes detect
-// this.
+// The error for a client that reaches a different cluster from the one it's pinned to. It's part of
+// the protocol because either the client or the node can detect the mismatch.
 
 import { QuorateError } from "@quorate/contracts";
 
-/** Returns `QUORATE_CLUSTER_CHANGED`. `node` is the id or the endpoint of the node. */
+/** Returns a `QUORATE_CLUSTER_CHANGED` error. `node` is the node's ID or endpoint. */
 export function clusterChanged(
   node: string,
   details: { readonly clusterId: string; readonly expectedClusterId: string },

@@ -1,7 +1,8 @@
-// The frames between a client and a node. After hello and welcome, each frame carries the requests
-// or responses of one turn of the event loop. Each of these messages has the form:
+// Framing for connections between a client and a node. After the hello/welcome handshake, each
+// frame carries the requests or responses from one event loop turn. Each message in a frame is laid
+// out as follows:
 //
-//   length of the rest (4 bytes) · id of the request (8, a double) · kind (1) · content
+//   remaining length (4 bytes) · request ID (8, a double) · kind (1) · content
 
 import {
   type FrameType,
@@ -14,54 +15,55 @@ import {
 import { BytePool, schema } from "@quorate/contracts/adapter-kit";
 import { type EncodedRequest, notUnderstood, responseKind } from "./requests.ts";
 
-/** The client's first frame. */
+/** The first frame that a client sends. */
 type Hello = { readonly versions: readonly number[]; readonly token?: string };
 
-/** The node's response to a hello. The client may send requests after it. */
+/** The node's response to a hello. Once the client receives it, it can start sending requests. */
 export type Welcome = {
   readonly version: number;
   readonly clusterName: string;
-  /** Undefined while the node is empty and belongs to no cluster. */
+  /** Undefined if the node is empty and hasn't joined a cluster yet. */
   readonly clusterId?: string | undefined;
   readonly nodeId: string;
-  /** The most requests of this connection that the node processes at once. */
+  /** The maximum number of requests that the node will process concurrently on this connection. */
   readonly maxInFlight: number;
 };
 
 export type Message = EncodedRequest & { readonly id: number };
 
-/** The largest payload of a frame. */
+/** The maximum size of a frame's payload. */
 export const maxFrameBytes: number = 4 * 1024 * 1024;
-/** A frame of this size is sent at once instead of growing further. */
+/** Once a frame reaches this size, it's sent immediately instead of collecting more messages. */
 const fullBytes = 64 * 1024;
 const lengthBytes = 4;
 const startBytes = 9;
-/** The largest content of a message. */
+/** The maximum size of a single message's content. */
 export const maxContentBytes: number = maxFrameBytes - fullBytes - lengthBytes - startBytes;
 const initialBytes = 4096;
 const pool = new BytePool();
 
-/** Returns the frame with which a client begins. */
+/** Encodes the hello frame that a client sends to start the handshake. */
 export function helloFrame(token?: string): Uint8Array {
   return handshakeFrame("hello", { versions: [protocolVersion], token });
 }
 
-/** Throws `QUORATE_DECODE_FAILED`. */
+/** Decodes a handshake frame. Throws `QUORATE_DECODE_FAILED` if it's malformed. */
 export function readHello(payload: Uint8Array): Hello {
   return readHandshake<Hello & { readonly lane?: never }>("hello", payload, {
-    // Only the hello between nodes has a lane. This rejects a node that dials a client port.
+    // Only node-to-node hellos include a lane, so this rejects a peer that has dialled the client
+    // port by mistake.
     lane: schema.is("absent", (lane) => lane === undefined),
     versions: schema.listOf(schema.count),
     token: schema.optional(schema.string),
   });
 }
 
-/** Returns the frame after which a client may send requests. */
+/** Encodes the welcome frame that a node sends to complete the handshake. */
 export function welcomeFrame(welcome: Welcome): Uint8Array {
   return handshakeFrame("welcome", welcome);
 }
 
-/** Throws `QUORATE_DECODE_FAILED`. */
+/** Decodes a handshake frame. Throws `QUORATE_DECODE_FAILED` if it's malformed. */
 export function readWelcome(payload: Uint8Array): Welcome {
   const fields = { version: schema.count, clusterName: schema.string, nodeId: schema.string };
   return readHandshake<Welcome>("welcome", payload, {
@@ -71,7 +73,7 @@ export function readWelcome(payload: Uint8Array): Welcome {
   });
 }
 
-/** Collects messages into frames of one type. */
+/** Batches messages into frames of a given type. */
 export class MessageWriter {
   readonly #type: FrameType;
   #bytes = new Uint8Array(initialBytes);
@@ -91,7 +93,9 @@ export class MessageWriter {
     return this.#length >= fullBytes;
   }
 
-  /** Adds a message, whose content has at most `maxContentBytes`. */
+  /**
+   * Appends a message to the current frame. `content` must not be larger than `maxContentBytes`.
+   */
   add(id: number, kind: number, content: Uint8Array): void {
     const start = this.#length;
     this.#length = start + lengthBytes + startBytes + content.length;
@@ -106,20 +110,20 @@ export class MessageWriter {
     this.#bytes.set(content, start + lengthBytes + startBytes);
   }
 
-  /** Adds the response to the request with this id. */
+  /** Appends the response to request `id`. */
   addResponse(id: number, response: Uint8Array): void {
     this.add(id, responseKind, response);
   }
 
   /**
-   * Returns the frame with all added messages, and begins the next frame.
+   * Returns a frame containing the messages added so far, and starts a new one.
    *
-   * @param mayWait True if the frame may be kept for long. It then gets a buffer of its own,
-   *   because a pooled frame keeps its whole pool in memory.
+   * @param mayWait True if the frame might be held for a long time. If so, it gets its own buffer,
+   *   because a pooled frame would keep the entire pool in memory.
    */
   take(mayWait = false): Uint8Array {
-    // A large buffer is handed over instead of copied. Each connection has a writer, and together
-    // they would keep too much memory.
+    // Hand off a large buffer instead of copying from it and keeping it. There's one writer per
+    // connection, so retaining large buffers would use too much memory.
     const isLarge = this.#bytes.length > 4 * fullBytes;
     let frame: Uint8Array = this.#bytes.subarray(0, this.#length);
     if (!isLarge) frame = mayWait ? frame.slice() : pool.copy(frame);
@@ -135,7 +139,7 @@ export class MessageWriter {
   }
 }
 
-/** Reads the messages of one frame, one after the other. */
+/** Iterates over the messages in a frame. */
 export class MessageReader {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
@@ -146,14 +150,14 @@ export class MessageReader {
     this.#view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
   }
 
-  /** The kind of the message that `next` would return. Undefined if there is none. */
+  /** Peeks at the kind of the next message. Undefined if there are no more messages. */
   get nextKind(): number | undefined {
     return this.#bytes[this.#offset + lengthBytes + 8];
   }
 
   /**
-   * Returns the next message, or undefined at the end. Its content is a view into the frame. Throws
-   * `QUORATE_DECODE_FAILED`.
+   * Returns the next message, or undefined at the end of the frame. The content is a view into the
+   * frame, not a copy. Throws `QUORATE_DECODE_FAILED` if the message is truncated.
    */
   next(): Message | undefined {
     const start = this.#offset;

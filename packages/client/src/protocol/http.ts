@@ -1,29 +1,38 @@
-// The client protocol over HTTP. Every request is posted to one path. Its body is the kind (one
-// byte) and the content. The body of the response is the encoded result.
+// The client protocol over HTTP. Every request is a POST to the same path, with a body consisting
+// of the request kind (one byte) followed by its content. The response body is the encoded result.
 //
-// Watches share a streamed response: see `watch-streams.ts`. It consists of frames, each preceded
-// by its length (4 bytes). Empty frames are heartbeats.
+// Watches share a single streamed response (see `watch-streams.ts`), which is a sequence of frames
+// with 4-byte length prefixes. Empty frames are heartbeats.
 
 import { concatBytes } from "@quorate/contracts/adapter-kit";
 import { notUnderstood } from "./requests.ts";
 
-/** The path for requests of clients. */
+/** The URL path that clients send all requests to. */
 export const clientPath = "/v1/client";
-/** The content type of requests and responses. It forces a CORS preflight across origins. */
+/**
+ * The content type for both requests and responses. Using it forces browsers to send a CORS
+ * preflight for cross-origin requests.
+ */
 export const contentType = "application/octet-stream";
-/** In a request, the cluster id that the caller requires. In a response, the node's cluster id. */
+/**
+ * The header that carries the expected cluster ID in a request, and the node's actual cluster ID in
+ * a response.
+ */
 export const clusterIdHeader = "raft-cluster-id";
-/** In a response, how long the node recognizes an idempotency key while it leads, in ms. */
+/**
+ * The response header that says how long the node remembers idempotency keys while it's the leader,
+ * in ms.
+ */
 export const keyWindowHeader = "raft-key-window-ms";
 /**
- * A response that delivers nothing for this long counts as lost. Nodes send at least three frames
- * of a stream in this time.
+ * A response is considered lost if no data arrives for this long. Nodes send at least three frames
+ * per stream in this period.
  */
 export const maxSilenceMs = 6000;
 
 const lengthBytes = 4;
 
-/** The empty frame, and how often a node sends it. */
+/** The empty frame that nodes send as a heartbeat, and how often they send it. */
 export const streamHeartbeat: {
   readonly bytes: Uint8Array<ArrayBuffer>;
   readonly everyMs: number;
@@ -32,13 +41,13 @@ export const streamHeartbeat: {
   everyMs: maxSilenceMs / 3,
 };
 
-/** Returns the window in the header `keyWindowHeader`, if a response has one. */
+/** Returns the idempotency key window from a response's `keyWindowHeader`, if present. */
 export function keyWindowIn(headers: Headers): number | undefined {
   const windowMs = Number(headers.get(keyWindowHeader));
   return windowMs > 0 ? windowMs : undefined;
 }
 
-/** Returns a response with its length in front, as a frame of a stream. */
+/** Adds a length prefix to a response so that it can be sent as a stream frame. */
 export function streamFrame(response: Uint8Array): Uint8Array<ArrayBuffer> {
   const frame = new Uint8Array(lengthBytes + response.length);
   new DataView(frame.buffer).setUint32(0, response.length);
@@ -46,21 +55,21 @@ export function streamFrame(response: Uint8Array): Uint8Array<ArrayBuffer> {
   return frame;
 }
 
-/** Reads the frames of a stream. */
+/** Splits a streamed response into frames. */
 export class StreamReader {
   readonly #maxBytes: number;
-  /** The received bytes of the incomplete frame. */
+  /** The chunks received so far for the current, incomplete frame. */
   #parts: Uint8Array[] = [];
-  /** The number of bytes that must arrive before a length or a frame can be complete. */
+  /** How many more bytes are needed to complete the current length prefix or frame. */
   #missingBytes = lengthBytes;
 
-  /** `maxBytes` is the size of the largest acceptable response. */
+  /** `maxBytes` is the maximum response size to accept. */
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
   }
 
   /**
-   * Adds received bytes, and returns the responses that they complete. Throws
+   * Consumes a chunk of the stream and returns any responses that are now complete. Throws
    * `QUORATE_DECODE_FAILED` if a response is too large.
    */
   push(bytes: Uint8Array): readonly Uint8Array[] {

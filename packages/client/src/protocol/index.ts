@@ -1,5 +1,6 @@
-// The frames and requests between a client and a node, for authors of clients and servers.
-// These functions run for each message, so they check received bytes, but trust their types.
+// The wire protocol between clients and nodes, for anyone implementing a client or server. These
+// functions are on the hot path, so they validate bytes from the network but not their arguments'
+// types.
 
 export { channelOf } from "./channel.ts";
 export { clusterChanged } from "./cluster-changed.ts";

@@ -1,53 +1,65 @@
-// The requests of clients. Each is encoded as a kind and its content. `@quorate/state` encodes the
-// calls inside them, and also every response (`decodeResult`).
+// Client requests, each of which is encoded as a kind followed by its content. The calls inside the
+// requests are encoded by `@quorate/state`, as are all responses (see `decodeResult`).
 
 import { QuorateError } from "@quorate/contracts";
 import { type Consistency, consistencies } from "@quorate/contracts/internal";
 import { markRetry } from "@quorate/state/protocol";
 
-/** The conditions that the state must meet before a node serves a query. */
+/** The consistency requirements that a node must meet before it can serve a query. */
 export type ReadConditions = {
   readonly consistency: Consistency;
   /**
-   * Lets followers serve `linearizable` and `lease` queries. A follower asks the leader for the
-   * read index, and waits until it has applied that index.
+   * Allows followers to serve `linearizable` and `lease` queries. The follower asks the leader for
+   * a read index and waits until it has applied the log up to that point.
    */
   readonly forward: boolean;
   /**
-   * The lowest log index that the state must include; 0 accepts any state. With `client.lastIndex`,
-   * the state includes all earlier calls of the client.
+   * The log index that the node must have applied before it answers, or 0 for no minimum. Pass
+   * `client.lastIndex` to see the effects of all of the client's earlier calls.
    */
   readonly minIndex: number;
-  /** For `stale`: how long the node may have missed commits, in ms. `Infinity` sets no limit. */
+  /**
+   * For `stale` queries, the maximum time for which the node may have been missing commits, in ms.
+   * `Infinity` means no limit.
+   */
   readonly maxAgeMs: number;
-  /** How long the node may wait until it can respond, in ms. */
+  /** How long the node can wait for these conditions to be met, in ms. */
   readonly timeoutMs: number;
 };
 
 /**
- * A request to a node. `watch` gets responses until it fails. `cancel` and `cluster` get no
- * response. All other requests get one response.
+ * A request to a node. Most requests get exactly one response. The exceptions are `watch`, which
+ * keeps getting responses until it fails, and `cancel` and `cluster`, which don't get any.
  */
 export type ClientRequest =
-  /** A command or a request about a session, for the leader. See `encodeCall`. */
+  /** A command or session management request, which must go to the leader. See `encodeCall`. */
   | { readonly type: "write"; readonly request: Uint8Array }
-  /** `call` is a query that `encodeCall` has encoded. */
+  /** Runs the query in `call`, which is encoded with `encodeCall`. */
   | { readonly type: "query"; readonly call: Uint8Array; readonly conditions: ReadConditions }
-  /** The result of a query as of `minIndex` or later, then every result that differs. */
+  /**
+   * Streams a query's result as of `minIndex` or later, followed by a new result whenever it
+   * changes.
+   */
   | { readonly type: "watch"; readonly call: Uint8Array; readonly minIndex: number }
-  /** Ends the watch with the same id, or drops that write if it is still queued. */
+  /**
+   * Cancels the request with the same ID. A watch is ended, and a write is dropped if it's still
+   * queued.
+   */
   | { readonly type: "cancel" }
-  /** The status of the node that is asked. */
+  /** Asks the receiving node for its status. */
   | { readonly type: "status" }
-  /** Transfers leadership to a voter. Without `to`, the leader chooses the voter. */
+  /** Transfers leadership to a voter. If `to` is undefined, the leader picks one. */
   | { readonly type: "transfer"; readonly to: string | undefined }
-  /** The node executes the later requests of this connection only if it belongs to this cluster. */
+  /**
+   * Tells the node to reject later requests on this connection unless it belongs to the given
+   * cluster.
+   */
   | { readonly type: "cluster"; readonly clusterId: string };
 
-/** A request as it is sent. */
+/** A request in its wire format. */
 export type EncodedRequest = { readonly kind: number; readonly content: Uint8Array };
 
-/** The position of a kind is its code on the wire. */
+/** Each kind's index in this array is its code on the wire, so the order must not change. */
 const kinds = [
   "response",
   "write",
@@ -58,13 +70,16 @@ const kinds = [
   "transfer",
   "cluster",
 ] as const;
-/** The conditions take one byte for the consistency and `forward`, and three doubles. */
+/**
+ * Read conditions are encoded as one byte for `consistency` and `forward`, followed by three
+ * doubles.
+ */
 const conditionBytes = 1 + 3 * 8;
 const maxClusterIdBytes = 128;
 const forwardFlag = 0x80;
 /**
- * The conditions are encoded here. A new `DataView` for each request would cost more than the rest
- * of its encoding.
+ * A shared buffer for encoding read conditions. Creating a `DataView` for each request would cost
+ * more than the rest of the encoding put together.
  */
 const scratch = new Uint8Array(conditionBytes);
 const view = new DataView(scratch.buffer);
@@ -76,16 +91,19 @@ const anyState = {
   timeoutMs: 0,
 } as const;
 
-/** The kind of a message that carries a response. */
+/** The message kind for responses. */
 export const responseKind = 0;
-/** The kind of a request that starts a watch. */
+/** The message kind for starting a watch. */
 export const watchKind: number = kinds.indexOf("watch");
-/** The kind of a request that cancels another. */
+/** The message kind for cancelling an earlier request. */
 export const cancelKind: number = kinds.indexOf("cancel");
-/** The kind of a message with a cluster id. A node also sends it, if its welcome had no id. */
+/**
+ * The message kind that carries a cluster ID. Nodes also send it if they didn't have a cluster ID
+ * at the time of the handshake.
+ */
 export const clusterKind: number = kinds.indexOf("cluster");
 
-/** Encodes a request. The content of a write is not copied. */
+/** Encodes a request. For writes, the result shares the request's buffer rather than copying it. */
 export function encodeRequest(request: ClientRequest): EncodedRequest {
   const kind = kinds.indexOf(request.type);
   switch (request.type) {
@@ -108,7 +126,10 @@ export function encodeRequest(request: ClientRequest): EncodedRequest {
   }
 }
 
-/** Returns a query or a watch with the mark of a retry, and any other request unchanged. */
+/**
+ * Returns a copy of a query or watch request with the retry flag set. Other requests are returned
+ * unchanged.
+ */
 export function markReadAsRetry(encoded: EncodedRequest): EncodedRequest {
   const type = kinds[encoded.kind];
   if (type !== "query" && type !== "watch") return encoded;
@@ -118,7 +139,8 @@ export function markReadAsRetry(encoded: EncodedRequest): EncodedRequest {
 }
 
 /**
- * Throws `QUORATE_DECODE_FAILED`. The call inside a request is checked later, when it is decoded.
+ * Decodes a request, throwing `QUORATE_DECODE_FAILED` if it's malformed. The call inside it isn't
+ * validated until that's decoded in turn.
  */
 export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest {
   const type = kinds[kind];
@@ -136,7 +158,7 @@ export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest 
     case "transfer":
       return { type, to: new TextDecoder().decode(content) || undefined };
     case "cluster":
-      // The length is limited because a node stores this id for each connection.
+      // Nodes keep this ID in memory for every connection, so limit its length.
       if (content.length > maxClusterIdBytes) throw notUnderstood("a cluster id that is too long");
       return { type, clusterId: new TextDecoder().decode(content) };
     case "cancel":
@@ -147,7 +169,7 @@ export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest 
   }
 }
 
-/** Returns the error for bytes that violate the protocol. The receiver closes the connection. */
+/** Returns the error for a protocol violation, after which the receiver closes the connection. */
 export function notUnderstood(problem: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_DECODE_FAILED",

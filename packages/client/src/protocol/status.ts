@@ -1,43 +1,47 @@
-// The status of a node, as clients and operators see it.
+// The node status that's reported to clients and operators.
 
 import type { StateLimits } from "@quorate/state";
 
-/** One node's view of itself and of the cluster. */
+/** One node's view of itself and the cluster. */
 export type StatusReport = {
-  /** The name of the cluster. Several clusters may have the same name. */
+  /** The cluster name, which isn't necessarily unique. */
   readonly cluster: string;
-  /** The random id of the cluster; null while the node is empty and belongs to no cluster. */
+  /**
+   * The randomly generated cluster ID, or null if the node is empty and hasn't joined a cluster
+   * yet.
+   */
   readonly clusterId: string | null;
   readonly id: string;
   readonly role: string;
   readonly term: number;
-  /** The id of the leader; null if none is known. */
+  /** The leader's ID, or null if this node doesn't know of a leader. */
   readonly leader: string | null;
   readonly commitIndex: number;
   readonly lastApplied: number;
   readonly lastIndex: number;
   readonly firstIndex: number;
-  /** Equal on all nodes with the same `lastApplied`. */
+  /** A hash of the replicated state, which is the same on all nodes with the same `lastApplied`. */
   readonly stateHash: string;
-  /** The limits of the state, such as `keyWindowMs`. They apply while this node leads. */
+  /** This node's state limits, such as `keyWindowMs`. They only apply while it's the leader. */
   readonly limits: StateLimits;
   readonly members: readonly {
     readonly id: string;
     readonly voter: boolean;
-    /**
-     * The member's addresses, as stored in the log: for other nodes, for HTTP, and for clients.
-     */
+    /** The member's peer, HTTP and client addresses, as recorded in the log. */
     readonly addresses: {
       readonly peer?: string;
       readonly http?: string;
       readonly client?: string;
     };
-    /** Only from the leader: the highest index known to be durable on the member. */
+    /**
+     * The highest log index that the member is known to have persisted. Only reported by the
+     * leader.
+     */
     readonly matchIndex?: number;
-    /** Only from the leader: milliseconds since the member's last response. */
+    /** The time since the member last responded, in ms. Only reported by the leader. */
     readonly lastContactMs?: number;
   }[];
 };
 
-/** The result of a transfer of leadership. */
+/** The result of a leadership transfer. */
 export type Transferred = { readonly leaderId: string; readonly term: number };

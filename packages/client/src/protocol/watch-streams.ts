@@ -1,6 +1,6 @@
-// The encoding of watches over HTTP. All watches of a client share one response, called their
-// stream. A browser cannot append to an open request, so the client starts and ends watches with
-// separate requests that name the stream.
+// The wire format for watches over HTTP. All of a client's watches share one long-lived response,
+// called a *stream*. Browsers can't append to a request that's already open, so the client starts
+// and ends watches using separate requests that refer to the stream by ID.
 
 import { bytesOf, Decoder } from "@quorate/state/internal";
 import { streamFrame } from "./http.ts";
@@ -11,43 +11,50 @@ import {
   notUnderstood,
 } from "./requests.ts";
 
-/** A watch that a request starts. */
+/** A watch to be started on a stream. */
 export type StreamedWatch = {
   readonly id: number;
-  /** The digest of the result that the client has from an earlier stream. */
+  /** The digest of the last result that the client received on an earlier stream, if any. */
   readonly digest: string | undefined;
-  /** The content of a request of the type `watch`. */
+  /** The encoded content of a `watch` request. */
   readonly content: Uint8Array;
 };
 
-/** Opens a stream, or changes the watches of an open one. */
+/** A request to open a stream, or to add and remove watches on an existing one. */
 export type StreamRequest = {
   readonly type: "open" | "change";
-  /** Random and secret, chosen by the client. */
+  /** A random ID chosen by the client, which must be kept secret. */
   readonly streamId: string;
-  /** The stream that this stream replaces. The replaced watches no longer count against limits. */
+  /**
+   * The ID of the stream being replaced, so that its watches stop counting towards the node's
+   * limits.
+   */
   readonly replacedId: string | undefined;
   readonly ended: readonly number[];
   readonly started: readonly StreamedWatch[];
 };
 
-/** One frame of a stream. */
+/** A stream frame, which carries one response for one watch. */
 export type WatchFrame = {
   readonly id: number;
-  /** Undefined for a failure, which ends the watch. */
+  /** The result's digest. Undefined if the response is a failure, which ends the watch. */
   readonly digest: string | undefined;
-  /** Empty if the result still has the digest that the client has sent. */
+  /**
+   * Empty if the result matches the digest that the client sent, since the client already has it.
+   */
   readonly response: Uint8Array;
 };
 
-/** The most watches of one stream. */
+/** The maximum number of watches per stream. */
 export const maxStreamWatches = 1024;
-/** The kind of the request that opens a stream. Kinds 0 to 7 are in `requests.ts`. */
+/** The message kind for opening a stream. Kinds 0 to 7 are defined in `requests.ts`. */
 export const openStreamKind = 8;
 const changeStreamKind = 9;
 const maxTextLength = 64;
 
-/** Encodes a request that only HTTP has. `decodeHttpRequest` reads it. */
+/**
+ * Encodes a stream request. These are only used over HTTP, and are decoded by `decodeHttpRequest`.
+ */
 export function encodeStreamRequest(request: StreamRequest): EncodedRequest {
   const { type, streamId, replacedId, ended, started } = request;
   const content = bytesOf((writer) => {
@@ -61,8 +68,8 @@ export function encodeStreamRequest(request: StreamRequest): EncodedRequest {
 }
 
 /**
- * Reads the body of any request over HTTP. Throws `QUORATE_DECODE_FAILED` or
- * `QUORATE_INPUT_INVALID/malformedBytes`.
+ * Decodes the body of any HTTP client request. Throws `QUORATE_DECODE_FAILED` or
+ * `QUORATE_INPUT_INVALID/malformedBytes` if it's malformed.
  */
 export function decodeHttpRequest(body: Uint8Array): ClientRequest | StreamRequest {
   const kind = body[0] ?? -1;
@@ -82,7 +89,7 @@ export function decodeHttpRequest(body: Uint8Array): ClientRequest | StreamReque
   return { type, streamId, replacedId, ended, started };
 }
 
-/** Returns a frame with its length in front. */
+/** Encodes a watch frame, including its length prefix. */
 export function encodeWatchFrame({ id, digest, response }: WatchFrame): Uint8Array<ArrayBuffer> {
   const content = bytesOf((writer) => {
     writer.values(id, digest);
@@ -91,7 +98,10 @@ export function encodeWatchFrame({ id, digest, response }: WatchFrame): Uint8Arr
   return streamFrame(content);
 }
 
-/** Throws `QUORATE_DECODE_FAILED` or `QUORATE_INPUT_INVALID/malformedBytes`. */
+/**
+ * Decodes a watch frame. Throws `QUORATE_DECODE_FAILED` or `QUORATE_INPUT_INVALID/malformedBytes`
+ * if it's malformed.
+ */
 export function decodeWatchFrame(bytes: Uint8Array): WatchFrame {
   const reader = new Decoder(bytes);
   const id = reader.wholeNumber(0);

@@ -1,4 +1,4 @@
-// The mark and the name, as in the header of the site.
+// The logo and product name, matching the website's header.
 
 import type { JSX } from "preact";
 import { markUrl } from "../mark.ts";

@@ -1,5 +1,5 @@
-// The layout of the page, from top to bottom: the header, the headline, the ring beside the
-// explanation of the election, and the last minute.
+// Lays out the dashboard. From top to bottom, it has the header, the headline, the ring of nodes
+// next to the election explanation, and a chart of the last minute.
 
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
@@ -76,13 +76,15 @@ const texts = translated(
 
 type Props = {
   readonly picture: Picture;
-  /** Why the latest request failed. If this is set, the picture is outdated. */
+  /**
+   * The error from the latest request, if it failed. When this is set, `picture` is out of date.
+   */
   readonly failure: string | undefined;
 };
 
 type ViewProps = Props & { readonly navigation: Navigation | undefined };
 
-/** Shows the view of the open tab. */
+/** Renders the currently selected tab. */
 export function ClusterPage(props: Props): JSX.Element {
   const { picture, failure } = props;
   const navigation = useNavigation(picture.demo === undefined);
@@ -175,7 +177,7 @@ function ActionButton({ action, run }: { action: Action; run: (action: Action) =
   );
 }
 
-/** Runs an action when its key is pressed. */
+/** Binds each action to its keyboard shortcut. */
 function useKeys(actions: readonly Action[], run: (action: Action) => void): void {
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
@@ -249,12 +251,13 @@ function Summary({ picture, failure }: Props) {
 }
 
 function describeArchive({ archivedIndex, lagMs }: ArchiveProgress): string {
-  // After a restart, the lag says nothing about the writes from before that restart.
+  // Don't show the lag until the archived index is known, because after a restart the lag doesn't
+  // account for earlier writes.
   if (archivedIndex === undefined) return texts().archiveUnknown;
   return lagMs === 0 ? texts().archived : texts().archiveLag(formatDuration(lagMs));
 }
 
-/** Links to the pages of the other reachable nodes. */
+/** Links to the other reachable nodes' dashboards. */
 function OtherViews({ picture: { viewer, reporter = viewer, members } }: Pick<Props, "picture">) {
   if (viewer === undefined || reporter === undefined) return null;
   const others = members.filter(({ url = "", role }) => /^https?:/.test(url) && role !== "away");

@@ -1,10 +1,10 @@
-// Translates the phrases that the demo sends: its buttons, its faults and its title. The demo knows
-// only English, because it prints the same phrases in the terminal.
+// Translates the text that the demo sends: button labels, fault descriptions and the title. The
+// demo only sends English because it prints the same text to the terminal.
 
 import { language } from "../language.ts";
 import type { Picture } from "../picture.ts";
 
-/** The first pattern that matches applies. */
+/** Patterns are tried in order, and the first match wins. */
 const chinese: readonly (readonly [RegExp, string])[] = [
   [/^Kill$/, "终止"],
   [/^Pause$/, "暂停"],
@@ -36,7 +36,7 @@ const chinese: readonly (readonly [RegExp, string])[] = [
   [/^(\d+) nodes?, (\S+), (\S+) storage$/, "$1 个节点，传输 $2，存储 $3"],
 ];
 
-/** Returns the picture of the demo in the language of the page. */
+/** Translates the demo's text in `picture` into the dashboard's current language. */
 export function withTranslatedPhrases(picture: Picture): Picture {
   const { demo, title, links, elections } = picture;
   if (demo === undefined || language.get() === "en") return picture;

@@ -1,11 +1,14 @@
-// Chooses the language of the page: the reader's earlier choice, or else the browser's language.
+// Selects the dashboard's language, using the user's saved choice or else the browser's language.
 
 import type { JSX } from "preact";
 import { language, preferredLanguage } from "../language.ts";
 
 const STORAGE_KEY = "quorate-language";
 
-/** Sets the first language, and keeps the attribute `lang` current for screen readers and fonts. */
+/**
+ * Sets the initial language, and keeps the `lang` attribute in sync for screen readers and font
+ * selection.
+ */
 export function startLanguage(): void {
   language.subscribe(() => {
     document.documentElement.lang = language.get();
@@ -14,7 +17,7 @@ export function startLanguage(): void {
   language.set(preferredLanguage(chosen === null ? navigator.languages : [chosen]));
 }
 
-/** A button that switches to the other language. Its label is in that language. */
+/** A button that switches languages. It's labelled in the language that it switches to. */
 export function LanguageSwitch(): JSX.Element {
   const other = language.get() === "en" ? "zh-CN" : "en";
   const choose = (): void => {

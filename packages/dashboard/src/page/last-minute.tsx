@@ -1,5 +1,5 @@
-// The chart of the last minute. It shows the role of each node, the writes per second as bars, and
-// each pause in the writes as a labelled gap.
+// A chart of the last minute. It shows each node's role, write throughput as bars, and each write
+// pause as a labelled gap.
 
 import { Fragment, type JSX } from "preact";
 import { lengthOf, type Pause, pauseOf } from "../explain.ts";
@@ -41,9 +41,9 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
   const fromMs = timeMs - WINDOW_MS;
   const latest = bars.at(-1);
   const highest = Math.max(1, ...bars.map(({ count }) => count));
-  // An election that was dated by a wrong clock can lie in the future.
+  // Skip gaps in the future, which can appear if an election was timestamped by a skewed clock.
   const gaps = gapsOf(picture).filter((gap) => gap.untilMs > fromMs && gap.fromMs <= timeMs);
-  // The middle of each gap, as a share of the chart's width.
+  // The midpoint of each gap, as a fraction of the chart's width.
   const shares = gaps.map(
     (gap) => ((Math.max(fromMs, gap.fromMs) + gap.untilMs) / 2 - fromMs) / WINDOW_MS,
   );
@@ -67,8 +67,8 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
             {gaps.map((gap, at) => {
               const share = shares[at] ?? 0;
               const pixelsTo = (other = Infinity): number => Math.abs(other - share) * innerWidth;
-              // Labels of neighbouring gaps are shortened. If two would still overlap, the earlier
-              // label is hidden.
+              // Shorten the labels of gaps that are close together. If two labels would still
+              // overlap, the earlier one is hidden.
               const hasRoom = Math.min(pixelsTo(shares[at - 1]), pixelsTo(shares[at + 1])) > 450;
               const duration = lengthOf(gap);
               const label = texts()[gap.isLocal ? "withoutLeader" : "withoutWrites"](duration);
@@ -102,7 +102,7 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
   );
 }
 
-/** Returns the pause of each election, and the current pause if writes are waiting now. */
+/** Returns each election's write pause, plus the ongoing pause if writes are currently blocked. */
 function gapsOf(picture: Picture): readonly Gap[] {
   const { elections, demo, timeMs } = picture;
   const gaps = elections.flatMap((election) => {
@@ -117,13 +117,15 @@ function gapsOf(picture: Picture): readonly Gap[] {
   return Number.isFinite(fromMs) ? [...gaps, current] : gaps;
 }
 
-/** Returns when the latest leader was lost, or -Infinity if there is no sign of any leader. */
+/**
+ * Returns when the last leader was lost, or -Infinity if there's no sign that there ever was one.
+ */
 function leaderLostAtMs({ lanes, members, viewer, timeMs }: Picture): number {
   const leadershipEnds = lanes.flatMap(({ changes }) =>
     changes.filter((_, at) => changes[at - 1]?.role === "leader"),
   );
-  // If the page was opened after the loss, the lanes do not show it, but the viewer's election
-  // timer does. A cluster in term 0 has never had a leader.
+  // If the dashboard was opened after the leader was lost, the lanes won't show when that happened,
+  // so fall back on this node's election timer. A cluster in term 0 has never had a leader.
   const { timer, term = 0 } = members.find(({ id }) => id === viewer) ?? {};
   const contactMs = timer === undefined || term === 0 ? -Infinity : timeMs - timer.elapsedMs;
   return Math.max(contactMs, ...leadershipEnds.map(({ atMs }) => atMs));

@@ -1,5 +1,5 @@
-// The entry point of the page in the browser. It polls the server, asks for a token if the server
-// requires a token, and renders each picture.
+// The dashboard's browser entry point. It polls the server, prompts for a token if one is required,
+// and renders each update.
 
 import { type ComponentChild, render } from "preact";
 import { language, translated } from "../language.ts";
@@ -42,7 +42,7 @@ const RETRY_MS = 1000;
 let picture: Picture | undefined;
 let currentView = (): ComponentChild => null;
 
-/** Renders a view, and keeps it so that a change of the language can render it again. */
+/** Renders a view and remembers it, so that it can be re-rendered when the language changes. */
 function show(view: () => ComponentChild): void {
   currentView = view;
   render(view(), document.body);
@@ -107,8 +107,8 @@ function TokenForm() {
   );
 }
 
-// Only the demo's token is read from the address. The token of a real cluster would end up in the
-// browser's history and in the logs of proxies.
+// Only the demo accepts a token in the URL. A real cluster's token would leak into browser history
+// and proxy logs.
 const printed = isDemo ? new URLSearchParams(location.search).get("token") : null;
 if (printed !== null) token.set(encodeURIComponent(printed));
 startLanguage();

@@ -1,5 +1,6 @@
-// Turns an election into the frames of a slow replay. An election takes less time than the page
-// needs between two requests, so the frames come from the winner's summary, not from statuses.
+// Turns an election into frames for a slow-motion replay. Elections finish faster than the
+// dashboard polls, so the frames are reconstructed from the winner's summary rather than from
+// status samples.
 
 import { type Phase, stepsOf } from "../explain.ts";
 import { translated } from "../language.ts";
@@ -8,7 +9,7 @@ import type { RingLink, RingNode } from "../views/ring.tsx";
 import { wordFor } from "../words.ts";
 
 export type Frame = {
-  /** The position of the frame's step in the explanation of the election. */
+  /** The index of the corresponding step in the election's explanation. */
   readonly step: number;
   readonly caption: string;
   readonly nodes: readonly RingNode[];
@@ -45,7 +46,10 @@ function nodeOf(id: string, phase: Phase, election: Election): RingNode {
   return { id, role, title: wordFor()[role], notes };
 }
 
-/** Returns a role only if the winner has seen it. The summary says nothing about other nodes. */
+/**
+ * Returns a node's role as the winner saw it. Nodes that the winner's summary doesn't cover are
+ * `unknown`.
+ */
 function roleOf(id: string, phase: Phase, election: Election): Role {
   const { leaderId, previousLeaderId, reason, votes } = election;
   if (phase === "before" && id === previousLeaderId) return "leader";
@@ -63,7 +67,7 @@ const winnerRoles: Readonly<Record<Phase, Role>> = {
   leading: "leader",
 };
 
-/** Returns the line between the winner and another node. */
+/** Returns the link to draw between the winner and another node. */
 function linkOf(id: string, phase: Phase, election: Election): RingLink {
   const { leaderId, previousLeaderId, asked, votes, rejections } = election;
   const outward = { from: leaderId, to: id };

@@ -1,4 +1,4 @@
-// The slow replay of an election: when it starts, how it advances, and its controls.
+// Slow-motion election replay: when it starts, how it advances, and its playback controls.
 
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -31,7 +31,7 @@ type Position = { readonly election: Election; readonly at: number; readonly isP
 type Shown = Position & { readonly frame: Frame; readonly count: number };
 
 type Replay = {
-  /** Undefined while the page shows the present. */
+  /** Undefined while the dashboard is showing live data. */
   readonly shown: Shown | undefined;
   readonly move: (position: Position | undefined) => void;
 };
@@ -39,23 +39,26 @@ type Replay = {
 const allowsMotion = (): boolean => !matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /**
- * Keeps the position of the replay. An election that ends while the page of a node is open starts
- * its own replay. With reduced motion, nothing starts or advances by itself. Neither does a replay
- * start in the demo, where it would cover the nodes that the reader clicks.
+ * Tracks the replay position. If an election finishes while a node's dashboard is open, its replay
+ * starts automatically. Replays don't start or advance on their own if the user prefers reduced
+ * motion. They also don't start automatically in the demo, where they would cover the nodes that
+ * the user wants to click.
  */
 export function useReplay(picture: Picture, failure: string | undefined): Replay {
   const [position, move] = useState<Position>();
   const latest = picture.elections.at(-1);
   const leaderTerm = failure === undefined ? leaderOf(picture)?.term : undefined;
-  // A replay must not hide that the leader has changed again, or that the node is gone.
+  // Stop the replay if the leader changes again or the node goes down, so that it doesn't hide the
+  // change.
   useLayoutEffect(() => move(undefined), [leaderTerm]);
-  // Terms tell which election is new. Times cannot, because the node's clock may be set.
+  // Detect new elections by term rather than by timestamp, because the node's clock may jump.
   const seenTerm = useRef(leaderTerm ?? latest?.term);
   const current = latest?.term === leaderTerm ? latest : undefined;
   useLayoutEffect(() => {
     if (current === undefined || current.term === seenTerm.current) return;
     seenTerm.current = current.term;
-    // A node that has just started also reports an election that it did not attend.
+    // A node that has just started also reports an election from before it was running, so only
+    // replay elections in which this node was actually without a leader.
     const isNews = current.leaderless !== undefined && picture.demo === undefined;
     if (isNews && allowsMotion()) move({ election: current, at: 0, isPlaying: true });
   }, [current?.term]);
@@ -71,7 +74,7 @@ export function useReplay(picture: Picture, failure: string | undefined): Replay
   return { shown: position && frame && { ...position, frame, count: frames.length }, move };
 }
 
-/** The line above the ring during a replay. */
+/** The caption shown above the ring during a replay. */
 export function ReplayCaption({ shown }: { readonly shown: Shown }): JSX.Element {
   return (
     <p class="replay-caption" aria-live="polite">
@@ -83,7 +86,7 @@ export function ReplayCaption({ shown }: { readonly shown: Shown }): JSX.Element
 
 type ControlsProps = { readonly replay: Replay; readonly election: Election | undefined };
 
-/** One button starts and ends the replay, so that it keeps the focus. */
+/** Uses the same button to start and stop the replay, so that keyboard focus isn't lost. */
 export function ReplayControls({ replay: { shown, move }, election }: ControlsProps): JSX.Element {
   const start = election && { election, at: 0, isPlaying: allowsMotion() };
   const stepButton = (label: string, by: number) => {

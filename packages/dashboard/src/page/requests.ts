@@ -1,15 +1,18 @@
-// The requests of the page. They go only to the server that sent the page. Both come from the same
-// build, so the responses are not validated.
+// The dashboard's HTTP requests. Responses aren't validated, because requests only go to the server
+// that served the dashboard, and both come from the same build.
 
 import { History } from "../history.ts";
 import { addPast, pictureOf } from "../node-picture.ts";
 import type { LeaderView, NodeStatus, Picture, Sample } from "../picture.ts";
 
 const TIMEOUT_MS = 4000;
-/** A follower forwards each request for the leader's view, so the page asks less often for it. */
+/**
+ * Poll the leader's view less often than the status, because a follower has to forward each
+ * request.
+ */
 const VIEW_INTERVAL_MS = 400;
 const history = new History();
-/** The latest view of the leader, and the latest request for it. */
+/** The leader's most recent view of the cluster, and the state of our latest request for it. */
 const leader: { view: LeaderView | undefined; requestedAtMs: number; isPending: boolean } = {
   view: undefined,
   requestedAtMs: -Infinity,
@@ -21,7 +24,7 @@ export const token = {
   set: (value: string): void => sessionStorage.setItem("quorate-token", value),
 };
 
-/** An error response from the server. The message is the field `detail` of its body. */
+/** An error response from the server. The message is taken from the body's `detail` field. */
 export class ResponseError extends Error {
   status = 0;
   hint: string | undefined;
@@ -29,7 +32,9 @@ export class ResponseError extends Error {
 
 type RequestOptions = { readonly json?: object; readonly timeoutMs?: number };
 
-/** Sends a request with the token. Rejects with a `ResponseError` unless it succeeds. */
+/**
+ * Sends a request using the stored token. Rejects with a `ResponseError` if the status isn't 2xx.
+ */
 export async function request(
   path: string,
   method: string = "GET",
@@ -53,7 +58,7 @@ export async function request(
   throw error;
 }
 
-/** Reads the status of the node that served the page, and the past that the page has missed. */
+/** Fetches the status of the node that served the dashboard, and backfills any missing history. */
 export async function readNode(): Promise<Picture> {
   const response = await request("v1/status");
   const status: NodeStatus = await response.json();
@@ -61,22 +66,22 @@ export async function readNode(): Promise<Picture> {
   const isNew =
     status.lastElection !== undefined &&
     status.lastElection.term > (history.elections.at(-1)?.term ?? 0);
-  // A failure is ignored: the status contains the latest election, and only earlier elections would
-  // be missing.
+  // Ignore errors here. The status already includes the latest election, so at worst we miss
+  // earlier ones.
   if (isNew) await readElections().catch(() => {});
-  // Without the past, the chart is only shorter.
+  // Ignore errors here too, since the chart will just show less history.
   if (history.hasGapBefore(status.timeMs)) await readPast(status).catch(() => {});
   await updateLeaderView(status);
   return pictureOf(status, history, leader.view);
 }
 
-/** Returns the display name of a node. The default owner of a lock or a job is the id of a node. */
+/** Returns a node's display name. Also used for lock and job owners, which default to a node ID. */
 export function nameOf(id: string): string {
   return history.names.get(id) ?? id;
 }
 
 async function readPast(status: NodeStatus): Promise<void> {
-  // The view is as old as the gap.
+  // The cached leader view dates from before the gap, so it's stale.
   leader.view = undefined;
   const response = await request("v1/status/minute");
   const { samples }: { samples: readonly Sample[] } = await response.json();
@@ -84,8 +89,9 @@ async function readPast(status: NodeStatus): Promise<void> {
 }
 
 /**
- * Waits for the view only briefly. A frozen leader would otherwise freeze the page, and without any
- * wait, the first picture of each term would show healthy nodes as unknown.
+ * Refreshes the leader's view, but only waits briefly so that a hung leader can't freeze the
+ * dashboard. If we didn't wait at all, the first update in each term would show healthy nodes as
+ * unknown.
  */
 async function updateLeaderView({ role, leaderId }: NodeStatus): Promise<void> {
   const isDue = !leader.isPending && performance.now() - leader.requestedAtMs >= VIEW_INTERVAL_MS;

@@ -1,4 +1,4 @@
-// Turns a `Picture` into the input of the `Ring` view: the text beside each node, and the line
+// Turns a `Picture` into input for the `Ring` view: the labels next to each node and the link
 // between each pair of nodes.
 
 import type { Member, Picture } from "../picture.ts";
@@ -41,7 +41,8 @@ export function nodesOf(picture: Picture): readonly RingNode[] {
   const { members } = picture;
   return members.map((member) => {
     const notes = notesOf(member);
-    // A leader that is cut off keeps its role for a moment, but can no longer commit.
+    // A partitioned leader takes a moment to step down, but it can no longer commit, so don't draw
+    // it as the leader.
     if (member.role === "leader" && member !== leaderOf(picture)) {
       return { id: member.id, role: "unknown", title: texts().olderLeader, notes };
     }
@@ -49,7 +50,7 @@ export function nodesOf(picture: Picture): readonly RingNode[] {
       id: member.id,
       role: member.role,
       title: titleOf(member),
-      // With many nodes, there is room for only one note.
+      // Larger clusters only have room for one note per node.
       notes: members.length > 4 ? notes.slice(0, 1) : notes,
       timer: remainingShareOf(member),
     };
@@ -61,7 +62,7 @@ export function linksOf(picture: Picture): readonly RingLink[] {
   return members.flatMap((first, position) =>
     members.slice(position + 1).map((second) => {
       const link = linkOf([first, second], picture);
-      // With many nodes, labels would cover each other.
+      // Drop the link labels in larger clusters, where they would overlap.
       const label = members.length > 5 ? undefined : link.label;
       return { ...link, id: `${first.id}–${second.id}`, label };
     }),
@@ -94,12 +95,16 @@ function logNote(member: Member): readonly string[] {
 }
 
 function contactNote({ timer, follows }: Member): readonly string[] {
-  // Without a leader, the timer may count from the start of the node instead of a contact.
+  // If there's no leader, the timer may be counting from node startup rather than from the last
+  // contact.
   if (timer === undefined || follows === undefined) return [];
   return [texts().contact(formatDuration(timer.elapsedMs))];
 }
 
-/** Returns the remaining share of the election timeout. Only a voting follower has such a share. */
+/**
+ * Returns the fraction of the election timeout that's left, or undefined unless the member is a
+ * voting follower.
+ */
 function remainingShareOf({ timer, role, isLearner }: Member): number | undefined {
   if (timer === undefined || role !== "follower" || isLearner) return undefined;
   return Math.max(0, 1 - timer.elapsedMs / timer.timeoutMs);
@@ -109,14 +114,14 @@ function linkOf(
   [first, second]: readonly [Member, Member],
   { links, members, viewer }: Picture,
 ): RingLink {
-  // Arrows start at a leader, or else at a candidate. All other roles have the rank -1.
+  // Arrows point away from a leader or, failing that, a candidate. All other roles rank -1.
   const rank = ({ role }: Member): number => ["candidate", "leader"].indexOf(role);
   const [sender, receiver] = rank(second) > rank(first) ? [second, first] : [first, second];
   const ends = { from: sender.id, to: receiver.id };
   const isEnd = (id: string): boolean => id === first.id || id === second.id;
   const faults = links.filter(({ from, to }) => isEnd(from) && isEnd(to));
   const fault = faults.find(({ isCut }) => isCut) ?? faults[0];
-  // With more than three nodes, only faults get a label.
+  // With more than three nodes, only faulty links are labelled.
   const labelOr = (text: string) => fault?.label ?? (members.length > 3 ? undefined : text);
 
   if (fault?.isCut) return { ...ends, kind: "cut", label: fault.label };

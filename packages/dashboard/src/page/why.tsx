@@ -1,5 +1,5 @@
-// The section "Why" of the page. It explains how the leader was elected, or why there is no leader.
-// A click on an earlier election shows that election instead.
+// The dashboard's "Why" section, which explains how the leader was elected or why there isn't one.
+// Clicking an earlier election shows that one instead.
 
 import { Fragment, type JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -60,11 +60,11 @@ type Choice = {
   readonly choose: (election: Election | undefined) => void;
 };
 
-/** Returns the election that the reader has chosen, or else that of the current leader. */
+/** Returns the election that the user selected, defaulting to the current leader's election. */
 export function useChoice(picture: Picture): Choice {
   const leaderTerm = leaderOf(picture)?.term;
-  // `during` is the leader's term at the time of the click. The choice ends with that term, so that
-  // an old election does not hide a current one.
+  // `during` is the leader's term when the user clicked. The selection expires when that term ends,
+  // so that an old election doesn't hide a new one.
   const [choice, setChoice] = useState<{ term: number; during: number | undefined }>();
   const term = choice !== undefined && choice.during === leaderTerm ? choice.term : leaderTerm;
   return {
@@ -75,7 +75,7 @@ export function useChoice(picture: Picture): Choice {
 
 type Props = Choice & {
   readonly picture: Picture;
-  /** The position of the step that a replay shows. */
+  /** The index of the step that's being replayed. */
   readonly currentStep: number | undefined;
 };
 
@@ -135,7 +135,7 @@ function stepsWithoutElection(picture: Picture): readonly Step[] {
   return [{ text: texts().won(leader.id, leader.term) }];
 }
 
-/** Lists the elections, newest first, and between them the terms without a winner. */
+/** Lists elections from newest to oldest, interleaved with any terms that had no winner. */
 function Elections({ picture, election, choose }: Omit<Props, "currentStep">) {
   return (
     <ol aria-label={texts().elections}>

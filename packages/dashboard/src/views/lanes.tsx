@@ -1,5 +1,5 @@
-// The roles of the nodes over time, with one lane for each node. A bar means leader, a line
-// follower, strokes candidate, dots a node that is away, and a thin line an unknown role.
+// Draws node roles over time, with one lane per node. A leader is drawn as a bar, a follower as a
+// line, a candidate as dashes, an unreachable node as dots, and an unknown role as a thin line.
 
 import type { ComponentChildren, JSX } from "preact";
 import { translated } from "../language.ts";
@@ -12,13 +12,13 @@ const leadsTerm = translated(
 
 type Props = Period & {
   readonly lanes: readonly Lane[];
-  /** Draws more content on the same time axis. `place` returns the CSS position of a period. */
+  /** Renders extra content on the same time axis. `place` converts a period to a CSS position. */
   readonly children: (
     place: (period: Period) => { left: string; width: string },
   ) => ComponentChildren;
 };
 
-/** Draws the roles of nodes over time. */
+/** Draws each node's role between `fromMs` and `untilMs`. */
 export function Lanes({ lanes, fromMs, untilMs, children }: Props): JSX.Element {
   const percent = (atMs: number) =>
     Math.min(100, Math.max(0, (100 * (atMs - fromMs)) / (untilMs - fromMs || 1)));

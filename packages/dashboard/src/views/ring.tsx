@@ -1,29 +1,29 @@
-// Draws the nodes on a ring. Roles are shapes, election timers are arcs, and messages are dots that
-// move along arrows. The drawing uses the pixels of its container instead of being scaled, so that
-// text has the same size on every screen.
+// Draws the nodes in a ring, using shapes for roles, arcs for election timers, and moving dots for
+// messages. The SVG is laid out in its container's pixels rather than scaled, so that text is the
+// same size on every screen.
 
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { formatId } from "../format.ts";
 import type { Role } from "../picture.ts";
 
-/** A node and the text beside it. */
+/** A node and its labels. */
 export type RingNode = {
   readonly id: string;
   readonly role: Role;
   readonly title: string;
   readonly notes: readonly string[];
-  /** The remaining share of its election timer, 0 to 1. */
+  /** The fraction of the node's election timeout that's left, from 0 to 1. */
   readonly timer?: number | undefined;
 };
 
-/** A line between two nodes. `messages` and `votes` are arrows. */
+/** A line between two nodes. The `messages` and `votes` kinds are drawn as arrows. */
 export type RingLink = {
   readonly from: string;
   readonly to: string;
   readonly kind: "idle" | "messages" | "votes" | "cut";
   readonly label?: string | undefined;
-  /** The value that `onSelect` receives for this link. A link without an id cannot be selected. */
+  /** The value passed to `onSelect` for this link. Links without an ID can't be selected. */
   readonly id?: string;
 };
 
@@ -44,10 +44,10 @@ type Place = {
 };
 
 const LINE_HEIGHT = 19;
-/** All other roles are drawn as circles. */
+/** The number of corners in each role's shape. Roles that aren't listed are drawn as circles. */
 const CORNERS: Partial<Record<Role, number>> = { leader: 6, candidate: 4 };
 
-/** Draws a cluster. With `onSelect`, nodes and links are buttons. */
+/** Draws a cluster. If `onSelect` is set, the nodes and links act as buttons. */
 export function Ring({ nodes, links, ...selection }: Props): JSX.Element {
   const box = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState({ width: 320, height: 320 });
@@ -83,9 +83,7 @@ export function Ring({ nodes, links, ...selection }: Props): JSX.Element {
   );
 }
 
-/**
- * Returns the position of each node. The first node is at the top, and the others follow clockwise.
- */
+/** Returns each node's position, starting at the top and going clockwise. */
 function placesOf(
   count: number,
   { width, height }: { width: number; height: number },
@@ -105,19 +103,22 @@ function placesOf(
   }));
 }
 
-/** Returns the side of a node that faces away from the ring. `x` and `y` are between -1 and 1. */
+/**
+ * Picks the side of a node that faces away from the ring, for its labels. `x` and `y` range from -1
+ * to 1.
+ */
 function textSideOf({ x, y }: { x: number; y: number }, isWide: boolean): Side {
   if (isWide) return x < -0.01 ? "left" : "right";
   return y < -0.01 ? "above" : "below";
 }
 
-/** Returns the corners of a regular polygon around the origin, clockwise from the top. */
+/** Returns the corners of a regular polygon centred on the origin, clockwise from the top. */
 function cornersOf(count: number, radius: number): readonly (readonly [x: number, y: number])[] {
   const angles = Array.from({ length: count }, (_, at) => (2 * Math.PI * at) / count);
   return angles.map((angle) => [radius * Math.sin(angle), -radius * Math.cos(angle)]);
 }
 
-/** Returns the attributes that turn an SVG group into a button, if the ring allows a selection. */
+/** Returns the attributes that make an SVG group act as a button, if selection is enabled. */
 function buttonFor(id: string | undefined, { selected, onSelect }: Selection): object {
   if (id === undefined || onSelect === undefined) return {};
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -184,7 +185,10 @@ type LineProps = Selection & {
   readonly link: RingLink;
   readonly from: Place | undefined;
   readonly to: Place | undefined;
-  /** The x of the ring's centre. Undefined if the ring has no room for labels beside its lines. */
+  /**
+   * The x coordinate of the ring's centre, or undefined if there's no room for labels next to the
+   * lines.
+   */
   readonly centreX: number | undefined;
 };
 
@@ -219,7 +223,10 @@ function Line({ link, from, to, centreX, ...selection }: LineProps) {
   );
 }
 
-/** Moves the label of a line away from the ring's centre. Without a centre, it stays at `x`. */
+/**
+ * Offsets a line's label away from the ring's centre, or centres it on `x` if `centreX` is
+ * undefined.
+ */
 function labelPlaceOf(x: number, centreX: number | undefined) {
   if (centreX === undefined) return { x, anchor: "middle" };
   return x < centreX ? { x: x - 16, anchor: "end" } : { x: x + 16, anchor: "start" };

@@ -1,7 +1,8 @@
-// The model of a counter, with fetch-and-add and read.
+// A model of a counter that supports fetch-and-add and read.
 //
-// The returned values almost determine the order of the additions. Additions of unknown outcome are
-// tried only where their sum leads to a value that another operation observed.
+// The returned values almost completely determine the order of the additions. Additions with
+// unknown outcomes are only tried in combinations that add up to a value that another operation
+// observed.
 
 import { checkArgument } from "../arguments.ts";
 import type { Action, Operation } from "../history.ts";
@@ -10,10 +11,10 @@ import { type Hints, type Model, problemWithReadInput } from "../model.ts";
 import { subsetsWithSum } from "./subset-sums.ts";
 
 /**
- * Returns the model of a counter that starts at `initial`. All values are safe integers.
+ * Creates a model of a counter that starts at `initial`. All values must be safe integers.
  *
  * - `add` takes a delta and returns `[delta, valueAfter]`. A `fail` means that nothing was added.
- * - `read` returns the value, where `null` means 0.
+ * - `read` returns the current value. A result of `null` is treated as 0.
  */
 export function counter(initial = 0): Model<number> {
   checkArgument(typeof initial === "number", "the initial value must be a number");
@@ -46,7 +47,8 @@ function hints(operations: readonly Operation[]): Hints<number> {
     isReachable: (from, to) => !onlyGrows || to >= from,
     bridge: (from, to, pending) => subsetsWithSum(to - from, pending, delta),
   };
-  // An addition of unknown outcome may produce any value, so `mayProduce` would exclude nothing.
+  // An addition with an unknown outcome could produce any value, so the `mayProduce` hint wouldn't
+  // rule anything out.
   if (!isKnown) return always;
   return {
     ...always,

@@ -1,22 +1,25 @@
-// The model of a lock with fencing tokens.
+// A model of a lock with fencing tokens.
 
 import { checkArgument, isObject } from "../arguments.ts";
 import type { Action } from "../history.ts";
 import type { Json } from "../json.ts";
 import type { Model } from "../model.ts";
 
-/** The holder, or null if the lock is free, and the highest token that a caller has received. */
+/**
+ * The current holder (null if the lock is free), and the highest fencing token returned to any
+ * client.
+ */
 export type LockState = { readonly holder: string | null; readonly token: number };
 
 /**
- * Returns the model of a lock. The input of each function is a string that names the caller.
+ * Creates a model of a lock. Every function takes a string that identifies the client.
  *
- * - `acquire` returns a token above all earlier tokens. A `fail` means that the lock was held.
- * - `check` succeeds if and only if the caller holds the lock.
- * - `release` frees the lock if the caller holds it.
+ * - `acquire` returns a token greater than all earlier ones. A `fail` means that the lock was held.
+ * - `check` succeeds if and only if the client holds the lock.
+ * - `release` frees the lock if the client holds it.
  *
- * With `expires`, the lock may pass to another holder at any moment, and a `fail` proves nothing. A
- * former holder must still never pass a `check`.
+ * If `expires` is set, another client can acquire the lock at any time, and a `fail` says nothing
+ * about the state. A former holder must still never pass a `check`.
  */
 export function lock(options: { readonly expires?: boolean } = {}): Model<LockState> {
   checkArgument(isObject(options), "options must be an object");

@@ -1,16 +1,16 @@
-// The model of a register that holds any JSON value, with read, write and compare-and-set.
+// A model of a register that holds any JSON value and supports read, write and compare-and-set.
 
 import type { Action } from "../history.ts";
 import { canonicalText, isList, type Json } from "../json.ts";
 import { type Hints, type Model, problemWithEcho, problemWithReadInput } from "../model.ts";
 
 /**
- * Returns the model of a register that starts at `initial`. The default, `null`, means absent.
- * Values are compared deeply.
+ * Creates a model of a register that starts at `initial`. The default is `null`, which means that
+ * the register is empty. Values are compared by deep equality.
  *
- * - `read` returns the value.
+ * - `read` returns the current value.
  * - `write` takes the new value.
- * - `cas` takes `[expected, new]`. A `fail` means that the value differed from `expected`.
+ * - `cas` takes `[expected, new]`. A `fail` means that the value didn't match `expected`.
  */
 export function register(initial: Json = null): Model<Json> {
   return {
@@ -56,8 +56,8 @@ const hints: Hints<Json> = {
 };
 
 /**
- * Maps all values that no read returned and no cas expects to one value, because no operation can
- * distinguish them.
+ * Collapses all values that were never returned by a read or expected by a `cas` into a single
+ * value, since no operation in the history can tell them apart.
  */
 function standInFor(operations: readonly Action[]): (state: Json) => Json {
   const seen = new Set(
@@ -109,13 +109,15 @@ function comparison(input: Json | undefined): { readonly expected: Json; readonl
   return { expected, next };
 }
 
-/** The value that an action writes if it takes effect. */
+/** Returns the value that an action would write if it took effect. */
 function written({ f, input, completion }: Action): Json | undefined {
   if (f === "read" || completion.kind === "fail") return undefined;
   return f === "write" ? input : comparison(input).next;
 }
 
-/** Reads and failed actions change nothing, and neither does a cas that writes what it expects. */
+/**
+ * Returns true for reads, failed actions, and any `cas` whose new value equals its expected value.
+ */
 function isReadOnly({ f, input, completion }: Action): boolean {
   if (f === "read" || completion.kind === "fail") return true;
   return f === "cas" && equal(comparison(input).expected, comparison(input).next);

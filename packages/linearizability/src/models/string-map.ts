@@ -1,12 +1,13 @@
-// The model of a map of strings, with get, put and append. The state is the string of one key.
+// A model of a string map that supports get, put and append. Keys are checked independently, so the
+// state is just the value of one key.
 
 import type { Action } from "../history.ts";
 import { canonicalText, type Json } from "../json.ts";
 import { type Hints, type Model, problemWithEcho, problemWithReadInput } from "../model.ts";
 
 /**
- * Returns the model of a map of strings. `put` and `append` take a string, and `get` returns the
- * string. A key that was never written holds `""`.
+ * Creates a model of a string map. `put` and `append` take a string, and `get` returns the current
+ * value. A key that has never been written has the value `""`.
  */
 export function stringMap(): Model<string> {
   return {
@@ -37,19 +38,21 @@ const hints: Hints<string> = {
   },
   sets: ({ f, input }) => (f === "put" ? text(input) : undefined),
   isReachable: (from, to) => to.startsWith(from),
-  // Only a get can observe the state: an append extends the string, and a put replaces it.
+  // Only `get` can observe the state, since `append` and `put` succeed whatever the current value
+  // is.
   mayMatter: (action, state) => observed(action)?.startsWith(state) === true,
 };
 
 /**
- * Maps all states that are not a prefix of any string that a get returned to one state. No get can
- * succeed in such a state until the next put, so they are all alike.
+ * Collapses all states that aren't a prefix of some `get` result into a single state. They're
+ * equivalent because no `get` can succeed from any of them until the next `put`.
  */
 function standInFor(operations: readonly Action[]): (state: string) => string {
   const seen = operations.flatMap((action) => observed(action) ?? []).toSorted();
   const unseen = "?".repeat(1 + seen.reduce((most, each) => Math.max(most, each.length), 0));
   return (state) => {
-    // In sorted order, the first string that is not less than the state is the only candidate.
+    // Binary search for the first string that sorts at or after `state`. If any string starts with
+    // `state`, this one does.
     let low = 0;
     let high = seen.length;
     while (low < high) {
@@ -61,7 +64,7 @@ function standInFor(operations: readonly Action[]): (state: string) => string {
   };
 }
 
-/** The string that a get returned. */
+/** Returns the result of a successful `get`, or undefined for any other action. */
 function observed({ f, completion }: Action): string | undefined {
   return f === "get" && completion.kind === "ok" ? text(completion.value) : undefined;
 }

@@ -1,17 +1,18 @@
-// Enumerates the subsets of additions that have a given sum, for the counter's `bridge` hint. Among
-// additions with equal deltas only the count matters, so they are never permuted.
+// Enumerates the subsets of additions that add up to a given sum, for the counter model's `bridge`
+// hint. Additions with the same delta are interchangeable, so we only vary how many of them are
+// chosen, not which ones.
 
 import type { Action, Operation } from "../history.ts";
 
-/** The operations with the same delta. The groups form a linked list. */
+/** A group of operations with the same delta. Groups are chained into a linked list. */
 type Group = {
   readonly delta: number;
   readonly members: readonly Operation[];
-  /** The least sum that this group and the later groups can reach. */
+  /** The smallest sum that can be made from this group and the ones after it. */
   readonly least: number;
-  /** The greatest sum that this group and the later groups can reach. */
+  /** The largest sum that can be made from this group and the ones after it. */
   readonly greatest: number;
-  /** Sums that this group and the later groups are known not to reach. */
+  /** Sums that we already know can't be made from this group and the ones after it. */
   readonly unreachable: Set<number>;
   readonly next: Group | undefined;
 };
@@ -22,15 +23,15 @@ type Pace = { steps: number };
 const stepsBetweenPauses = 256;
 
 /**
- * Yields each subset of the operations whose deltas add up to `sum`. Yields `undefined` now and
- * then, so that the search can check its limits.
+ * Yields each subset of `operations` whose deltas add up to `sum`. Periodically yields `undefined`
+ * so that the search can check its limits.
  */
 export function* subsetsWithSum(
   sum: number,
   operations: readonly Operation[],
   delta: (action: Action) => number,
 ): Generator<Way, void> {
-  // The largest deltas come first, because they fit in few ways.
+  // Try the largest deltas first, because there are fewer ways for them to fit.
   const groups = [...Map.groupBy(operations, delta)]
     .filter(([each]) => each !== 0)
     .toSorted(([one], [other]) => Math.abs(other) - Math.abs(one) || other - one);
@@ -44,8 +45,8 @@ export function* subsetsWithSum(
 }
 
 /**
- * Yields each way to extend `chosen` from `group` and the later groups, with deltas that add up to
- * `rest`. Returns whether there was a way.
+ * Yields every way to extend `chosen` with operations from `group` onwards whose deltas add up to
+ * `rest`. Returns true if there was at least one.
  */
 function* choose(
   group: Group | undefined,
@@ -59,7 +60,8 @@ function* choose(
   }
   if (group.unreachable.has(rest)) return false;
   const { least = 0, greatest = 0 } = group.next ?? {};
-  // The largest count that the later groups can still complete to the sum.
+  // The most operations we can take from this group while leaving a remainder that the later groups
+  // could still make up.
   const most = Math.floor((rest - (group.delta > 0 ? least : greatest)) / group.delta);
   let isFound = false;
   for (let count = Math.min(group.members.length, most); count >= 0; count -= 1) {

@@ -1,28 +1,33 @@
-// Chooses the operations that the search tries next.
+// Decides which operations the search should try next.
 //
-// Only an operation that was called before the first pending return can be next. The candidates are
-// tried in the order of their returns, because the first to return has the least freedom. A read
-// that fits the state is taken without alternatives, since it cannot rule out any order.
+// An operation can only go next if it was called before the first pending operation returned.
+// Candidates are tried in return order, because the earliest to return is the most constrained. If
+// a read matches the current state, we take it without considering alternatives, since doing so
+// can't rule out any order.
 
 import { at, itemAt } from "./cells.ts";
 import type { Configuration } from "./configuration.ts";
 import { none, type Problem } from "./problem.ts";
 
-/** Operations that take effect together, and the state after them. */
+/** One or more operations that take effect together, and the resulting state. */
 export type Move = { readonly operations: readonly number[]; readonly state: number };
 
 type Choices = {
-  /** Operations to try one by one, in the order of their numbers. */
+  /** Operations to try individually, in ascending order. */
   readonly singles: number[];
-  /** States other than the current state that candidates require. */
+  /** States that some candidate requires, other than the current state. */
   readonly targets: number[];
-  /** Operations of unknown outcome that the model's `bridge` may combine to reach the targets. */
+  /**
+   * Operations with unknown outcomes, which the model's `bridge` hint can combine to reach one of
+   * the `targets`.
+   */
   readonly unknown: number[];
 };
 
 /**
- * Yields the moves from a configuration. Yields `undefined` for work that found no move, so that
- * the work counts as a step. With `onlyFirstWay`, only one bridge to each required state is tried.
+ * Yields the possible moves from a configuration. When an attempt doesn't produce a move, this
+ * yields `undefined` so that the work still counts towards the step limit. If `onlyFirstWay` is
+ * set, only the first `bridge` result for each required state is tried.
  */
 export function* movesOf(
   problem: Problem,
@@ -36,15 +41,16 @@ export function* movesOf(
   const { singles, targets, unknown } = choices;
   for (const operation of singles) {
     const after = itemAt(operations, operation).step(state);
-    // Skip an operation of unknown outcome that changes nothing here. It stays available for later.
+    // Skip an operation with an unknown outcome if it wouldn't change the state here. It remains
+    // available for later moves.
     const isIdle = operation >= knownCount && after === state;
     yield after === none || isIdle ? undefined : { operations: [operation], state: after };
   }
   if (bridge === undefined || unknown.length === 0) return;
-  // A target is useless if some other target cannot be reached from it.
+  // Moving to a target state is only useful if all the other targets are still reachable from it.
   const useful = targets.filter((target) => targets.every((other) => isReachable(target, other)));
   for (const target of useful) {
-    // Beginning an enumeration is work, so it counts as a step even if there is no way.
+    // Starting an enumeration takes time even if it finds nothing, so count it as a step.
     yield undefined;
     for (const way of bridge(state, target, unknown)) {
       yield way !== undefined && way.length > 0 ? { operations: way, state: target } : undefined;
@@ -54,8 +60,8 @@ export function* movesOf(
 }
 
 /**
- * Returns the candidates of a configuration. Returns undefined at a dead end, where some operation
- * can no longer get the state that it requires.
+ * Returns the candidate operations for a configuration, or undefined if it's a dead end because
+ * some operation's required state is no longer reachable.
  */
 function choicesOf(problem: Problem, from: Configuration): Choices | undefined {
   const { operations, knownCount } = problem;
@@ -86,8 +92,8 @@ function choicesOf(problem: Problem, from: Configuration): Choices | undefined {
       return { singles: [operation], targets: [], unknown: [] };
     }
   }
-  // To find a dead end early, also check the next pending operation that requires a state, even if
-  // it is not a candidate yet.
+  // To detect dead ends sooner, also check the next pending operation that requires a specific
+  // state, even if it isn't a candidate yet.
   let next = firstPending;
   while (next < knownCount && (itemAt(operations, next).required === none || from.has(next))) {
     next += 1;
@@ -96,8 +102,8 @@ function choicesOf(problem: Problem, from: Configuration): Choices | undefined {
 }
 
 /**
- * Inserts a number into a sorted array. This is faster than sorting afterwards, because the numbers
- * arrive almost in order.
+ * Inserts a number into a sorted array. The numbers arrive almost in order, so this is faster than
+ * sorting at the end.
  */
 function insertInOrder(numbers: number[], number: number): void {
   let place = numbers.length;

@@ -1,44 +1,47 @@
-// One point of the search: the set of operations that have taken effect, and the state after them.
-// The other operations are "pending". Every change can be undone, so the search backtracks without
-// copying. The term comes from Lowe's paper and has nothing to do with Raft's configurations.
+// A configuration is a point in the search: the set of operations that have taken effect, and the
+// resulting state. All other operations are *pending*. Every change can be undone, so the search
+// can backtrack without copying. The term comes from Lowe's paper and is unrelated to Raft
+// configurations.
 
 import { at, itemAt, bitWords, flipBit, hasBit, scramble } from "./cells.ts";
 import { none, type Problem } from "./problem.ts";
 
-/** The fields that `remove` cannot restore cheaply. The search saves them before each move. */
+/**
+ * The fields that `remove` can't restore cheaply, which the search saves before each move instead.
+ */
 export type Mark = Pick<Configuration, "state" | "firstPending" | "lastKnown" | "lastCalled">;
 
 export class Configuration {
   readonly #problem: Problem;
   /**
-   * A doubly linked ring of the pending operations, in the order of their calls. The number after
-   * the last operation is the ring's head.
+   * A circular doubly linked list of the pending operations, in call order. The list's sentinel
+   * node is at index `operations.length`.
    */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
-  /** For each state, the number of pending operations that require it. */
+  /** The number of pending operations that require each state. */
   readonly #requiring: number[] = [];
-  /** Bits of the operations of known outcome that have taken effect. */
+  /** A bit set of the operations with known outcomes that have taken effect. */
   readonly known: Uint32Array;
-  /** Bits of the operations of unknown outcome that have taken effect. */
+  /** A bit set of the operations with unknown outcomes that have taken effect. */
   readonly unknown: Uint32Array;
-  /** Number of the present state. */
+  /** The current state, as numbered by `buildProblem`. */
   state: number;
   /**
-   * The pending operation of known outcome that returned first. It must take effect before any
-   * operation that was called after its return.
+   * The earliest-returning pending operation with a known outcome. It has to take effect before any
+   * operation that was called after it returned.
    */
   firstPending = 0;
-  /** The highest operation of known outcome that has taken effect, or `none`. */
+  /** The highest-numbered operation in `known`, or `none` if the set is empty. */
   lastKnown: number = none;
   /**
-   * The latest call position among the writing operations of known outcome that have taken effect,
-   * or `none`. An operation whose `until` is before this position can no longer take effect.
+   * The latest call position of any write in `known`, or `none` if there isn't one. An optional
+   * operation can no longer take effect once this passes its `until` position.
    */
   lastCalled: number = none;
-  /** How many operations of known outcome have taken effect. */
+  /** The number of operations in `known`. */
   knownCount = 0;
-  /** Hash of `known`. */
+  /** A hash of `known`, updated incrementally. */
   hash = 0;
 
   constructor(problem: Problem) {
@@ -57,15 +60,15 @@ export class Configuration {
   }
 
   /**
-   * Returns the pending operation that was called next after `operation`, or `none`. Without an
-   * argument, returns the first pending operation.
+   * Returns the pending operation that follows `operation` in call order, or `none` if it's the
+   * last. With no argument, returns the first pending operation.
    */
   calledAfter(operation: number = this.#problem.operations.length): number {
     const next = at(this.#next, operation);
     return next === this.#problem.operations.length ? none : next;
   }
 
-  /** Whether an operation has taken effect. */
+  /** Returns true if the operation has taken effect. */
   has(operation: number): boolean {
     const { knownCount } = this.#problem;
     return operation < knownCount
@@ -74,11 +77,12 @@ export class Configuration {
   }
 
   /**
-   * Whether any of the operations is pending and was called before a position. The operations must
-   * be in ascending order.
+   * Returns true if any of the given operations is still pending and was called before
+   * `calledBefore`. `operations` must be sorted in ascending order.
    */
   hasPending(operations: readonly number[], calledBefore: number = Infinity): boolean {
-    // Search backwards: late operations are most likely pending, and none before `firstPending` is.
+    // Search backwards, since later operations are more likely to be pending. We can stop at
+    // `firstPending` because everything before it has already taken effect.
     for (let place = operations.length - 1; place >= 0; place -= 1) {
       const operation = at(operations, place);
       if (operation < this.firstPending) return false;
@@ -89,10 +93,10 @@ export class Configuration {
   }
 
   /**
-   * Whether a pending operation can still get the state that it requires.
+   * Returns true if the state that a pending operation requires is still attainable.
    *
-   * Unless that is the current state, another operation must produce it before this operation
-   * returns. The state must also be reachable, from the current state or from a state that a
+   * Unless we're already in that state, another operation has to produce it before this one
+   * returns. It must also be reachable, either from the current state or from a state that a
    * pending operation sets.
    */
   canServe(operation: number): boolean {
@@ -106,7 +110,8 @@ export class Configuration {
   }
 
   /**
-   * Whether a pending operation requires the state `left`, and no pending operation can restore it.
+   * Returns true if a pending operation requires the state we just left, but no pending operation
+   * can bring that state back.
    */
   isStranded(left: number): boolean {
     const producers =
@@ -115,15 +120,18 @@ export class Configuration {
   }
 
   /**
-   * Whether no pending operation can observe the current state, which an operation of unknown
-   * outcome has just produced.
+   * Returns true if no pending operation can observe the current state. This is checked right after
+   * applying an operation with an unknown outcome.
    */
   isUnseen(): boolean {
     const witnesses = this.#problem.witnessesOf?.(this.state);
     return witnesses !== undefined && !this.hasPending(witnesses);
   }
 
-  /** Records that a pending operation has taken effect. The caller sets `state`. */
+  /**
+   * Marks a pending operation as having taken effect. The caller is responsible for updating
+   * `state`.
+   */
   add(operation: number): void {
     const { operations, knownCount } = this.#problem;
     this.#flip(operation, 1);
@@ -138,7 +146,8 @@ export class Configuration {
   }
 
   /**
-   * Undoes the last `add`. The caller must then restore the mark that it took before that `add`.
+   * Undoes the most recent `add`. The caller must then `restore` the mark it saved before that
+   * `add`.
    */
   remove(operation: number): void {
     this.#flip(operation, -1);

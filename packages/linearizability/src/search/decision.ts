@@ -1,24 +1,25 @@
 // Decides whether one part of a history is linearizable.
 //
-// Operations of unknown outcome can make the exact search very large. If it takes long, a smaller
-// search runs beside it, in which these operations may take effect repeatedly. The smaller search
-// allows more orders, so it can prove only "not linearizable".
+// Operations with unknown outcomes can make the exact search very large. If it doesn't finish
+// quickly, we run a smaller, relaxed search alongside it, in which those operations can take effect
+// any number of times. Because the relaxed search allows more orders, it can only prove that a
+// history is *not* linearizable.
 
 import type { Model } from "../model.ts";
 import { buildProblem, type Problem, type Searched } from "./problem.ts";
 import { Search, type SearchVerdict } from "./search.ts";
 
-/** The number of steps that the exact search runs alone. */
+/** How many steps the exact search runs before the relaxed search starts. */
 const headStartSteps = 5000;
 
-/** The searches for one part. They run in slices, so that several parts can take turns. */
+/** Runs the searches for one part in short slices, so that multiple parts can be interleaved. */
 export class Decision {
   readonly #problem: Problem;
   readonly #exact: Search;
   #smaller: Search | undefined;
   /**
-   * False if there are no unknown operations, or the smaller search has found an order, which
-   * proves nothing.
+   * False once the relaxed search can't help, either because every operation has a known outcome or
+   * because it has already found an order, which proves nothing.
    */
   #needsSmaller: boolean;
   #smallerSteps = 0;
@@ -29,7 +30,7 @@ export class Decision {
     this.#needsSmaller = problem.operations.length > problem.knownCount;
   }
 
-  /** Continues each of the two searches for at most `maxSteps` steps. */
+  /** Advances both searches by up to `maxSteps` steps each. */
   run(maxSteps: number): SearchVerdict {
     const verdict = this.#exact.run(maxSteps);
     if (verdict !== "running" || !this.#needsSmaller || this.#exact.steps < headStartSteps) {
@@ -44,20 +45,20 @@ export class Decision {
     return "running";
   }
 
-  /** Steps taken so far by both searches. */
+  /** The total number of steps taken by both searches. */
   get steps(): number {
     return this.#exact.steps + this.#smallerSteps;
   }
 
-  /** Memory taken, in bytes; an estimate. */
+  /** Estimated memory use, in bytes. */
   get sizeBytes(): number {
     return this.#exact.sizeBytes + (this.#smaller?.sizeBytes ?? 0) + this.#problem.sizeBytes();
   }
 }
 
 /**
- * Runs a decision without interruption. Returns "running" if `maxSteps` did not suffice. The
- * operations must not include any that the model ignores.
+ * Searches until there's a verdict, or returns "running" if `maxSteps` isn't enough. The caller
+ * must already have filtered out any operations that the model ignores.
  */
 export function decide<State>(
   model: Model<State>,

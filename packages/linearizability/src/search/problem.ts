@@ -1,89 +1,111 @@
-// Prepares one part of a history for the search, which works only with small integers. Operations
-// are numbered in the order of their returns, and states in the order of their discovery. The
-// model's hints become functions of these numbers.
+// Converts one part of a history into the form used by the search, which only works with small
+// integers. Operations are numbered in return order and states in the order they're discovered, and
+// the model's hints are wrapped to use those numbers.
 
 import { type Action, actionText, type Operation } from "../history.ts";
 import { canonicalText, type Json } from "../json.ts";
 import type { Hints, Model } from "../model.ts";
 import { itemAt } from "./cells.ts";
 
-/** Means "none" where the number of a state or an operation is expected. */
+/** A sentinel for a missing state or operation number. */
 export const none = -1;
 
-/** A position after every event of a history. */
+/** A position later than any event in a history. */
 const forever = 0x3fffffff;
 
-/** How many earlier equal operations `chainEqual` examines for each operation. */
+/** How many earlier identical operations `chainEqual` considers for each operation. */
 const chainReach = 8;
 
-/** Estimated bytes to store one state without its identity, and to store the result of one step. */
+/**
+ * Estimated memory cost, in bytes, of one state (excluding its identifier) and of one cached step.
+ */
 const stateBytes = 100;
 const stepBytes = 40;
 
 /**
- * An operation in a search. `until` is set if shrinking has made the operation optional, and is the
- * position at which it originally returned. It cannot take effect after a writing operation of
- * known outcome that was called after that position.
+ * An operation as seen by the search. If shrinking has made the operation optional, `until` is the
+ * position at which it originally returned. The operation then can't take effect after any write
+ * with a known outcome that was called later than `until`.
  */
 export type Searched = Operation & { readonly until?: number };
 
-/** The facts about an operation that the search uses. */
+/** Precomputed information about an operation, for use during the search. */
 type Prepared = {
   readonly given: Searched;
   readonly called: number;
-  /** The position of the return, or `forever` if the outcome is unknown. */
+  /** The position at which the operation returned, or `forever` if its outcome is unknown. */
   readonly returned: number;
   /** The operation's `until` (see `Searched`), or `forever` if it has none. */
   readonly until: number;
-  /** An equal operation that must take effect first, or `none`. See `chainEqual`. */
+  /** An identical operation that must take effect before this one, or `none`. See `chainEqual`. */
   before: number;
-  /** The only state in which the operation can take effect, or `none` if there may be several. */
+  /**
+   * The only state in which the operation can take effect, or `none` if there may be more than one.
+   */
   readonly required: number;
   readonly isReadOnly: boolean;
   /**
-   * The state after the operation, or `none` if it cannot take effect. Equal operations share this
-   * function.
+   * Returns the state after the operation, or `none` if the operation can't take effect in `state`.
+   * Identical operations share the same function.
    */
   readonly step: (state: number) => number;
 };
 
-/** Returns the numbers of the operations that relate to a state in some way, ascending. */
+/**
+ * Returns the numbers of the operations that match some condition for a given state, in ascending
+ * order.
+ */
 type Selection = (state: number) => readonly number[];
 
 /**
- * The input of a search. The first `knownCount` operations have a known outcome, and are ordered by
- * their returns. The others may take effect at any time after their calls, or never.
+ * The input to a search. The first `knownCount` operations have known outcomes and are sorted in
+ * return order. The rest may take effect at any time after they were called, or never.
  */
 export type Problem = {
   readonly operations: readonly Prepared[];
   readonly knownCount: number;
-  /** The numbers of all operations, in the order of their calls. */
+  /** All operation numbers, sorted in call order. */
   readonly byCall: readonly number[];
   readonly initial: number;
-  /** The operations that may produce a state. Undefined if the model has no `mayProduce` hint. */
+  /**
+   * Returns the operations that could produce a state. Undefined if the model doesn't provide the
+   * `mayProduce` hint.
+   */
   readonly producersOf: Selection | undefined;
-  /** The operations that may observe a state. Undefined if the model has no `mayMatter` hint. */
+  /**
+   * Returns the operations that could observe a state. Undefined if the model doesn't provide the
+   * `mayMatter` hint.
+   */
   readonly witnessesOf: Selection | undefined;
-  /** The operations that set a state from which the given state can be reached. */
+  /**
+   * Returns the operations that overwrite the state with a value from which the given state is
+   * reachable.
+   */
   readonly settersFor: Selection;
-  /** Whether operations that set no state may lead from one state to another. */
+  /** Returns true if `to` might be reachable from `from` without overwriting the state. */
   readonly isReachable: (from: number, to: number) => boolean;
-  /** See `Hints.bridge`; `undefined` if operations of unknown outcome are tried one by one. */
+  /**
+   * See `Hints.bridge`. If this is undefined, operations with unknown outcomes are tried one at a
+   * time.
+   */
   readonly bridge:
     | ((from: number, to: number, pending: number[]) => Iterable<number[] | undefined>)
     | undefined;
-  /** Memory of the states and the steps between them, in bytes; an estimate. */
+  /** Estimates the memory used by the states and cached steps, in bytes. */
   readonly sizeBytes: () => number;
 };
 
 /**
- * Which hints of the model a search uses. Most hints end a hopeless search early. So the search for
- * the longest partial order uses "only-unseen": it only skips operations of unknown outcome that no
- * other operation observes.
+ * Selects which of the model's hints a search uses. Most hints abandon a doomed search early, which
+ * is unhelpful when looking for the longest partial order. That search uses "only-unseen", which
+ * just skips unknown-outcome operations that no other operation observes.
  */
 export type HintUse = "all" | "only-unseen";
 
-/** Prepares the operations of one part. They must not include any that the model ignores. */
+/**
+ * Prepares one part's operations for the search. The caller must already have filtered out any
+ * operations that the model ignores.
+ */
 export function buildProblem<State>(
   model: Model<State>,
   part: readonly Searched[],
@@ -151,8 +173,8 @@ function returnOf(operation: Operation): number {
 }
 
 /**
- * Numbers the states from 0. Indistinguishable states share a number. The result of a step is
- * cached for each state, and shared by equal actions.
+ * Assigns each state a number, starting from 0, with indistinguishable states sharing the same
+ * number. Step results are cached per state and shared between identical actions.
  */
 function internStates<State>(model: Model<State>, { standIn = (state) => state }: Hints<State>) {
   const states: { readonly state: State }[] = [];
@@ -162,7 +184,7 @@ function internStates<State>(model: Model<State>, { standIn = (state) => state }
   const stateOf = (number: number): State => itemAt(states, number).state;
   const numberOf = (given: State): number => {
     const state = standIn(given);
-    // The cast holds because a model without `identify` must have JSON states.
+    // The cast is safe because a model that doesn't define `identify` must use JSON states.
     const identity = model.identify?.(state) ?? canonicalText(state as Json);
     return remembered(numbers, identity, () => {
       bytes += stateBytes + 2 * String(identity).length;
@@ -182,11 +204,12 @@ function internStates<State>(model: Model<State>, { standIn = (state) => state }
 }
 
 /**
- * Fixes the order of equal operations, so that the search never tries their permutations.
+ * Imposes an order on identical operations, so that the search doesn't waste time permuting them.
  *
- * Suppose A and B are equal, and A was called and returned no later than B. In any valid order, the
- * two can be exchanged so that A goes first. So B waits for A. No operation waits for an operation
- * with an `until`, because that operation may have become impossible.
+ * Suppose A and B are identical, and A was both called and returned no later than B. Any valid
+ * order stays valid if the two are swapped to put A first, so we can make B wait for A. Nothing
+ * waits for an operation that has an `until`, because that operation may no longer be able to take
+ * effect.
  */
 function chainEqual(operations: readonly Prepared[], byCall: readonly number[]): void {
   for (const equals of Map.groupBy(byCall, (number) => itemAt(operations, number).step).values()) {
@@ -200,13 +223,13 @@ function chainEqual(operations: readonly Prepared[], byCall: readonly number[]):
   }
 }
 
-/** Computes the result for each state once. */
+/** Caches the result of `compute` for each state. */
 function memoized<Result>(compute: (state: number) => Result): (state: number) => Result {
   const known = new Map<number, Result>();
   return (state) => remembered(known, state, compute);
 }
 
-/** Returns the value of a key. Computes and stores it if it is missing. */
+/** Returns the value for `key`, computing and storing it first if it's missing. */
 function remembered<Key, Value>(
   known: Map<Key, Value>,
   key: Key,

@@ -1,6 +1,6 @@
-// The search for a valid order: depth first over the orders in which the operations may have taken
-// effect (Wing and Gong), with a cache of visited configurations (Lowe). choices.ts selects the
-// operations that can be next.
+// Searches for a valid order using a depth-first search over the orders in which the operations
+// could have taken effect (Wing and Gong), with a cache of visited configurations (Lowe). The
+// candidates at each step come from choices.ts.
 
 import { at, itemAt } from "./cells.ts";
 import { type Move, movesOf } from "./choices.ts";
@@ -12,8 +12,8 @@ import { Visited } from "./visited.ts";
 export type SearchVerdict = "linearizable" | "not-linearizable" | "running";
 
 /**
- * One level of the search's stack: the operations that led to it, the mark from before these
- * operations, and the moves that remain to be tried.
+ * A frame on the search stack. It holds the operations that were applied to get here, the mark
+ * needed to undo them, and the moves that haven't been tried yet.
  */
 type Level = {
   readonly taken: readonly number[];
@@ -21,7 +21,7 @@ type Level = {
   readonly moves: Iterator<Move | undefined, void>;
 };
 
-/** A search that runs in slices. */
+/** A resumable search that runs a limited number of steps at a time. */
 export class Search {
   readonly #problem: Problem;
   readonly #reusesUnknown: boolean;
@@ -31,13 +31,12 @@ export class Search {
   #longest: readonly number[] = [];
   #longestKnown = -1;
   #verdict: SearchVerdict = "running";
-  /** Steps taken so far. */
   steps = 0;
 
   /**
-   * With `reusesUnknown`, an operation of unknown outcome may take effect any number of times. That
-   * search is much smaller. Its "not-linearizable" also holds for the exact search, but its
-   * "linearizable" proves nothing.
+   * If `reusesUnknown` is set, an operation with an unknown outcome can take effect any number of
+   * times, which makes the search space much smaller. A "not-linearizable" verdict from this
+   * relaxed search also holds for the exact search, but a "linearizable" verdict proves nothing.
    */
   constructor(
     problem: Problem,
@@ -52,7 +51,7 @@ export class Search {
     }
   }
 
-  /** Continues for at most `maxSteps` steps. A step tries one move. */
+  /** Advances the search by up to `maxSteps` steps, trying one move per step. */
   run(maxSteps: number): SearchVerdict {
     const end = this.steps + maxSteps;
     for (; this.steps < end && this.#verdict === "running"; this.steps += 1) {
@@ -61,14 +60,14 @@ export class Search {
     return this.#verdict;
   }
 
-  /** Memory taken by this search alone, in bytes. */
+  /** Memory used by this search, in bytes, not counting the shared `Problem`. */
   get sizeBytes(): number {
     return this.#visited.sizeBytes;
   }
 
   /**
-   * The longest valid order so far, as operation numbers. It is complete if the verdict is
-   * "linearizable".
+   * The longest valid order found so far, as a list of operation numbers. If the verdict is
+   * "linearizable", this is a complete order.
    */
   get longest(): readonly number[] {
     this.#remember();
@@ -106,7 +105,8 @@ export class Search {
   }
 
   /**
-   * Adds a level for the current configuration. Returns false instead if it was already visited.
+   * Pushes a stack frame for the current configuration, or returns false if the configuration has
+   * already been visited.
    */
   #descend(taken: readonly number[], mark: Mark): boolean {
     const comparesUnknown =

@@ -1,29 +1,31 @@
-// The configurations that a search has visited.
+// Tracks the configurations that a search has already visited.
 //
-// A configuration is skipped if an earlier configuration had the same state and the same operations
-// of known outcome, and had "spent" only a subset of its operations of unknown outcome. The earlier
-// configuration had all the same moves available, so the new one cannot get further.
+// A configuration can be skipped if an earlier one had the same state and the same known-outcome
+// operations, and had used up ("spent") only a subset of the same unknown-outcome operations. Every
+// move available now was also available to the earlier configuration, so the new one can't get any
+// further.
 
 import { at, scramble } from "./cells.ts";
 import type { Configuration } from "./configuration.ts";
 
 const headerWords = 5;
 
-/** A hash set with open addressing. All entries share one typed array, to save memory. */
+/** An open-addressing hash set. All entries are packed into one typed array to save memory. */
 export class Visited {
   #slots = new Int32Array(256);
   #count = 0;
   /**
-   * Holds two kinds of items:
+   * Backing storage for two kinds of record:
    *
-   * - an entry: hash, state, firstPending, length of the window, first spent set, window;
-   * - a spent set: the entry's next spent set, and the bits of the operations of unknown outcome.
+   * - Entry: hash, state, `firstPending`, window length, offset of the first spent set, window
+   *   words.
+   * - Spent set: offset of the entry's next spent set, bit set of unknown-outcome operations.
    */
   #pool = new Int32Array(2048);
-  /** Position 0 means "empty", so the first entry is at 1. */
+  /** The next free offset in `#pool`. It starts at 1 because offset 0 is used to mean "empty". */
   #end = 1;
 
-  /** Adds a configuration. Returns false if an earlier configuration covers it. */
+  /** Adds a configuration, or returns false if an earlier configuration makes it redundant. */
   add(configuration: Configuration, comparesUnknown: boolean): boolean {
     const hash = scramble(configuration.hash ^ scramble(configuration.state));
     const slot = this.#find(configuration, hash);
@@ -40,7 +42,7 @@ export class Visited {
     return true;
   }
 
-  /** Memory taken, in bytes. */
+  /** Memory use, in bytes. */
   get sizeBytes(): number {
     return this.#slots.byteLength + this.#pool.byteLength;
   }
@@ -72,8 +74,9 @@ export class Visited {
   }
 
   /**
-   * Stores a new entry. All operations before `firstPending` have taken effect and none after
-   * `lastKnown` has, so only the "window" of words between them is stored.
+   * Stores a new entry. Every operation before `firstPending` has taken effect and none after
+   * `lastKnown` has, so we only need to store the words of the bit set between those two (the
+   * "window").
    */
   #store(configuration: Configuration, hash: number): number {
     const { state, firstPending, known } = configuration;

@@ -1,4 +1,5 @@
-// The defaults of `onError` and `onIncomplete`. A node writes to its log, and a client prints.
+// Default `onError` and `onIncomplete` handlers. They use the logger on a node, and the console on
+// a client.
 
 import { messageOf } from "@quorate/contracts";
 import type { InternalCaller } from "../caller.ts";

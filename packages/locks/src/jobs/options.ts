@@ -1,77 +1,84 @@
-// The options of jobs and runs, and the argument that the work of a job receives.
+// Options for jobs and individual runs, and the argument that is passed to a job's `work` function.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import * as inputs from "../state/inputs.ts";
 import type { IncompleteRun, JobRules } from "../state/jobs.ts";
 
-/** The options that `every`, `runOnce` and all guards accept. */
+/** Options accepted by `every`, `runOnce` and all scheduler guards. */
 export type JobOptions = Pick<JobRules, "noOverlap" | "maxAttempts"> & {
   /**
-   * How long a run keeps its lock after its node has died, from 100 ms to 24 hours. Default
-   * 10 000.
+   * How long a run's lock stays held if the node running it dies, in milliseconds. Must be between
+   * 100 ms and 24 hours. Defaults to 10,000.
    */
   readonly ttlMs?: number;
   /**
-   * Called at least once for each incomplete run, on the node that starts a later run. Must not
-   * throw. Default: prints a warning.
+   * Called at least once for each run that was missed or interrupted, on whichever node starts a
+   * later run. Must not throw. By default, a warning is logged.
    */
   readonly onIncomplete?: (run: IncompleteRun & { readonly name: string }) => void;
   /**
-   * Called with errors that no caller awaits, such as the error of a retried run. Default: prints
-   * the error.
+   * Called with errors that have no caller to be thrown to, such as an error from a retried run. By
+   * default, the error is logged.
    */
   readonly onError?: (error: unknown) => void;
 };
 
-/** The options of `runOnce`. */
+/** Options for `runOnce`. */
 export type RunOptions = JobOptions &
   JobRules & {
     /**
-     * The scheduled time, in ms since 1970. It identifies the run, so all nodes must calculate
-     * the same value.
+     * The time the run is scheduled for, in milliseconds since the Unix epoch. This identifies the
+     * run, so every node must compute the same value.
      */
     readonly dueAt: number;
-    /** The scheduled time before `dueAt`. Without it, missed due times are not reported. */
+    /** The previous scheduled time before `dueAt`. If omitted, missed runs aren't reported. */
     readonly previousDueAt?: number | undefined;
     /**
-     * Runs the work on this node, outside the schedule. The run uses up no due time. While it
-     * is in progress, `noOverlap` skips due times.
+     * Runs the job on this node outside its schedule, without consuming a due time. If `noOverlap`
+     * is set, scheduled runs are skipped while the manual run is in progress.
      *
      * @internal
      */
     readonly isManual?: boolean;
     /**
-     * Called if `noOverlap` skips the due time, on the first node that requests it.
+     * Called if the run is skipped because of `noOverlap`. Only the first node to request the due
+     * time gets this callback.
      *
      * @internal
      */
     readonly onOverlap?: () => void;
     /**
-     * Called before the work, with the number of runs that `maxRuns` still allows.
+     * Called before `work` with the number of runs remaining under `maxRuns`.
      *
      * @internal
      */
     readonly onRunsLeft?: (runsLeft: number) => void;
   };
 
-/** The argument of the work of a job. */
+/** The argument passed to a job's `work` function. */
 export type JobRun = {
-  /** The fencing token of the run's lock. */
+  /** The fencing token for this run's lock. */
   readonly token: number;
-  /** Aborts when the run loses its lock. */
+  /** Aborts if the run loses its lock. */
   readonly signal: AbortSignal;
-  /** The scheduled time, in ms since 1970. */
+  /** The time the run was scheduled for, in milliseconds since the Unix epoch. */
   readonly dueAt: number;
-  /** 1 for the first start, and higher if `maxAttempts` retries an interrupted run. */
+  /**
+   * The attempt number, starting at 1. It's only higher when an interrupted run is retried under
+   * `maxAttempts`.
+   */
   readonly attempt: number;
 };
 
-/** The work of a job. If it returns a promise, the run lasts until that promise settles. */
+/**
+ * The function that does a job's work. If it returns a promise, the run lasts until the promise
+ * settles.
+ */
 export type Work = (run: JobRun) => unknown;
 
 const { callback, exactObject, flag, optional } = schema;
 
-/** The schemas of the fields of `JobOptions`. Each guard adds the schemas of its own options. */
+/** Schemas for the `JobOptions` fields. Each guard extends these with its own options. */
 export const jobFields = {
   ttlMs: optional(inputs.ttlMs),
   noOverlap: inputs.jobRules.noOverlap,

@@ -1,31 +1,34 @@
-// Jobs that run once in each period, for `Locks.every` and `oncePer`. They need no calendar: the
-// due time is the start of the current period.
+// Implements fixed-period jobs for `Locks.every` and `oncePer`. These don't need a cron-style
+// calendar, because the due time is simply the start of the current period.
 
 import type { Clock } from "@quorate/contracts";
 import type { JobOptions, RunOptions, Work } from "./options.ts";
 import { quietOnClose } from "./quiet-close.ts";
 
-/** The options of a job that runs once in each period. */
+/** Options for a job that runs once per period. */
 export type PeriodOptions = JobOptions & {
-  /** The name of the job, with 1 to 240 characters. */
+  /** The job name. Must be 1 to 240 characters long. */
   readonly name: string;
-  /** The length of a period in ms, at least 100. Periods are counted from 1970 in UTC. */
+  /**
+   * The period length in milliseconds. Must be at least 100. Periods are aligned to the Unix epoch
+   * (UTC).
+   */
   readonly everyMs: number;
 };
 
-/** The part of `Locks` that starts runs. */
+/** The subset of `Locks` needed to start runs. */
 type RunStarter = {
   readonly clock: Clock;
   readonly logError: (error: unknown) => void;
   runOnce(name: string, options: RunOptions, work: Work): Promise<boolean>;
 };
 
-/** A timer for the start of a period may fire this much too early. */
+/** Tolerance for timers that fire slightly before the start of a period. */
 const EARLY_MS = 20;
 
 /**
- * Returns a function that runs `work`, unless a node has started it in the current period.
- * Only its first call in each period reaches the cluster. Errors go to `onError`.
+ * Returns a function that runs `work` unless some node has already started it in the current
+ * period. Only the first call in each period contacts the cluster. Errors are passed to `onError`.
  */
 export function guardPeriods(
   locks: RunStarter,

@@ -1,16 +1,16 @@
-// Keeps the errors that closing causes away from the scheduler.
+// Hides errors caused by shutdown from the scheduler.
 //
-// Closing aborts a run that takes too long, and the work of that run then usually throws. A
-// scheduler would log this as a failure, and Croner would end the process. No information is lost:
-// the next run reports the interruption.
+// Closing aborts any run that takes too long to finish, which usually makes its `work` function
+// throw. A scheduler would log that as a failure, and Croner would terminate the process. It's safe
+// to swallow the error, because the next run reports the interruption anyway.
 
 import { codeOf } from "@quorate/contracts";
 import type { JobRun, Work } from "./options.ts";
 
-/** The largest number of causes to follow, because a chain of causes can be circular. */
+/** Limits how far we follow an error's `cause` chain, since the chain could be circular. */
 const MAX_CAUSES = 8;
 
-/** Wraps the work of a job, so that it ignores errors that closing has caused. */
+/** Wraps a job's `work` function so that errors caused by shutdown are ignored. */
 export function quietOnClose(work: Work): Work {
   return async (run) => {
     try {
@@ -22,8 +22,8 @@ export function quietOnClose(work: Work): Work {
 }
 
 /**
- * Returns true if closing has aborted the run, and the error or one of its causes has the code
- * `QUORATE_CLOSED`.
+ * Returns true if the run was aborted by shutdown and the error, or one of its causes, has the
+ * `QUORATE_CLOSED` code.
  */
 export function isCausedByClose(error: unknown, { signal }: JobRun): boolean {
   if (!signal.aborted || codeOf(signal.reason) !== "QUORATE_CLOSED") return false;

@@ -1,5 +1,5 @@
-// The caller's side of jobs: requests a due time, runs the work under the lock of the run, and
-// retries the interrupted runs of other nodes. state/jobs.ts contains the rules of the cluster.
+// The client side of jobs. It claims a due time, runs the job while holding that run's lock, and
+// retries runs that were interrupted on other nodes. See state/jobs.ts for the cluster side.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { inEmptyContext, rethrowAtCaller } from "@quorate/contracts/internal";
@@ -17,26 +17,31 @@ import { jobLogOf } from "./log.ts";
 import type { RunOptions, Work } from "./options.ts";
 
 /**
- * Thrown by the work of a guard if its scheduler has dropped the run. The run then counts as
- * interrupted, not as failed.
+ * Thrown by a guard's `work` function when the scheduler has dropped the run, so that the run is
+ * recorded as interrupted rather than failed.
  */
 export class Interruption extends Error {}
 
 type Request = { readonly name: string; readonly options: RunOptions; readonly work: Work };
 
-/** The clocks of the nodes may differ by this much without the loss of a due time. */
+/** The maximum clock skew between nodes that can be tolerated without missing a run. */
 const MAX_CLOCK_OFFSET_MS = 2000;
-/** Keeps the lock of a manual run within 256 characters, even if the job's name has 240. */
+/**
+ * Keeps a manual run's lock name within the 256-character limit, even if the job name uses all 240
+ * characters.
+ */
 const MANUAL_SUFFIX_LENGTH = 14;
 
-/** Starts the runs of one `Locks` object. */
+/** Starts job runs on behalf of a single `Locks` instance. */
 export class Runner {
   readonly #parts: LeaseParts;
-  /** The locks of the runs that this node has requested, and that are not decided yet. */
+  /**
+   * Lock names for runs that this node has requested but the cluster hasn't yet granted or skipped.
+   */
   readonly #requestedLocks = new Set<string>();
-  /** The locks of the runs that this node executes, or is ready to retry. */
+  /** Lock names for runs that this node is executing or standing by to retry. */
   readonly #handledLocks = new Set<string>();
-  /** For each job with `noOverlap`, the time at which its last run on this node ended. */
+  /** For each `noOverlap` job, the time its most recent run on this node ended. */
   readonly #busyUntil = new Map<string, number>();
 
   constructor(parts: LeaseParts) {
@@ -56,12 +61,14 @@ export class Runner {
       hasBegun = true;
       return work(context);
     };
-    // Any node may get this run, so the work must not depend on the context of this caller.
+    // The run could be granted to any node, so don't let it inherit this caller's async context.
     const run = inEmptyContext(() => this.#start({ name, options, work: begin }));
     activity.addRun(run);
-    // Its writes must still count in the outcome of an HTTP request, even if the work fails later.
+    // If we're inside an HTTP request, the run's writes must still count towards the request's
+    // outcome, even if the job later fails.
     void this.#parts.caller.observeWrite?.(Promise.allSettled([run]));
-    // An error of the work keeps its stack, which has the awaiting functions of that work.
+    // Leave the stack trace alone if `work` threw the error, since it already shows the job's own
+    // async call chain.
     return run.catch((error: unknown) =>
       hasBegun ? Promise.reject(error) : rethrowAtCaller(error),
     );
@@ -76,7 +83,7 @@ export class Runner {
     const input = { ...lease.claim, ...rulesOf(options), name, dueAt, previousDueAt, manualLock };
     const started = await this.#requestStart(lease, input);
     const { token, retryable = [] } = started;
-    // Be ready to retry each unfinished run, except the run that this call executes itself.
+    // Stand by to retry every unfinished run, other than the one we're about to execute.
     for (const other of retryable) {
       if (token === undefined || other !== dueAt) {
         this.#standBy({ ...request, options: { ...options, dueAt: other } });
@@ -90,22 +97,23 @@ export class Runner {
     return true;
   }
 
-  /** Sends `startRun` until the cluster has granted or skipped the due time. */
+  /** Keeps sending `startRun` until the cluster either grants or skips the due time. */
   async #requestStart(lease: Lease, input: StartInput): Promise<Started> {
     const { activity, caller, clock } = this.#parts;
     const previousLock = lockOfRun(input.name, { dueAt: input.previousDueAt });
     const previousAgeMs = Math.max(0, clock.wallTime() - input.previousDueAt);
     const awaitsUntilMs = clock.now() + MAX_CLOCK_OFFSET_MS - previousAgeMs;
     this.#requestedLocks.add(lease.claim.name);
-    // While closing, give up only if the cluster has told this node to wait. A call without a
-    // response may have started the run, so that call is retried.
+    // During shutdown, only give up if the cluster has told this node to wait. A call that got no
+    // response may have started the run, so it still has to be retried.
     let wasToldToWait = false;
     try {
       return await lease.obtain(async (callOptions): Promise<Started> => {
         if (wasToldToWait && !activity.startsRuns) return {};
         wasToldToWait = false;
-        // Let the previous due time start first. A node with a slower clock may still request
-        // it. So may this node, because its calls arrive in any order after an election.
+        // Give the previous due time a chance to start first. A node with a slower clock may not
+        // have requested it yet, and even this node's own calls can arrive out of order after an
+        // election.
         const awaitsPrevious =
           clock.now() < awaitsUntilMs || this.#requestedLocks.has(previousLock);
         const result = await caller.call.locks.startRun({ ...input, awaitsPrevious }, callOptions);
@@ -113,8 +121,8 @@ export class Runner {
         return result;
       }, input.ttlMs);
     } catch (error) {
-      // A due time that fails during closing is skipped. The scheduler must not log it as a
-      // failure.
+      // If the request fails during shutdown, skip the run so that the scheduler doesn't log it as
+      // a failure.
       if (!activity.startsRuns && input.manualLock === undefined) return {};
       throw explainBlock(error);
     } finally {
@@ -123,8 +131,8 @@ export class Runner {
   }
 
   /**
-   * Returns the previous due time for the report of missed runs. Returns 0 if that due time fell
-   * into a run of this node: the scheduler has then skipped it on purpose.
+   * Returns the previous due time, which is used to report missed runs. Returns 0 if this node was
+   * still running the job at that time, because the scheduler will have skipped it deliberately.
    */
   #previousDueAt({ name, options }: Request): number {
     const { previousDueAt = 0 } = options;
@@ -171,8 +179,8 @@ export class Runner {
   }
 
   /**
-   * Records the end of a run. Returns false if the lock was lost first, so that the run counts as
-   * interrupted.
+   * Records that a run has finished. Returns false if the lock was lost first, in which case the
+   * run counts as interrupted.
    */
   async #finish(lease: Lease, run: { readonly name: string; readonly hasFailed: boolean }) {
     const { caller, activity } = this.#parts;
@@ -190,7 +198,7 @@ export class Runner {
     }
   }
 
-  /** Waits in the background until a run has finished, and retries it if it is interrupted. */
+  /** Waits in the background for a run to finish, and retries it if it gets interrupted. */
   #standBy(request: Request): void {
     const { activity, caller } = this.#parts;
     const { maxAttempts = 1, onError = jobLogOf(caller).onError } = request.options;
@@ -223,7 +231,7 @@ export class Runner {
   }
 }
 
-/** Returns a new name for the lock of a run outside the schedule. */
+/** Generates a unique lock name for a manual run. */
 function newManualLock(jobName: string): string {
   return `${jobName}@${randomId().slice(-MANUAL_SUFFIX_LENGTH)}`;
 }
@@ -242,12 +250,12 @@ function notify({ onOverlap, onRunsLeft }: RunOptions, { overlaps, runsLeft }: S
 }
 
 /**
- * Returns the rejection `QUORATE_JOB_BLOCKED` with its details in the message, because a scheduler
- * usually prints only the message. Returns any other error unchanged.
+ * Adds the details of a `QUORATE_JOB_BLOCKED` rejection to its message, because schedulers usually
+ * log nothing but the message. Other errors are returned unchanged.
  */
 function explainBlock(error: unknown): unknown {
   if (!isQuorateError(error) || error.code !== "QUORATE_JOB_BLOCKED") return error;
-  const details = error.details["rejection"] as Blocked; // the details of this rejection
+  const details = error.details["rejection"] as Blocked; // guaranteed by the error code
   const message =
     `job "${details.name}" is blocked: a wrong clock has started its due time ` +
     `${new Date(details.latestDueAt).toISOString()}, ` +

@@ -1,12 +1,12 @@
-// Tracks the leases and runs in progress, so that closing can end them in order. Each node or
-// client has one `Activity`, and each of its `Locks` objects has a child of that activity.
+// Tracks active leases and runs so that they can be shut down in the right order. Each node or
+// client has one `Activity`, with a child activity for each of its `Locks` instances.
 //
-//   open ──► draining: no run starts ──► closed: signals abort, then claims are removed
+//   open ──► draining: no new runs ──► closed: signals abort, then claims are released
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { InternalCaller } from "../caller.ts";
 
-/** The part of a `Lease` that an activity uses. */
+/** The subset of `Lease` that `Activity` needs. */
 type TrackedLease = {
   check(): boolean;
   retryNow(): void;
@@ -15,25 +15,30 @@ type TrackedLease = {
 };
 
 /**
- * How long `close` waits for the cluster to remove the claims. It is long enough for an election. A
- * claim that is not removed expires.
+ * How long `close` waits for the cluster to release its claims, which is enough to ride out an
+ * election. Any claim that isn't released in time will expire on its own.
  */
 const RELEASE_MS = 1000;
-/** How long `close` waits for runs, unless a node or the caller sets the limit. */
+/**
+ * How long `close` waits for runs to finish, unless the node or the caller sets a different limit.
+ */
 export const DRAIN_MS = 10_000;
 
 const activities = new WeakMap<InternalCaller, Activity>();
 
-/** Returns the activity of a node or client. It is closed before the node or client stops. */
+/**
+ * Returns the root activity for a node or client, creating it on first use. The activity is closed
+ * before the node or client stops.
+ */
 export function activityOf(caller: InternalCaller, clock: Clock): Activity {
   const known = activities.get(caller);
   if (known !== undefined) return known;
   const activity = new Activity(clock);
   activities.set(caller, activity);
   const onEnd = (): void => {
-    // `close({ timeoutMs: 0 })` runs no hook, so new runs must be stopped here too. If the node or
-    // client has failed instead, runs are still attempted, so that each due time reports the
-    // failure.
+    // `close({ timeoutMs: 0 })` skips the `beforeClose` hooks, so new runs have to be stopped here
+    // as well. If the node or client failed rather than being closed, keep attempting runs so that
+    // each one reports the failure.
     if (!isQuorateError(caller.signal.reason)) {
       activity.stopStarting();
     }
@@ -47,10 +52,12 @@ export function activityOf(caller: InternalCaller, clock: Clock): Activity {
   return activity;
 }
 
-/** The leases and runs in progress of one node, client or `Locks` object. */
+/** Tracks the active leases and runs that belong to a node, client or `Locks` instance. */
 export class Activity {
   readonly #clock: Clock;
-  /** The activity of the node or client, if this is the activity of one `Locks` object. */
+  /**
+   * If this activity belongs to a `Locks` instance, the parent is the node's or client's activity.
+   */
   readonly #parent: Activity | undefined;
   readonly #leases = new Set<TrackedLease>();
   readonly #runs = new Set<Promise<unknown>>();
@@ -64,7 +71,7 @@ export class Activity {
     this.#parent = parent;
   }
 
-  /** Aborts when this object stops starting runs. */
+  /** Aborts when this activity stops starting new runs. */
   get draining(): AbortSignal {
     return this.#draining.signal;
   }
@@ -77,7 +84,7 @@ export class Activity {
     return this.#isClosed || this.#parent?.isClosed === true;
   }
 
-  /** Throws `QUORATE_CLOSED` if no lock may be acquired any more. */
+  /** Throws `QUORATE_CLOSED` if locks can no longer be acquired. */
   checkOpen(): void {
     if (!this.isClosed) return;
     const message = "the locks, or their node or client, were closed";
@@ -105,7 +112,7 @@ export class Activity {
     this.#parent?.addRelease(release);
   }
 
-  /** Ends every lease whose time is over, among all leases of the node or client. */
+  /** Ends any expired leases, across the whole node or client. */
   checkLeases(): void {
     for (const lease of (this.#parent ?? this).#leases) {
       lease.check();
@@ -113,8 +120,9 @@ export class Activity {
   }
 
   /**
-   * Calls `checkLeases` before a result reaches the user. The process may have stalled during the
-   * call, and the user must not continue with a lost lock whose signal has not aborted.
+   * Calls `checkLeases` before handing a result back to the user. If the process stalled during the
+   * call, a lock may have expired without its signal having aborted yet, and the user would carry
+   * on as if they still held it.
    */
   checkLeasesAfter<T>(result: Promise<T>): Promise<T> {
     return result.finally(() => this.checkLeases());
@@ -125,11 +133,11 @@ export class Activity {
   }
 
   /**
-   * Waits for the runs in progress, and then releases all leases. `limit` bounds the wait: it is a
-   * signal or a number of ms.
+   * Waits for active runs to finish, then releases all leases. `limit` bounds the wait, and can be
+   * either a signal or a timeout in milliseconds.
    *
-   * The wait continues while the cluster is unreachable. Otherwise a short outage could lose a run
-   * that the cluster has granted, or cause a finished run to be retried.
+   * We keep waiting even if the cluster is unreachable. Otherwise a brief outage could lose a run
+   * that the cluster has already granted, or cause a finished run to be retried.
    */
   async close(limit: AbortSignal | number): Promise<void> {
     this.stopStarting();
@@ -139,8 +147,8 @@ export class Activity {
     await this.#waitFor(this.#runs, limit);
     this.#isClosed = true;
     for (const lease of Array.from(this.#leases)) {
-      // Abort the signal before the release. Otherwise the next holder could start while this
-      // holder still works.
+      // Abort the signal before releasing the lock. Otherwise the next holder could start while
+      // this one is still working.
       lease.end("QUORATE_CLOSED", "its node, client or locks were closed");
       void lease.release();
     }

@@ -1,5 +1,5 @@
-// The caller's side of one claim: waits for the lock, renews it, and aborts its signal before the
-// cluster lets the claim expire. state/queue.ts contains the rules of the cluster.
+// The client side of a claim on a lock. A lease waits for the lock, keeps it renewed, and aborts
+// its signal before the claim can expire in the cluster. See state/queue.ts for the cluster side.
 //
 //   caller   sends ──────────── 0.9 × ttl ────────────► aborts
 //   leader          receives ─────────────── ttl ───────────────► may grant to the next claim
@@ -12,10 +12,10 @@ import type { ClaimInput } from "../state/inputs.ts";
 import type { Grant, WatchedClaim } from "../state/queue.ts";
 import type { Activity } from "./activity.ts";
 
-/** Sends one call to the cluster. */
+/** Sends a single call to the cluster. */
 type Send<Result> = (options: CallOptions) => Promise<Result>;
 
-/** The values that all leases of one `Locks` object share. */
+/** Dependencies shared by all leases created by the same `Locks` instance. */
 export type LeaseParts = {
   readonly caller: InternalCaller;
   readonly clock: Clock;
@@ -27,39 +27,56 @@ export type LeaseParts = {
 export const DEFAULT_TTL_MS = 10_000;
 const RENEWALS_PER_TTL = 3;
 /**
- * A holder starts to watch its claim after this time. Most locks are released sooner, and need no
- * watch.
+ * How long a holder waits before it starts watching its own claim. Most locks are released sooner
+ * than this, so they avoid the cost of a watch.
  */
 const WATCH_AFTER_MS = 250;
-/** The shortest time for the first response, so that a `waitMs` of 0 still gets a free lock. */
+/**
+ * The minimum time allowed for the cluster's first response, so that a free lock can still be
+ * acquired when `waitMs` is 0.
+ */
 const MIN_RESPONSE_MS = 1000;
-/** A caller with a limited time for retries gives up after this many grants that came too late. */
+/**
+ * Unless the caller is retrying indefinitely, give up after this many grants have arrived too late
+ * to be usable.
+ */
 const MAX_LATE_GRANTS = 3;
 const MIN_PAUSE_MS = 20;
 const MAX_PAUSE_MS = 1000;
 
-/** One claim on a lock, from the first request until the lock is released or lost. */
+/**
+ * Manages a single claim on a lock, from the initial request until the lock is released or lost.
+ */
 export class Lease {
   readonly claim: ClaimInput;
   readonly #parts: LeaseParts;
   readonly #ending = new AbortController();
   #hasEnded = false;
   /**
-   * Returns the time for which the lock is certainly still held, in ms. Undefined until the lock is
-   * granted.
+   * Returns how many more milliseconds the lock is guaranteed to be held. Undefined until the lock
+   * is granted.
    */
   #leftMs: (() => number) | undefined;
   #cancelExpiry = (): void => {};
-  /** Ends the current pause. */
+  /** Wakes the lease early if it's sleeping in `#pause`. */
   #wake = (): void => {};
-  /** True if the next call must be sent without a pause, usually because the watch has fired. */
+  /**
+   * True if the next call should be sent without pausing first, usually because the watch has
+   * fired.
+   */
   #isCallDue = false;
   #watching: { readonly key: string; readonly stop: AbortController } | undefined;
-  /** The temporary failure of the latest call. It becomes the cause of the signal's reason. */
+  /**
+   * The transient error from the most recent call, if any. It's used as the `cause` of the abort
+   * reason if the lease ends.
+   */
   #lastError: unknown;
-  /** The calls that may have changed the claim since the cluster last reported its state. */
+  /**
+   * The number of calls that may have changed the claim since the cluster last responded with its
+   * state.
+   */
   #callsInDoubt = 0;
-  /** The option `waitMs`, and the time of the monotonic clock at which that wait ends. */
+  /** The `waitMs` option, and the corresponding deadline on the monotonic clock. */
   #waitLimit: { readonly waitMs: number; readonly untilMs: number } | undefined;
   #released: Promise<void> | undefined;
 
@@ -70,8 +87,8 @@ export class Lease {
     this.#parts = parts;
     this.claim = { ...claim, owner: parts.owner, id: randomId() };
     parts.activity.addLease(this);
-    // After a stall, the holder's code may run before the timer of the expiry fires. So the signal
-    // checks the time whenever the holder reads it.
+    // After a process stall, the holder's code may run before the expiry timer fires. To cover that
+    // case, check for expiry every time the holder reads the signal.
     const { signal } = this.#ending;
     Object.defineProperty(signal, "aborted", { get: () => !this.check() });
     signal.throwIfAborted = () => {
@@ -84,8 +101,8 @@ export class Lease {
   }
 
   /**
-   * Ends the lease if its time is over, or if its node or client has stopped. Returns true if the
-   * lease continues.
+   * Ends the lease if it has expired or its node or client has stopped. Returns true if the lease
+   * is still active.
    */
   check(): boolean {
     if (this.#hasEnded) return false;
@@ -96,8 +113,8 @@ export class Lease {
   }
 
   /**
-   * Aborts the signal and stops the renewals. In the cluster, the claim keeps its place until it is
-   * released or expires.
+   * Aborts the signal and stops renewing. This doesn't notify the cluster, so the claim keeps its
+   * place in the queue until it's released or expires.
    */
   end(code: string, reason: string, cause: unknown = this.#lastError): void {
     if (this.#hasEnded) return;
@@ -111,12 +128,14 @@ export class Lease {
     const wasNeverGranted = this.#leftMs === undefined && this.#callsInDoubt === 0;
     const outcome = wasNeverGranted ? "none" : "unknown";
     const error = new QuorateError({ code, message, outcome, details: { name }, cause });
-    // The call of another holder may have noticed the end, and the listeners would get its context.
+    // We may have got here from another lock holder's call, so keep its async context from leaking
+    // into the abort listeners.
     inEmptyContext(() => this.#ending.abort(error));
   }
 
   /**
-   * Ends the lease and removes the claim. Never rejects: a claim that cannot be removed expires.
+   * Ends the lease and removes the claim from the cluster. Never rejects, because a claim that
+   * can't be removed will expire anyway.
    */
   release(): Promise<void> {
     this.end("QUORATE_LOCK_LOST", "released");
@@ -129,16 +148,21 @@ export class Lease {
     return this.#released ?? Promise.resolve();
   }
 
-  /** Makes `obtain` reject with `QUORATE_WAIT_TIMEOUT` if the lock is not granted in this time. */
+  /**
+   * Makes `obtain` reject with `QUORATE_WAIT_TIMEOUT` if the lock isn't granted within `waitMs`.
+   */
   limitWait(waitMs: number): void {
     const { clock } = this.#parts;
     this.#waitLimit = { waitMs, untilMs: clock.now() + waitMs };
     const giveUpMs = clock.now() + Math.max(waitMs, MIN_RESPONSE_MS);
-    // The grant of the lock replaces this timer with the timer of the expiry.
+    // Once the lock is granted, this timer is replaced by the expiry timer.
     this.#cancelExpiry = clock.schedule(giveUpMs, () => this.#giveUp());
   }
 
-  /** Makes a waiting lease send its next call at once. Has no effect once the lock is granted. */
+  /**
+   * Makes a lease that is still waiting send its next call immediately. Does nothing once the lock
+   * has been granted.
+   */
   retryNow(): void {
     if (this.#leftMs === undefined) {
       this.#skipPause();
@@ -146,22 +170,22 @@ export class Lease {
   }
 
   /**
-   * Requests the lock until it is granted or denied, and then keeps a granted lock renewed. Retries
-   * temporary failures for `retryForMs`.
+   * Requests the lock until it's either granted or denied, and starts renewing it if granted.
+   * Transient failures are retried for up to `retryForMs`.
    */
   obtain<G extends Grant>(request: Send<G>, retryForMs: number): Promise<G> {
     const granting = this.#requestUntilDecided(request, retryForMs);
-    // A call that failed may have left a claim behind.
+    // Release on failure, because a failed call may still have left a claim in the queue.
     granting.catch(() => this.release());
     return this.#parts.activity.checkLeasesAfter(granting);
   }
 
   /**
-   * Retries a call until it gets a response. Rejects if the lease ends, if a failure is permanent,
-   * or if the failures last longer than `retryForMs`.
+   * Retries a call until it gets a response. Rejects if the lease ends, if the error is permanent,
+   * or if the call is still failing after `retryForMs`.
    *
-   * The returned `leftMs` counts down from the moment at which the call was sent. The leader has
-   * received the call later, so the claim cannot expire before this countdown ends.
+   * The returned `leftMs` counts down from when the call was sent. The leader can only have
+   * received the call after that, so the claim can't expire before the countdown reaches zero.
    */
   async send<T>(request: Send<T>, retryForMs = Number.POSITIVE_INFINITY) {
     const { clock, maxClockDrift } = this.#parts;
@@ -206,13 +230,14 @@ export class Lease {
       } else if (leftMs() > ttlMs / RENEWALS_PER_TTL) {
         this.#extend(leftMs);
         this.#stopWatching();
-        // The renewals may outlast the request that took the lock, so they leave its trace.
+        // Renewals can outlive the request that acquired the lock, so keep them out of its trace.
         inEmptyContext(() => this.#keepRenewed({ key, token })).catch((error: unknown) =>
           this.end("QUORATE_LOCK_LOST", "its renewal failed", error),
         );
         return result;
       } else {
-        // The grant has arrived with little or no time left. The next request renews the claim.
+        // The grant arrived with little or none of its TTL left. Loop again, since the next request
+        // will renew the claim.
         lateGrants += 1;
       }
     }
@@ -221,7 +246,10 @@ export class Lease {
     throw this.signal.reason;
   }
 
-  /** Pauses until the lock may be free, the waiting claim needs a renewal, or `waitMs` is over. */
+  /**
+   * Sleeps until the lock might be free, the queued claim needs renewing, or `waitMs` runs out,
+   * whichever comes first.
+   */
   async #waitForTurn(retryInMs: number, key: string | undefined): Promise<void> {
     const untilMs = this.#waitLimit?.untilMs ?? Number.POSITIVE_INFINITY;
     const allowedMs = untilMs - this.#parts.clock.now();
@@ -238,7 +266,7 @@ export class Lease {
     this.end("QUORATE_WAIT_TIMEOUT", `not granted within ${this.#waitLimit?.waitMs} ms`);
   }
 
-  /** Renews a granted lock until the lease ends. */
+  /** Keeps renewing a granted lock until the lease ends. */
   async #keepRenewed({
     key,
     token,
@@ -286,18 +314,18 @@ export class Lease {
   }
 
   /**
-   * Watches a claim, and ends the pause when that claim has ended. A waiter watches the claim ahead
-   * of it, and a holder watches its own claim.
+   * Watches a claim and wakes the lease when that claim goes away. A waiter watches the claim ahead
+   * of it in the queue, while a holder watches its own.
    *
-   * A watch may report an outdated state. So it only triggers the next call, and the result of that
-   * call decides.
+   * Watch results can be stale, so they're only used to trigger the next call. The response to that
+   * call is what determines who holds the lock.
    */
   async #watch(claim: WatchedClaim): Promise<void> {
     if (this.#hasEnded || this.#watching?.key === claim.key) return;
     this.#stopWatching();
     const watching = { key: claim.key, stop: new AbortController() };
     this.#watching = watching;
-    // The watch has no timeout, so that the lock is handed over as soon as an outage ends.
+    // Don't let the watch time out, so that the lock can be handed over as soon as an outage ends.
     const options = { signal: watching.stop.signal, timeoutMs: Number.POSITIVE_INFINITY };
     try {
       for await (const exists of this.#parts.caller.watch.locks.hasClaim(claim, options)) {
@@ -306,8 +334,8 @@ export class Lease {
         }
       }
     } catch {
-      // A failed watch does no harm: the next renewal detects a change too, and starts another
-      // watch.
+      // It's safe to ignore a failed watch, because the next renewal will pick up any change and
+      // start a new watch.
     }
     if (this.#watching === watching) {
       this.#watching = undefined;
@@ -342,9 +370,9 @@ export class Lease {
 /**
  * Returns true if a failed call should be retried.
  *
- * `QUORATE_POISON_COMMAND` is temporary only for locks. Two leaders in a row were lost during
- * the call, so the cluster suspects its command. The commands of locks are harmless, and two
- * elections must not end a lease.
+ * `QUORATE_POISON_COMMAND` is normally permanent. It means that two consecutive leaders were lost
+ * during the call, so the cluster suspects the command of crashing them. Lock commands are known to
+ * be harmless though, and a lease shouldn't be lost just because there were two elections.
  */
 function isTemporary(error: unknown): boolean {
   if (!isQuorateError(error)) return false;
@@ -353,10 +381,11 @@ function isTemporary(error: unknown): boolean {
 }
 
 /**
- * Returns a function that returns how much of `ms` is left.
+ * Starts a countdown from `ms` and returns a function that reports the time remaining.
  *
- * It follows the clock that has advanced more, because each clock alone can miss time. The
- * monotonic clock stops while the machine is suspended, and the wall clock can be set back.
+ * The countdown uses whichever clock has advanced further, because either one can undercount on its
+ * own. The monotonic clock stops while the host is suspended, and the wall clock can jump
+ * backwards.
  */
 function countdown(clock: Clock, ms: number): () => number {
   const startedMs = clock.now();
@@ -364,7 +393,7 @@ function countdown(clock: Clock, ms: number): () => number {
   return () => ms - Math.max(clock.now() - startedMs, clock.wallTime() - startedAt);
 }
 
-/** Returns 96 random bits as 21 digits and letters. */
+/** Returns a 96-bit random ID as 21 alphanumeric characters. */
 export function randomId(): string {
   const parts = crypto.getRandomValues(new Uint32Array(3));
   return Array.from(parts, (part) => part.toString(36).padStart(7, "0")).join("");

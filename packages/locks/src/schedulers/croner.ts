@@ -1,4 +1,4 @@
-// The guard for jobs of Croner. It reads the due times and the options from the `Cron`.
+// The guard for Croner jobs. It takes its due times and options from the `Cron` instance.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { jobFields, type JobOptions, type JobRun, type RunOptions } from "../jobs/options.ts";
@@ -6,7 +6,7 @@ import { quietOnClose } from "../jobs/quiet-close.ts";
 import type { Locks } from "../locks.ts";
 import { nextSecond } from "./due-times.ts";
 
-/** The part of a `Cron` that the guard uses. */
+/** The subset of Croner's `Cron` class that the guard uses. */
 export type CronerJob = {
   readonly name: string | undefined;
   readonly options: {
@@ -21,7 +21,7 @@ export type CronerJob = {
   stop(): void;
 };
 
-/** The fields of a `Cron` that the guard needs, but that Croner does not declare as public. */
+/** Fields on `Cron` that the guard needs but that aren't part of Croner's public API. */
 type Internals = {
   readonly constructor: new (pattern: string, options: object) => CronerJob;
   readonly fn: unknown;
@@ -31,11 +31,12 @@ type Internals = {
 const jobOptions = schema.exactObject<JobOptions>(jobFields);
 
 /**
- * Returns a callback for a named `Cron`. The callback runs `work` on one node for each due
- * time, and passes the run and Croner's `context` to it. The guide lists how the options of the
- * `Cron` apply across nodes.
+ * Returns a callback for a named `Cron` that runs `work` on only one node for each due time. `work`
+ * receives the run and Croner's `context`. See the guide for how each `Cron` option behaves across
+ * nodes.
  *
- * Errors go to Croner's option `catch`. Without that option, errors of the cluster go to `onError`.
+ * Errors are passed to Croner's `catch` option. If that isn't set, cluster errors are passed to
+ * `onError`.
  *
  * @example
  * new Cron("0 3 * * *", { name: "report", protect: true }, once(locks(node), report));
@@ -65,8 +66,8 @@ export function once<Context = undefined>(
     try {
       await locks.runOnce(String(job.name), run, isManual ? begin : quietOnClose(begin));
     } catch (error) {
-      // Without the option `catch`, a rejection of this callback ends the process. That is Croner's
-      // behaviour for an error of the work, but an outage of the cluster must not cause it.
+      // Unless the `catch` option is set, rejecting here terminates the process. That's Croner's
+      // normal behaviour when a job throws, but a cluster outage shouldn't have the same effect.
       if (hasStarted || Boolean(job.options.catch) || isManual) throw error;
       onError(error);
     }
@@ -74,11 +75,11 @@ export function once<Context = undefined>(
 }
 
 /**
- * Returns true if `trigger()` has called the guard, and not the schedule.
+ * Returns true if the guard was invoked manually through `trigger()` rather than by the schedule.
  *
- * During a scheduled call, the job has no timer: Croner sets the next timer after the callback has
- * returned. This test works only if the guard is the callback itself. A wrapper may call the guard
- * later, so all calls through a wrapper count as scheduled.
+ * Croner only sets the next timer after the callback returns, so a job has no timer during a
+ * scheduled call. That test is only reliable if the guard is the callback itself. A wrapper might
+ * call the guard later, so calls through a wrapper are always treated as scheduled.
  */
 function isTriggered(job: CronerJob, guard: unknown): boolean {
   const { fn, _states: states } = internalsOf(job);
@@ -93,17 +94,17 @@ function dueTimesOf(job: CronerJob, now: number): RunOptions {
     const [dueAt, previousDueAt] = job.previousRuns(2, before).map(Number);
     return { dueAt: Number(dueAt), previousDueAt };
   }
-  // Each node counts the option `interval` from its own last call, so the nodes fire at
-  // different matches of the pattern. Take the latest match as the due time, and let the cluster
-  // enforce the gap. The second `Cron` has no callback, so it only calculates.
+  // Each node measures `interval` from its own last call, so different nodes fire on different
+  // matches of the pattern. Use the most recent match as the due time and let the cluster enforce
+  // the gap. The second `Cron` has no callback and is only used to calculate that match.
   const Cron = internalsOf(job).constructor;
   const [dueAt] = new Cron(pattern, { ...job.options, interval: 0 }).previousRuns(1, before);
   return { dueAt: Number(dueAt), minGapMs: interval * 1000 };
 }
 
 /**
- * Moves the count for `maxRuns` into the cluster. Croner counts each call as a run, even if the
- * cluster skips it, so Croner alone would stop the job too early.
+ * Makes the cluster responsible for counting runs towards `maxRuns`. Croner counts every call as a
+ * run, including those that the cluster skips, so it would otherwise stop the job too early.
  */
 function countInCluster(job: CronerJob): Pick<RunOptions, "maxRuns" | "onRunsLeft"> {
   const { maxRuns = Number.POSITIVE_INFINITY } = job.options;

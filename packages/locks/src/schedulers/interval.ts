@@ -1,4 +1,4 @@
-// The guard for a job that the application calls from its own timer, such as `setInterval`.
+// The guard for jobs that the application triggers from its own timer, such as `setInterval`.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { jobFields, type Work } from "../jobs/options.ts";
@@ -15,11 +15,12 @@ const periodOptions = schema.exactObject<PeriodOptions>({
 });
 
 /**
- * Returns a function that runs `work`, unless a node has started it in the current period.
- * Throws `QUORATE_ARGUMENT_INVALID`.
+ * Returns a function that runs `work` unless some node has already started it in the current
+ * period. Throws `QUORATE_ARGUMENT_INVALID` if an argument is invalid.
  *
- * Call the function several times in each period. A timer with the length of the period drifts, and
- * would skip a period at some point. Only the first call in each period reaches the cluster.
+ * Call the returned function several times per period, because a timer that only fires once per
+ * period will drift and eventually skip one. Only the first call in each period contacts the
+ * cluster.
  *
  * @example
  * setInterval(oncePer(locks(node), { name: "cleanup", everyMs: 60_000 }, cleanUp), 1000);

@@ -1,5 +1,5 @@
-// A guard for methods with `@Cron` or `@Interval` of `@nestjs/schedule`. NestJS passes no due time
-// to a method, so the guard reads the schedule from the metadata of these decorators.
+// The guard for methods decorated with `@Cron` or `@Interval` from `@nestjs/schedule`. NestJS
+// doesn't pass the due time to the method, so the guard works it out from the decorators' metadata.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -10,11 +10,16 @@ import type { Locks } from "../locks.ts";
 import * as inputs from "../state/inputs.ts";
 import { lastDueAt, type NextDueAt, nextSecond } from "./due-times.ts";
 
-/** The options of `OncePer`. */
+/** Options for `OncePer`. */
 export type OncePerOptions = JobOptions & {
-  /** The name of the job. Default: the name in `@Cron` or `@Interval`, or `Class.method`. */
+  /**
+   * The job name. Defaults to the name given to `@Cron` or `@Interval`, or else to `Class.method`.
+   */
   readonly name?: string;
-  /** The interval of a method that has neither `@Cron` nor `@Interval`, in ms, at least 100. */
+  /**
+   * The interval in milliseconds, for methods that don't use `@Cron` or `@Interval`. Must be at
+   * least 100.
+   */
   readonly everyMs?: number;
 };
 
@@ -25,23 +30,23 @@ type Schedule = {
   readonly intervalMs: number | undefined;
 };
 type CronMetadata = {
-  /** A pattern, a `Date`, or a `DateTime` of luxon. */
+  /** A cron pattern, a `Date` or a Luxon `DateTime`. */
   readonly cronTime: string | { valueOf(): number };
   readonly timeZone?: string;
   readonly utcOffset?: number;
   readonly waitForCompletion?: boolean;
 };
 
-/** A timer may fire this much too early. */
+/** Tolerance for timers that fire slightly early. */
 const EARLY_MS = 20;
 /**
- * A call that comes this long after its due time is not from the schedule, unless the process has
- * stalled.
+ * A call that arrives this long after its due time can't have come from the scheduler, unless the
+ * process stalled.
  */
 const LATE_MS = 60_000;
 /**
- * The shortest gap between two runs, as a share of the interval. It is below 1, so that a run is
- * not skipped only because the previous run was late.
+ * The minimum gap between runs, as a fraction of the interval. It's less than 1 so that a run isn't
+ * skipped just because the previous one started late.
  */
 const SHORTEST_SHARE_OF_INTERVAL = 0.9;
 
@@ -52,11 +57,12 @@ const oncePerOptions = schema.exactObject<OncePerOptions>({
 });
 
 /**
- * Decorates a method, so that one node runs it for each due time of its `@Cron`, or once in
- * each `@Interval`. The guide lists how the options of these decorators apply across nodes.
+ * Decorates a method so that only one node runs it for each `@Cron` due time or `@Interval` period.
+ * See the guide for how those decorators' options behave across nodes.
  *
- * The class needs a property `locks`. The method receives `{ token, signal, dueAt, attempt }`.
- * Errors go to the logger of the scheduler. `@Timeout` is rejected with `QUORATE_OPTIONS_INVALID`.
+ * The class must have a `locks` property. The method is called with `{ token, signal, dueAt,
+ * attempt }`, and errors go to the scheduler's logger. Using this with `@Timeout` throws
+ * `QUORATE_OPTIONS_INVALID`.
  */
 export function OncePer(options: OncePerOptions = {}) {
   checkArgument(oncePerOptions, "options", options);
@@ -65,7 +71,8 @@ export function OncePer(options: OncePerOptions = {}) {
     const method = descriptor.value as Work; // the decorated method
     async function guarded(this: Service): Promise<void> {
       checkArgument(schema.port("Locks", "runOnce"), "this.locks", this.locks);
-      // Another decorator may have wrapped the guard before `@Cron` was applied.
+      // Check both methods, because another decorator may have wrapped the guard before `@Cron` was
+      // applied.
       const schedule = scheduleOf([Reflect.get(this, key), guarded]);
       const name = givenName ?? schedule.name ?? `${this.constructor.name}.${String(key)}`;
       const now = Math.floor(this.locks.clock.wallTime());
@@ -75,19 +82,21 @@ export function OncePer(options: OncePerOptions = {}) {
       const hasRun = await this.locks.runOnce(name, { ...timing, ...job }, work);
       if (!hasRun && now - timing.dueAt > LATE_MS) throw calledOutsideSchedule(name, timing.dueAt);
     }
-    // Throws if `@Timeout` is already applied, so that the mistake shows before the application
-    // starts.
+    // This throws if `@Timeout` has already been applied, which catches the mistake before the
+    // application starts.
     scheduleOf([method]);
-    // The guard inherits the metadata of earlier decorators, so that the order of the decorators
-    // does not matter.
+    // Inherit the metadata set by earlier decorators, so that decorator order doesn't matter.
     Object.setPrototypeOf(guarded, method);
     descriptor.value = guarded;
   };
 }
 
-/** Reads the schedule from the metadata of the first method that has it. Throws for `@Timeout`. */
+/**
+ * Reads the schedule from the first method that has scheduling metadata. Throws if it finds
+ * `@Timeout`.
+ */
 function scheduleOf(methods: readonly unknown[]): Schedule {
-  // NestJS loads reflect-metadata, which adds this function.
+  // `Reflect.getMetadata` is added by reflect-metadata, which NestJS loads.
   const { getMetadata } = Reflect as { getMetadata?: (key: string, target: unknown) => unknown };
   const read = (key: string) =>
     methods
@@ -100,7 +109,7 @@ function scheduleOf(methods: readonly unknown[]): Schedule {
       hint: "Use @Cron with a Date, or acquire a lock in the method.",
     });
   }
-  // The decorators of @nestjs/schedule store values of these shapes.
+  // These casts match the metadata that the `@nestjs/schedule` decorators store.
   const interval = read("SCHEDULE_INTERVAL_OPTIONS") as { readonly timeout: number } | undefined;
   const cron = read("SCHEDULE_CRON_OPTIONS") as CronMetadata | undefined;
   const name = read("SCHEDULER_NAME") as string | undefined;
@@ -116,9 +125,9 @@ function cronTiming(cron: CronMetadata, now: number): RunOptions {
 }
 
 /**
- * Returns the timing of a method with an interval. Each node counts the interval from its own
- * start, so the nodes have no common due times. The cluster enforces a gap between runs
- * instead.
+ * Returns the run options for an interval-based method. Each node measures the interval from its
+ * own startup, so the nodes don't share any due times. Instead, the cluster enforces a minimum gap
+ * between runs.
  */
 function intervalTiming(intervalMs: number | undefined, now: number): RunOptions {
   if (intervalMs === undefined) {

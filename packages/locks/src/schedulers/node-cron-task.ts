@@ -1,15 +1,15 @@
-// Finds a task of node-cron and reads its options, for node-cron.ts.
+// Helpers that node-cron.ts uses to find a node-cron task and read its options.
 //
-// node-cron passes only a name and a due time to its coordinator, and a task has no public access
-// to its options. So this file searches the registry of tasks, and reads fields that node-cron
-// does not declare.
+// node-cron only passes a name and a due time to its coordinator, and tasks don't expose their
+// options publicly. We therefore have to search the task registry and read fields that aren't in
+// node-cron's type declarations.
 
 import { createRequire } from "node:module";
 import { QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 import { getTasks, type ScheduledTask } from "node-cron";
 
-/** The function `getTasks` of node-cron. */
+/** The signature of node-cron's `getTasks` function. */
 export type GetTasks = () => ReadonlyMap<string, object>;
 
 export type Settings = {
@@ -18,29 +18,29 @@ export type Settings = {
   readonly maxRandomDelay?: number;
 };
 
-/** A task, with the fields that node-cron does not declare. */
+/** A node-cron task, including the internal fields that its type declarations omit. */
 export type Task = ScheduledTask & {
   readonly timeMatcher: { getNextMatch(after: Date): Date };
   logger: Record<"info" | "warn" | "error" | "debug", (...logged: readonly unknown[]) => void>;
-  /** Present if the task is a function. */
+  /** Only set for tasks that run a function rather than a file. */
   readonly runner?: Settings & {
     readonly runCoordinator: unknown;
     onMatch(date: Date, execution: object): unknown;
     onMaxExecutions(date: Date): void;
   };
-  /** The options of a background task, which is a file that runs in a child process. */
+  /** Options for a background task, which runs a file in a child process. */
   readonly options?: Settings;
-  /** The coordinator of a background task. */
+  /** The run coordinator, for background tasks. */
   readonly runCoordinator?: unknown;
-  /** The child process of a background task. */
+  /** The child process, for background tasks. */
   readonly forkProcess?: Record<"once" | "off", (event: "exit", listener: () => void) => void>;
 };
 
 const hasCalendar = schema.object({ timeMatcher: schema.port("TimeMatcher", "getNextMatch") });
 
 /**
- * Returns the task with this name. If several tasks have the name, it prefers the task that uses
- * `coordinator`. Throws `QUORATE_OPTIONS_INVALID` if there is no such task.
+ * Finds a task by name. If several tasks share the name, the one that uses `coordinator` is
+ * preferred. Throws `QUORATE_OPTIONS_INVALID` if there's no match.
  */
 export function findTask(
   name: string,
@@ -64,7 +64,7 @@ export function findTask(
   });
 }
 
-/** Returns the options of a task. Throws `QUORATE_OPTIONS_INVALID` if they cannot be honoured. */
+/** Returns a task's options. Throws `QUORATE_OPTIONS_INVALID` if they can't be supported. */
 export function settingsOf(task: Task, { maxAttempts = 1 }: { maxAttempts?: number | undefined }) {
   if (task.runner !== undefined) return task.runner;
   const settings = task.options ?? {};
@@ -82,13 +82,13 @@ export function settingsOf(task: Task, { maxAttempts = 1 }: { maxAttempts?: numb
 }
 
 /**
- * Returns the `getTasks` of each copy of node-cron that `require` has loaded. `require` and
- * `import` load different copies, and each copy has its own tasks.
+ * Returns the `getTasks` function from every copy of node-cron in the `require` cache. This is
+ * needed because `require` and `import` load separate copies, each with its own task registry.
  */
 function requiredRegistries(): GetTasks[] {
   const { cache } = createRequire(process.execPath);
   return Object.keys(cache)
     .filter((path) => path.endsWith("node-cron.cjs"))
-    .map((path) => cache[path]?.exports as { getTasks?: GetTasks } | undefined) // its entry point
+    .map((path) => cache[path]?.exports as { getTasks?: GetTasks } | undefined) // entry point
     .flatMap((exports) => exports?.getTasks ?? []);
 }

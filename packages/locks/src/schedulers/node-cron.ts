@@ -1,8 +1,9 @@
-// The run coordinator for node-cron. Before each due time, node-cron calls `shouldRun` with a key:
-// the name of the task, a colon, and the due time in ISO 8601.
+// The run coordinator for node-cron. Before each run, node-cron calls `shouldRun` with a key made
+// up of the task name, a colon, and the due time in ISO 8601 format.
 //
-// Unlike the other guards, the coordinator does not call the task. node-cron does that, so the work
-// of a run only waits for the event that reports the end of the task.
+// Unlike the other guards, the coordinator doesn't invoke the task, because node-cron does that
+// itself. The run's `work` function just waits for the event that signals that the task has
+// finished.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { TaskContext } from "node-cron";
@@ -13,15 +14,18 @@ import type { Locks } from "../locks.ts";
 import { lastDueAt } from "./due-times.ts";
 import { findTask, type GetTasks, settingsOf, type Task } from "./node-cron-task.ts";
 
-/** The interface `RunCoordinator` of node-cron. */
+/** Mirrors node-cron's `RunCoordinator` interface. */
 export type RunCoordinator = {
   shouldRun(key: string, ttlMs: number): Promise<boolean>;
   onComplete(key: string): Promise<void>;
 };
 
-/** The options of `coordinator`. */
+/** Options for `coordinator`. */
 export type CoordinatorOptions = JobOptions & {
-  /** The `getTasks` of your node-cron. Needed only if the coordinator finds another copy. */
+  /**
+   * The `getTasks` function from your copy of node-cron. Only needed if the coordinator would
+   * otherwise pick up a different copy.
+   */
   readonly getTasks?: GetTasks;
 };
 
@@ -35,9 +39,8 @@ const coordinatorOptions = schema.exactObject<CoordinatorOptions>({
 const executionsByTask = new WeakMap<object, Executions>();
 
 /**
- * Returns a coordinator that lets one node run each due time of a task. The guide lists how
- * the options of the task apply across nodes. Its option `distributedLease` is the default of
- * `ttlMs`.
+ * Returns a coordinator that lets only one node run a task for each due time. See the guide for how
+ * each task option behaves across nodes. `ttlMs` defaults to the task's `distributedLease` option.
  *
  * @example
  * cron.setRunCoordinator(coordinator(locks(node)));
@@ -70,7 +73,7 @@ export function coordinator(locks: Locks, options: CoordinatorOptions = {}): Run
         ...job,
         dueAt,
         previousDueAt: lastDueAt(next, dueAt),
-        // For node-cron, 0 means no limit.
+        // node-cron treats 0 as unlimited.
         maxRuns: maxExecutions > 0 && Number.isFinite(maxExecutions) ? maxExecutions : undefined,
         onRunsLeft: (runsLeft: number) => executions.setRunsLeft(runsLeft),
       };
@@ -90,8 +93,8 @@ export function coordinator(locks: Locks, options: CoordinatorOptions = {}): Run
 }
 
 /**
- * Returns the token and the signal of the run in progress. Returns undefined in a call by
- * `execute()`, and in a background task.
+ * Returns the current run, including its fencing token and abort signal. Returns undefined in
+ * background tasks, or if the task was invoked through `execute()`.
  *
  * @example
  * cron.schedule("0 3 * * *", (context) => report(runOf(context)?.signal), options);
@@ -104,7 +107,7 @@ export function runOf(
   return executionsByTask.get(context.task)?.runs.get(context.date.getTime());
 }
 
-/** The runs of one task on this node, by their due times. */
+/** Tracks a task's runs on this node, keyed by due time. */
 class Executions {
   readonly runs = new Map<number, JobRun>();
   readonly #task: Task;
@@ -127,7 +130,7 @@ class Executions {
     this.#filterLog();
   }
 
-  /** Settles when node-cron has executed the due time, or will never do so. */
+  /** Settles once node-cron has finished this run, or once it's clear that it never will. */
   async awaitEnd(run: JobRun): Promise<void> {
     const end = Promise.withResolvers<void>();
     const { forkProcess } = this.#task;
@@ -145,8 +148,8 @@ class Executions {
   }
 
   /**
-   * Retries an interrupted run: calls the task with the past due time as its `date`. The public
-   * `execute()` would pass the present time.
+   * Retries an interrupted run by calling the task with the original due time as its `date`. We
+   * can't use the public `execute()` method, because it would pass the current time.
    */
   async retry(run: JobRun): Promise<void> {
     const execution = { id: String(run.token), reason: "scheduled", startedAt: new Date() };
@@ -163,8 +166,8 @@ class Executions {
   }
 
   /**
-   * Ends the task once the cluster has reached `maxExecutions`. node-cron counts only the runs of
-   * this node, so it would not end the task by itself.
+   * Destroys the task once `maxExecutions` has been reached across the cluster. node-cron wouldn't
+   * do this by itself, because it only counts the runs on this node.
    */
   destroyIfExhausted(): void {
     const task = this.#task;
@@ -177,8 +180,8 @@ class Executions {
   }
 
   /**
-   * Keeps errors that closing has caused out of the log of the task. node-cron calls the task and
-   * logs its error itself, so `quietOnClose` cannot catch that error.
+   * Keeps errors caused by shutdown out of the task's log. `quietOnClose` can't catch them, because
+   * node-cron invokes the task and logs its errors directly.
    */
   #filterLog(): void {
     const { logger } = this.#task;
@@ -186,8 +189,8 @@ class Executions {
       if ([...this.runs.values()].some((run) => isCausedByClose(logged[0], run))) return;
       logger.error(...logged);
     };
-    // Wrap the logger instead of changing it, because other tasks share it. Its methods may need
-    // the logger as `this`.
+    // Wrap the logger rather than modifying it, because it's shared with other tasks. Call its
+    // methods on the original object in case they rely on `this`.
     this.#task.logger = {
       info: (...logged) => logger.info(...logged),
       warn: (...logged) => logger.warn(...logged),
@@ -197,8 +200,8 @@ class Executions {
   }
 
   /**
-   * Interrupts a run whose task was stopped during its random delay. node-cron emits no event for
-   * the end of such a run, so its lock would be held for ever.
+   * Interrupts a run if its task was stopped during the random delay. node-cron doesn't emit a
+   * completion event in that case, so the run's lock would otherwise be held forever.
    */
   #onStopped(): void {
     const latest = this.#latest;

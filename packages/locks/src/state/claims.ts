@@ -1,30 +1,33 @@
-// How the claims on locks are stored. queue.ts contains the rules that use them.
+// Storage for lock claims. The locking logic that uses them is in queue.ts.
 //
-// Each claim is one record with a time to live. A renewal therefore writes one small record, and
-// the leader deletes a claim that is not renewed. A key consists of the name of the lock and a
-// position, so the keys of a lock are sorted in the order of arrival.
+// Each claim is a separate record with a TTL, so a renewal only has to write one small record, and
+// the leader automatically deletes claims that aren't renewed. Keys consist of the lock name
+// followed by a queue position, which sorts each lock's claims in arrival order.
 
 import type { ReadableTables, WritableTables } from "@quorate/state";
 import { privateTable } from "@quorate/state/internal";
 import type { ListOptions } from "./inputs.ts";
 
-/** The place of one caller in the queue of a lock. */
+/** A caller's place in the queue for a lock. */
 export type Claim = {
   readonly id: string;
   readonly owner: string;
   readonly ttlMs: number;
-  /** Present once the claim holds the lock. */
+  /** The fencing token, which is set once the claim has been granted the lock. */
   readonly token?: number;
   /**
-   * Always present, so that a revocation does not enlarge the record. It must succeed even if the
-   * state is full.
+   * Stored even when false, so that revoking a claim doesn't grow its record. Revocation has to
+   * succeed even if the state has reached its size limit.
    */
   readonly isRevoked: boolean;
 };
 
 export type StoredClaim = { readonly key: string; readonly claim: Claim };
 
-/** Private, because a writer who knows the id of a claim can release the lock of its owner. */
+/**
+ * The table is private because anyone with write access who learns a claim's ID could release
+ * another owner's lock.
+ */
 export const claimTables = { lockClaims: privateTable<Claim>("locks.claims") };
 type Readable = ReadableTables<typeof claimTables>;
 type Writable = WritableTables<typeof claimTables>;
@@ -32,17 +35,17 @@ type Writable = WritableTables<typeof claimTables>;
 const POSITION_DIGITS = 16;
 const MAX_WAITING_TTL_MS = 10_000;
 /**
- * Added to each time to live. `elapsedMs` is rounded down, so without this addition a claim could
- * expire almost 1 ms too early.
+ * Added to every TTL. `elapsedMs` is rounded down, so a claim could otherwise expire up to 1 ms
+ * early.
  */
 const ROUNDING_MS = 1;
 
 /**
- * Returns the claim that holds a lock or gets it next.
+ * Returns the claim that holds the lock or is next in line for it.
  *
- * An expired claim counts until the leader has deleted it. On a follower, `elapsedMs` is an
- * estimate that keeps running during an election. A query that compared it with deadlines could
- * show a held lock as free.
+ * An expired claim is still returned until the leader deletes it. On followers, `elapsedMs` is an
+ * estimate that keeps advancing during an election, so comparing it with deadlines could make a
+ * query report a held lock as free.
  */
 export function firstClaim({ lockClaims }: Readable, name: string): StoredClaim | undefined {
   const [entry] = lockClaims.page({ prefix: prefixOf(name), limit: 1 }).entries;
@@ -52,8 +55,8 @@ export function firstClaim({ lockClaims }: Readable, name: string): StoredClaim 
 }
 
 /**
- * Returns the claims on a lock in the order of arrival, including expired claims that the leader
- * has not deleted yet.
+ * Returns a lock's claims in arrival order, including expired ones that the leader hasn't deleted
+ * yet.
  */
 export function queueOf({ lockClaims }: Readable, name: string): StoredClaim[] {
   const queue: StoredClaim[] = [];
@@ -66,12 +69,15 @@ export function queueOf({ lockClaims }: Readable, name: string): StoredClaim[] {
   return queue;
 }
 
-/** Returns the first name after `after` that has a claim and begins with `prefix`. */
+/**
+ * Returns the next lock name after `after` that starts with `prefix` and has at least one claim.
+ */
 export function nextLockName(
   { lockClaims }: Readable,
   { prefix = "", after }: ListOptions,
 ): string | undefined {
-  // A key begins with the quoted name. Without its closing quote, a prefix matches longer names.
+  // Keys start with the quoted lock name. Drop the closing quote so that the prefix also matches
+  // longer names.
   const keyPrefix = JSON.stringify(prefix).slice(0, -1);
   const lastKey = after === undefined ? undefined : prefixOf(after) + "9".repeat(POSITION_DIGITS);
   const [entry] = lockClaims.page({ prefix: keyPrefix, after: lastKey, limit: 1 }).entries;
@@ -82,11 +88,10 @@ export function nextLockName(
 }
 
 /**
- * Deletes expired claims from the front of a queue, and returns the first claim that remains.
+ * Deletes expired claims from the front of a lock's queue and returns the first remaining claim.
  *
- * The leader also deletes expired records, but only a limited number at a time. Without this
- * function, a lock could stay blocked while the leader works through the expired records of other
- * tables.
+ * The leader deletes expired records anyway, but only a limited number at a time. If we relied on
+ * that, a lock could stay blocked while the leader worked through a backlog from other tables.
  */
 export function firstLiveClaim(tables: Writable, name: string): StoredClaim | undefined {
   for (;;) {
@@ -96,43 +101,46 @@ export function firstLiveClaim(tables: Writable, name: string): StoredClaim | un
   }
 }
 
-/** Returns the time until a claim expires. */
+/** Returns the number of milliseconds until a claim expires. */
 export function remainingMs({ lockClaims }: Readable, key: string): number {
   return lockClaims.remainingMs(key) ?? 0;
 }
 
-/** Returns the key of a new claim at the end of a queue. */
+/** Returns the key for a new claim at the back of the queue. */
 export function nextKey(name: string, queue: readonly StoredClaim[]): string {
   const lastPosition = Number(queue.at(-1)?.key.slice(-POSITION_DIGITS) ?? 0);
   return prefixOf(name) + String(lastPosition + 1).padStart(POSITION_DIGITS, "0");
 }
 
 /**
- * Returns the time to live of a claim that has no token yet. A dead waiter keeps a free lock from
- * the waiters behind it for this long. It protects no work, so it does not need a long time.
+ * Returns the TTL for a claim that is still waiting for its lock. It's capped because a dead waiter
+ * blocks everyone behind it until its claim expires, and unlike a holder, it has no work in
+ * progress to protect.
  */
 export function waitingTtlMs(ttlMs: number): number {
   return Math.min(ttlMs, MAX_WAITING_TTL_MS);
 }
 
-/** Stores a claim with its full time to live. */
+/** Stores a claim and resets its expiry to the full TTL. */
 export function storeRenewed({ lockClaims }: Writable, { key, claim }: StoredClaim): void {
   lockClaims.set(key, claim, { ttlMs: claim.ttlMs + ROUNDING_MS });
 }
 
-/** Stores a claim that waits for its lock. */
+/** Stores a claim that is still waiting for its lock, using the capped TTL. */
 export function storeWaiting({ lockClaims }: Writable, { key, claim }: StoredClaim): void {
   lockClaims.set(key, claim, { ttlMs: waitingTtlMs(claim.ttlMs) + ROUNDING_MS });
 }
 
-/** Marks a claim as revoked. It keeps its remaining time, because its holder may still work. */
+/**
+ * Marks a claim as revoked. Its expiry is left unchanged, because the holder may still be working.
+ */
 export function storeRevoked(tables: Writable, { key, claim }: StoredClaim): void {
   tables.lockClaims.set(key, { ...claim, isRevoked: true }, { ttlMs: remainingMs(tables, key) });
 }
 
 /**
- * Returns the start of all keys of a lock. The name is quoted, so that the prefix of the lock "a"
- * does not match the keys of the lock "a:b".
+ * Returns the key prefix shared by all of a lock's claims. The name is quoted so that the prefix
+ * for lock "a" doesn't match keys that belong to lock "a:b".
  */
 function prefixOf(name: string): string {
   return `${JSON.stringify(name)}:`;

@@ -1,5 +1,5 @@
-// Locks and jobs as a replicated state. This file lists the commands and queries with the schemas
-// of their inputs. queue.ts, tokens.ts and jobs.ts contain the rules.
+// Defines the replicated state for locks and jobs by listing its commands and queries along with
+// their input schemas. The implementations are in queue.ts, tokens.ts and jobs.ts.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import {
@@ -33,8 +33,8 @@ import { endRestoreWait } from "./restore-wait.ts";
 import { MAX_TOKEN_FLOOR, raiseTokens } from "./tokens.ts";
 
 /**
- * The type of `locks.state`. It contains the commands and queries that applications may use. The
- * records of its tables, and the commands that `Locks` sends, can change in any release.
+ * The type of `locks.state`. It only exposes the commands and queries that applications may use.
+ * The table records and the internal commands that `Locks` sends can change in any release.
  */
 export interface LocksState extends PublicDefinition<OpaqueTables> {}
 
@@ -50,15 +50,21 @@ type PublicDefinition<T extends Definition["tables"]> = Definition<
   T,
   {
     /**
-     * Throws the rejection `QUORATE_LOCK_LOST` unless the token holds the lock. Call it at the
-     * start of your own commands.
+     * Throws a `QUORATE_LOCK_LOST` rejection unless the lock is currently held with the given
+     * token. Call this at the start of your own commands.
      */
     check: (tables: WritableTables<T>, lock: queue.HeldLock, context: Context) => void;
     /** See `Locks.revoke`. */
     revoke: (tables: WritableTables<T>, input: queue.RevokeInput, context: Context) => boolean;
-    /** Makes all later tokens larger than `above`. Returns the counter of the tokens. */
+    /**
+     * Ensures that all future tokens are greater than `above`. Returns the token counter's new
+     * value.
+     */
     raiseTokens: (tables: WritableTables<T>, input: { above: number }, context: Context) => number;
-    /** Lets a restored cluster grant locks now. Call it only if all old holders have stopped. */
+    /**
+     * Allows a restored cluster to start granting locks immediately. Only call this if all lock
+     * holders from the old cluster have stopped.
+     */
     endRestoreWait: (tables: WritableTables<T>, input: undefined, context: Context) => void;
     /** See `Locks.resetJob`. */
     resetJob: (tables: WritableTables<T>, input: { name: string }, context: Context) => boolean;
@@ -136,14 +142,17 @@ const rules = defineState({
   },
 });
 
-/** The whole definition, with the commands and queries that only this package sends. */
+/**
+ * The full state definition, including the commands and queries that are internal to this package.
+ */
 export const definition = owningPrivateTables(rules);
 
-// The assignment lets the compiler compare the public signatures with the definition.
+// Assigning to this type makes the compiler check the public signatures against the real
+// definition.
 const publicPart: PublicDefinition<typeof jobs.jobTables> = Object.freeze({
   ...definition,
   kind: "locks",
 });
 
-/** The value of `locks.state`. The cast only hides the types of the records. */
+/** The value exposed as `locks.state`. The cast does nothing more than hide the record types. */
 export const state = publicPart as unknown as LocksState;

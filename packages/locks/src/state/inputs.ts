@@ -1,22 +1,25 @@
-// The inputs of the commands, with their bounds. `Locks` checks the arguments of the user against
-// these schemas, and the leader checks the input of each command again, because it comes from a
-// socket.
+// Input schemas and limits for the lock and job commands. `Locks` uses them to validate user
+// arguments, and the leader validates each command's input again because it may have arrived over
+// the network.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "@quorate/state";
 
-/** Identifies a claim on a lock. The id is random, so no other caller uses it by accident. */
+/**
+ * Identifies a claim on a lock. The ID is random so that two callers can't pick the same one by
+ * accident.
+ */
 export type ClaimName = { readonly name: string; readonly id: string };
 
 export type ClaimInput = ClaimName & { readonly owner: string; readonly ttlMs: number };
 
-/** Selects a page of locks or jobs. */
+/** Filtering and pagination options for listing locks or jobs. */
 export type ListOptions = {
-  /** Selects the names that begin with this string. Default: all names. */
+  /** Only list names that start with this string. By default, all names are listed. */
   readonly prefix?: string | undefined;
-  /** The `next` of the previous page. */
+  /** The `next` value from the previous page. */
   readonly after?: string | undefined;
-  /** The largest number of entries, 1 to 1000. Default 100. */
+  /** The maximum number of entries to return, from 1 to 1000. Defaults to 100. */
   readonly limit?: number | undefined;
 };
 
@@ -27,8 +30,8 @@ const textOf = (maxLength: number) =>
   );
 export const text = textOf(256);
 /**
- * Shorter than the name of a lock, because the lock of a run appends the due time to the name of
- * the job.
+ * Job names have a lower length limit than lock names, because a run's lock is named by appending
+ * the due time to the job name.
  */
 export const jobName = textOf(240);
 export const MAX_TTL_MS = 86_400_000;
@@ -49,12 +52,15 @@ export const listOptions = {
   limit: schema.optional(schema.wholeNumber({ from: 1, to: 1000 })),
 };
 
-/** Returns the schema of an object with these fields, and possibly others. */
+/** Returns a schema for an object with the given fields. Unknown fields are allowed. */
 export function inputSchema<T>(fields: Parameters<typeof schema.object<T>>[0]): StandardSchema<T> {
   return standardSchema(schema.object<T>(fields));
 }
 
-/** For the inputs that users write themselves, in which a misspelled field must not be ignored. */
+/**
+ * Like `inputSchema`, but rejects unknown fields. Used for inputs that users write by hand, so that
+ * a misspelled field isn't silently ignored.
+ */
 export function exactInput<T>(fields: Parameters<typeof schema.object<T>>[0]): StandardSchema<T> {
   return standardSchema(schema.exactObject<T>(fields));
 }
@@ -62,7 +68,7 @@ export function exactInput<T>(fields: Parameters<typeof schema.object<T>>[0]): S
 export function standardSchema<T>(findMismatch: schema.Schema): StandardSchema<T> {
   const validate = (value: unknown) => {
     const mismatch = findMismatch(value, "");
-    if (mismatch === undefined) return { value: value as T }; // the check above has passed
+    if (mismatch === undefined) return { value: value as T }; // validated above
     const path = [mismatch.isName ? `the field ${String(mismatch.value)}` : mismatch.path];
     return { issues: [{ path, message: `must be ${mismatch.expected}` }] };
   };

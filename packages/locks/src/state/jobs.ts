@@ -1,11 +1,12 @@
-// The rules of jobs that run once. jobs/runner.ts is the caller's side.
+// The cluster side of run-once jobs. See jobs/runner.ts for the client side.
 //
-// A job stores its latest due time and starts only later due times. Each run holds a lock of its
-// own. If that lock ends before the run has finished, the run was interrupted.
+// Each job records its latest due time and only starts runs for later ones. Every run holds its own
+// lock, and counts as interrupted if it loses that lock before finishing.
 //
-// Due times are dates, so they depend on wall clocks. If the clocks of the leader and of a
-// node are both ahead, a due time in the future starts and blocks all earlier due times.
-// `startRun` reports this block, and `resetJob` removes it.
+// Due times are timestamps, so they depend on wall clocks. If the leader and the requesting node
+// both have fast clocks, a run can start for a due time that's still in the future, which blocks
+// every due time before it. `startRun` reports when a job is blocked in this way, and `resetJob`
+// unblocks it.
 
 import { type Context, type ReadableTables, rejection, type WritableTables } from "@quorate/state";
 import { privateTable } from "@quorate/state/internal";
@@ -14,98 +15,113 @@ import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { acquire, type Grant, queueTables, release } from "./queue.ts";
 import { restoreWaitMs } from "./restore-wait.ts";
 
-/** Due times that did not complete, in ms since 1970. */
+/**
+ * Describes a run that was interrupted, or a range of runs that were missed. Times are in
+ * milliseconds since the Unix epoch.
+ */
 export type IncompleteRun =
-  /** The owner lost the lock of the run. It may have done none, some or all of the work. */
+  /** The owner lost the run's lock. It may have done none, some or all of the work. */
   | { readonly reason: "interrupted"; readonly dueAt: number; readonly owner: string }
-  /** No node started the due times from `after` (exclusive) to `dueAt` (inclusive). */
+  /** No node started the runs due between `after` (exclusive) and `dueAt` (inclusive). */
   | { readonly reason: "missed"; readonly dueAt: number; readonly after: number };
 
-/** A run whose work has ended while it held its lock. Times are ms since 1970. */
+/**
+ * A run that finished while it still held its lock. Times are in milliseconds since the Unix epoch.
+ */
 export type FinishedRun = {
   readonly dueAt: number;
   readonly owner: string;
-  /** Read from the leader's clock. */
+  /** When the run finished, according to the leader's clock. */
   readonly finishedAt: number;
   readonly status: "succeeded" | "failed";
 };
 
-/** A run that has started and not finished. */
+/** A run that has started but not yet finished. */
 type Run = {
-  /** Counts the runs of the job. Due times cannot order runs, because a reset sets them back. */
+  /**
+   * The run's sequence number within the job. Runs can't be ordered by due time, because resetting
+   * a job moves its due time backwards.
+   */
   readonly number: number;
   readonly dueAt: number;
   readonly owner: string;
-  /** The id of the claim on the lock of this run. */
+  /** The ID of the claim on this run's lock. */
   readonly id: string;
-  /** 1 for the first start of the due time. */
+  /** The attempt number for this due time, starting at 1. */
   readonly attempt: number;
-  /** The name of the lock, if the run was started outside the schedule. */
+  /** The lock name, if this is a manual run rather than a scheduled one. */
   readonly manualLock?: string;
 };
 
-/** A record in the table of jobs. */
+/** A record in the jobs table. */
 export type Job = {
   readonly latestDueAt: number;
-  /** The number of the latest run that has started. */
+  /** The sequence number of the most recently started run. */
   readonly latestRun: number;
   /**
-   * The highest number of a finished run. The owner of that run has reported every incomplete run
-   * whose `foundBy` is at most this number.
+   * The highest sequence number of any finished run. That run's owner has already reported every
+   * incomplete run whose `foundBy` is less than or equal to this.
    */
   readonly finishedRun: number;
-  /** The number of due times that have started since `maxRuns` was set for the job. */
+  /** The number of scheduled runs that have started since `maxRuns` was set on the job. */
   readonly countedRuns: number;
   readonly running: readonly Run[];
-  /** `foundBy` is the number of the run that detected the incomplete run. */
+  /**
+   * Missed and interrupted runs. `foundBy` is the sequence number of the run that detected each
+   * one.
+   */
   readonly incomplete: readonly { readonly run: IncompleteRun; readonly foundBy: number }[];
   readonly lastRun?: FinishedRun;
 };
 
-/** The rules of a job. Every node passes them with each due time. */
+/** Rules that control when a job runs. Nodes send them with every request to start a run. */
 export type JobRules = {
-  /** Skips a due time while a run of the job is in progress on any node. Default false. */
+  /** If true, a run is skipped when the job is already running on any node. Defaults to false. */
   readonly noOverlap?: boolean | undefined;
   /**
-   * The largest number of starts of one due time, from 1 to 100. Only an interrupted run starts
-   * again. A run that throws is not retried. Default 1.
+   * The maximum number of attempts for each due time, from 1 to 100. Only interrupted runs are
+   * retried, not runs that throw. Defaults to 1.
    */
   readonly maxAttempts?: number | undefined;
   /**
-   * The total number of due times that the job starts, on all nodes together. Default: no
-   * limit.
+   * The maximum number of scheduled runs, counted across all nodes. By default, there's no limit.
    */
   readonly maxRuns?: number | undefined;
-  /** Skips a due time that is less than this many ms after the latest due time. Default 0. */
+  /**
+   * Skips a run that is due less than this many milliseconds after the job's latest due time.
+   * Defaults to 0.
+   */
   readonly minGapMs?: number | undefined;
 };
 
 export type RetryInput = ClaimInput & JobRules & { readonly dueAt: number };
 export type StartInput = RetryInput & {
-  /** The due time before `dueAt`, or 0 if no missed due time is to be reported. */
+  /** The due time before `dueAt`, or 0 if missed runs shouldn't be reported. */
   readonly previousDueAt: number;
-  /** True while a node with a slower clock may still request `previousDueAt`. */
+  /** True if a node with a slower clock might still request `previousDueAt`. */
   readonly awaitsPrevious?: boolean | undefined;
-  /** The lock of a run outside the schedule. Such a run ignores the rules, and always starts. */
+  /** The lock name for a manual run. Manual runs bypass the job's rules and always start. */
   readonly manualLock?: string | undefined;
 };
 export type FinishInput = ClaimName & { readonly hasFailed?: boolean };
 
-/** The result of `startRun` and `retryRun`. The caller runs the work if it contains a token. */
+/**
+ * The result of `startRun` or `retryRun`. If it includes a token, the caller should run the job.
+ */
 export type Started = Grant & {
-  /** 1 for the first start of the due time. Present if the token is present. */
+  /** The attempt number for this due time, starting at 1. Set whenever `token` is. */
   readonly attempt?: number;
-  /** The runs that the caller must report. */
+  /** Missed or interrupted runs that the caller is responsible for reporting. */
   readonly incomplete?: readonly IncompleteRun[];
-  /** Present if `noOverlap` has skipped the due time. */
+  /** Set if the run was skipped because of `noOverlap`. */
   readonly overlaps?: true;
-  /** The number of runs that `maxRuns` still allows. Present if the job has `maxRuns`. */
+  /** The number of runs remaining under `maxRuns`. Only set if the job uses that option. */
   readonly runsLeft?: number;
-  /** The due times of the unfinished runs that may start again. */
+  /** The due times of unfinished runs that can be retried if they're interrupted. */
   readonly retryable?: readonly number[];
 };
 
-/** The details of the rejection `QUORATE_JOB_BLOCKED`. */
+/** The details attached to a `QUORATE_JOB_BLOCKED` rejection. */
 export type Blocked = { readonly name: string; readonly latestDueAt: number; readonly now: number };
 
 export const jobTables = { ...queueTables, lockJobs: privateTable<Job>("locks.jobs") };
@@ -114,19 +130,19 @@ type Writable = WritableTables<typeof jobTables>;
 
 const MAX_INCOMPLETE = 32;
 const MAX_RUNNING = 32;
-/** The clocks of the nodes may be this much ahead of the leader's clock. */
+/** How far a node's clock is allowed to be ahead of the leader's. */
 const MAX_AHEAD_MS = 60_000;
-/** The pause of a caller that waits for another node to start the previous due time. */
+/** The retry interval for a caller that is waiting for another node to start the previous run. */
 const AWAIT_PREVIOUS_MS = 100;
 
-/** Returns the name of the lock that a run holds. */
+/** Returns the name of a run's lock. */
 export function lockOfRun(name: string, run: Pick<StartInput, "dueAt" | "manualLock">): string {
   return run.manualLock ?? `${name}@${run.dueAt}`;
 }
 
 /**
- * Grants a due time to the first caller that requests it. If that caller retries the call, it gets
- * the same grant again.
+ * Grants a run to the first caller that requests its due time. If that caller retries the call, it
+ * receives the same grant again.
  */
 export function startRun(tables: Writable, input: StartInput, context: Context): Started {
   const { name, dueAt, maxRuns } = input;
@@ -145,9 +161,9 @@ export function startRun(tables: Writable, input: StartInput, context: Context):
 }
 
 /**
- * Grants an interrupted run to the first caller that requests it. While the run is still in
- * progress, the result tells the caller to wait. The result is empty once the run has finished or
- * has used all its attempts.
+ * Grants an interrupted run to the first caller that asks to retry it. If the run is still in
+ * progress, the caller is told to wait. Returns an empty result if the run has finished or has no
+ * attempts left.
  */
 export function retryRun(tables: Writable, input: RetryInput, context: Context): Started {
   const { name, id, owner, dueAt } = input;
@@ -167,7 +183,7 @@ export function retryRun(tables: Writable, input: RetryInput, context: Context):
   return grantRun(tables, { job: { ...job, running }, input }, context);
 }
 
-/** Records the end of a run and releases its lock. */
+/** Records that a run has finished and releases its lock. */
 export function finishRun(tables: Writable, input: FinishInput, { now }: Context): void {
   const { name, id } = input;
   const job = tables.lockJobs.get(name);
@@ -184,10 +200,10 @@ export function finishRun(tables: Writable, input: FinishInput, { now }: Context
 }
 
 /**
- * Lets a blocked job continue with the first due time after the present. Earlier due times stay
- * skipped, because they may have started before the job was blocked.
+ * Unblocks a job so that it resumes at the first due time after the current time. Earlier due times
+ * are still skipped, because they may have already run before the job became blocked.
  *
- * Returns false, and changes nothing, if the job is not blocked.
+ * If the job isn't blocked, this does nothing and returns false.
  */
 export function resetJob(
   tables: Writable,
@@ -197,8 +213,8 @@ export function resetJob(
   const job = tables.lockJobs.get(name);
   if (job === undefined || !isBlocked(job, context)) return false;
   const { now } = context;
-  // The run in the future has listed all due times before it as missed. Remove the due times after
-  // the present from these reports, because they can now start.
+  // The run that started early will have recorded all the due times before it as missed. Trim those
+  // records back to the current time, since the later due times can now run after all.
   const incomplete = job.incomplete.flatMap((found) => {
     const { run } = found;
     if (run.reason !== "missed" || run.dueAt <= now) return [found];
@@ -208,14 +224,17 @@ export function resetJob(
   return true;
 }
 
-/** Returns true if the latest due time is so far ahead that `startRun` would reject it now. */
+/**
+ * Returns true if the job's latest due time is so far in the future that `startRun` would currently
+ * reject it.
+ */
 export function isBlocked({ latestDueAt }: Job, { now }: Context): boolean {
   return latestDueAt > now + MAX_AHEAD_MS;
 }
 
 /**
- * Splits the unfinished runs of a job: a run is `running` if it still holds its lock, and
- * `interrupted` otherwise.
+ * Splits a job's unfinished runs into those that still hold their lock (`running`) and those that
+ * have lost it (`interrupted`).
  */
 export function runsOf(tables: Readable, name: string, job: Job) {
   const running = job.running.filter(
@@ -230,7 +249,9 @@ export function describeInterruption({ dueAt, owner }: Run): IncompleteRun {
 
 type Request = { readonly job: Job; readonly input: StartInput };
 
-/** Applies the rules of the job to a due time: starts it, skips it, or tells the caller to wait. */
+/**
+ * Applies the job's rules to decide whether to start a run, skip it, or tell the caller to wait.
+ */
 function decideStart(tables: Writable, request: Request, context: Context): Started {
   const { job, input } = request;
   const { name, id, dueAt, maxRuns = Number.POSITIVE_INFINITY, minGapMs = 0 } = input;
@@ -242,8 +263,8 @@ function decideStart(tables: Writable, request: Request, context: Context): Star
     if (isOvertakenDuringWait(tables, input)) return {};
     const holdsLock = (run: Run) => firstLiveClaim(tables, lockOfRun(name, run)) !== undefined;
     if (input.noOverlap === true && job.running.some(holdsLock)) {
-      // Record the skipped due time. Otherwise a slower node could still start it, or the next
-      // run would report it as missed.
+      // Record the skipped due time. Otherwise a slower node could still start it, or the next run
+      // would report it as missed.
       tables.lockJobs.set(name, { ...job, latestDueAt: dueAt });
       return { overlaps: true };
     }
@@ -253,8 +274,8 @@ function decideStart(tables: Writable, request: Request, context: Context): Star
 }
 
 /**
- * Acquires the lock of a run, and stores the job only if the lock is granted. A run that was
- * recorded without its lock would count as interrupted.
+ * Acquires a run's lock, and only stores the updated job if the lock is granted. If the run were
+ * recorded without its lock, it would appear to have been interrupted.
  */
 function grantRun(
   tables: Writable,
@@ -272,7 +293,10 @@ function grantRun(
   return { ...grant, attempt, incomplete: unreported.map(({ run }) => run) };
 }
 
-/** Returns the job with a new run, and with the incomplete runs that this run detects. */
+/**
+ * Returns a copy of the job with a new run added, along with any missed or interrupted runs
+ * detected in the process.
+ */
 function withNewRun(tables: Readable, { job, input }: Request): Job {
   const { id, owner, dueAt, manualLock } = input;
   const number = job.latestRun + 1;
@@ -294,16 +318,16 @@ function withNewRun(tables: Readable, { job, input }: Request): Job {
 }
 
 /**
- * Returns the interrupted runs that a new run removes from the job and reports. They never start
- * again.
+ * Returns the interrupted runs that should be given up on when a new run starts. They're removed
+ * from the job and reported, and are never retried.
  */
 function findAbandoned(tables: Readable, { job, input }: Request): readonly Run[] {
   const { interrupted } = runsOf(tables, input.name, job);
   const isManual = input.manualLock !== undefined;
   const spent = isManual ? [] : interrupted.filter((each) => !mayRetry(each, input));
-  // If the list is full, give up the oldest interrupted run. Otherwise every start would be
-  // rejected. A rejection does not name the runs to retry, so no node would retry them, and
-  // the list would stay full for ever.
+  // If the list of unfinished runs is full, abandon the oldest interrupted one. Otherwise every new
+  // run would be rejected, and since a rejection doesn't tell nodes which runs to retry, the list
+  // would stay full forever.
   const isFull = job.running.length - spent.length >= MAX_RUNNING;
   return isFull ? interrupted.slice(0, 1) : spent;
 }
@@ -313,14 +337,14 @@ function append(running: readonly Run[], run: Run): Run[] {
   return [...running, run];
 }
 
-/** Returns a report of the due times before this run that no node has started, if any. */
+/** Returns the range of due times before this run that no node started, if there are any. */
 function findMissed({ job, input }: Request): IncompleteRun[] {
   const { dueAt, previousDueAt } = input;
-  // A scheduler that prevents overlap does not request the due times during its own run. These due
-  // times were skipped on purpose, so they do not count as missed.
+  // A scheduler that prevents overlapping runs doesn't request due times while the job is running.
+  // Those were skipped deliberately, so don't count them as missed.
   const busyUntil = input.noOverlap === true ? (job.lastRun?.finishedAt ?? 0) : 0;
   const after = Math.max(job.latestDueAt, busyUntil);
-  // After its clock was set back, a scheduler can name a previous due time in the future.
+  // If a scheduler's clock has jumped backwards, its previous due time can be in the future.
   const isMissed = after < previousDueAt && previousDueAt < dueAt;
   return isMissed ? [{ reason: "missed", dueAt: previousDueAt, after }] : [];
 }
@@ -328,8 +352,9 @@ function findMissed({ job, input }: Request): IncompleteRun[] {
 /**
  * Returns true if a node with a slower clock may be about to request the previous due time.
  *
- * If the later due time started now, the previous due time could never start. A gap of more than a
- * minute is no reason to wait: its cause is an outage, not a difference between clocks.
+ * Starting the later run now would prevent the previous one from ever starting. There's no point in
+ * waiting if the gap is more than a minute, because that indicates an outage rather than clock
+ * skew.
  */
 function awaitsSlowerClock(request: Request): boolean {
   const { job, input } = request;
@@ -338,8 +363,9 @@ function awaitsSlowerClock(request: Request): boolean {
 }
 
 /**
- * Returns true if the wait after a restore outlasts the next due time. Such due times would pile
- * up, and then all start at once. The next run reports them as missed.
+ * Returns true if the post-restore wait will last beyond the job's next due time. These runs are
+ * skipped because they would otherwise pile up and all start at once. The next run reports them as
+ * missed.
  */
 function isOvertakenDuringWait(tables: Writable, input: StartInput): boolean {
   const periodMs = input.dueAt - input.previousDueAt;
@@ -351,7 +377,9 @@ function mayRetry(run: Run, { maxAttempts = 1 }: JobRules): boolean {
   return run.manualLock === undefined && run.attempt < maxAttempts;
 }
 
-/** Returns the record of a new job. Due times before `firstDueAt` do not count as missed. */
+/**
+ * Returns the initial record for a new job. Due times before `firstDueAt` don't count as missed.
+ */
 function emptyJob(firstDueAt: number): Job {
   const counts = { latestRun: 0, finishedRun: 0, countedRuns: 0 };
   return { latestDueAt: firstDueAt - 1, ...counts, running: [], incomplete: [] };

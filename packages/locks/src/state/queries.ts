@@ -1,4 +1,4 @@
-// The queries for operators. They return one lock or job, or a page of locks or jobs.
+// Queries that let operators inspect and list locks and jobs.
 
 import type { Context, ReadableTables } from "@quorate/state";
 import { nextLockName, queueOf, remainingMs } from "./claims.ts";
@@ -13,49 +13,66 @@ import {
   runsOf,
 } from "./jobs.ts";
 
-/** A lock that is held, as `inspect` and `list` return it. */
+/** Information about a held lock, as returned by `inspect` and `list`. */
 export type LockInfo = {
   readonly name: string;
   readonly owner: string;
-  /** Undefined if the previous holder has left, and `owner` has not collected its token yet. */
+  /** Undefined if the previous holder has gone but `owner` hasn't collected its token yet. */
   readonly token: number | undefined;
   readonly ttlMs: number;
   readonly remainingMs: number;
   readonly isRevoked: boolean;
-  /** The owners that wait, in the order of their arrival. */
+  /** The owners waiting for the lock, in arrival order. */
   readonly waiting: readonly string[];
 };
 
-/** A job, as `inspectJob` returns it. */
+/** Information about a job, as returned by `inspectJob`. */
 export type JobInfo = {
-  /** The latest due time that has started or was skipped, in ms since 1970. */
+  /**
+   * The latest due time that was either started or skipped, in milliseconds since the Unix epoch.
+   */
   readonly latestDueAt: number;
-  /** The time until `latestDueAt`. Present if that is more than a minute, which blocks the job. */
+  /**
+   * The time remaining until `latestDueAt`. Only set if that is more than a minute away, which
+   * means the job is blocked.
+   */
   readonly blockedForMs: number | undefined;
   readonly running: readonly { readonly dueAt: number; readonly owner: string }[];
   readonly incomplete: readonly IncompleteRun[];
-  /** The run that finished most recently. */
+  /** The most recently finished run. */
   readonly lastRun: FinishedRun | undefined;
-  /** True while the job is blocked, and from a failed or interrupted run until a run succeeds. */
+  /**
+   * True if the job is blocked, or if a run has failed or been interrupted and none has succeeded
+   * since.
+   */
   readonly isFailing: boolean;
 };
 
-/** A job, as `listJobs` returns it. */
+/** Information about a job, as returned by `listJobs`. */
 export type ListedJob = JobInfo & {
   readonly name: string;
-  /** A job is `interrupted` from the interruption of a run until the next start. */
+  /** After a run is interrupted, the state stays `interrupted` until the next run starts. */
   readonly state: "idle" | "running" | "interrupted" | "blocked";
 };
 
-/** A page of locks. Pass `next` as `after` to get the next page. The last page has no `next`. */
+/**
+ * A page of locks. To fetch the next page, pass `next` as the `after` option. `next` is omitted on
+ * the last page.
+ */
 export type LockPage = { readonly locks: readonly LockInfo[]; readonly next?: string };
-/** A page of jobs. Pass `next` as `after` to get the next page. The last page has no `next`. */
+/**
+ * A page of jobs. To fetch the next page, pass `next` as the `after` option. `next` is omitted on
+ * the last page.
+ */
 export type JobPage = { readonly jobs: readonly ListedJob[]; readonly next?: string };
 
 type Readable = ReadableTables<typeof jobTables>;
 
 const DEFAULT_LIMIT = 100;
-/** Ends a page early, so that long queues cannot make it too large to send. */
+/**
+ * A page is cut short once it covers this many claims, so that long wait queues can't make it too
+ * large to send.
+ */
 const MAX_CLAIMS_PER_PAGE = 1000;
 
 export function get(tables: Readable, name: string): LockInfo | undefined {
@@ -110,7 +127,8 @@ function describeJob(
 ): JobInfo {
   const { running, interrupted } = runsOf(tables, name, row);
   const hasFailed = row.lastRun?.status === "failed";
-  // A job that ends its process each time never finishes a run, and is often `running`.
+  // Count interruptions as failures too. A job that crashes its process on every run never records
+  // a failed run, and will often appear to be `running`.
   const wasInterrupted =
     interrupted.some(({ number }) => number > row.finishedRun) ||
     row.incomplete.some(

@@ -1,9 +1,8 @@
-// The rules of a lock. leases/lease.ts is the caller's side.
+// The cluster side of locks. See leases/lease.ts for the client side.
 //
-// A lock is a queue of claims in the order of arrival, and the first claim holds the lock. A claim
-// expires unless it is renewed. Its time is measured by `context.elapsedMs`, which never runs
-// faster than real time. So neither a change of a wall clock nor an election passes a lock on
-// early.
+// A lock is a FIFO queue of claims, and the claim at the front holds the lock. Claims expire unless
+// they're renewed. Expiry is measured with `context.elapsedMs`, which never runs faster than real
+// time, so neither a wall clock change nor an election can cause a lock to be handed over early.
 
 import { type Context, type ReadableTables, rejection, type WritableTables } from "@quorate/state";
 import {
@@ -21,22 +20,24 @@ import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { beginRestoreWait, noteGrant, restoreWaitMs } from "./restore-wait.ts";
 import { nextToken, skipLostTokens, tokenTables } from "./tokens.ts";
 
-/** The result of `acquire`. It is empty if the claim neither holds the lock nor waits for it. */
+/**
+ * The result of `acquire`. It's empty if the caller was neither granted the lock nor queued for it.
+ */
 export type Grant = {
-  /** Present if the claim holds the lock. */
+  /** The fencing token, if the claim holds the lock. */
   readonly token?: number;
-  /** Present if the claim waits: the time until the lock may be free. */
+  /** If the claim is waiting, how long it will be until the lock might be free. */
   readonly retryInMs?: number;
   /**
-   * The key to watch with `hasClaim`. A holder watches its own key, and a waiter watches the key of
-   * the claim ahead of it. A release or an expiry therefore wakes only one waiter.
+   * The key to watch with `hasClaim`. A holder watches its own claim, and a waiter watches the
+   * claim directly ahead of it, so that a release or expiry only wakes one waiter.
    */
   readonly watchKey?: string;
 };
 
 /**
- * The input of `hasClaim`. A holder passes its token too, because a new claim can get the key of a
- * deleted claim.
+ * The input to `hasClaim`. A holder also passes its token, because a deleted claim's key can be
+ * reused by a new claim.
  */
 export type WatchedClaim = { readonly key: string; readonly token?: number | undefined };
 
@@ -51,8 +52,8 @@ type Writable = WritableTables<typeof queueTables>;
 const MAX_CLAIMS = 256;
 
 /**
- * Adds a claim to the queue of a lock, or renews the claim if it is there already. The first claim
- * of the queue gets a token. Any other claim is stored only if `waits` is set.
+ * Adds a claim to a lock's queue, or renews it if it's already there. A claim at the front of the
+ * queue is granted the lock and given a token. Other claims are only queued if `waits` is set.
  */
 export function acquire(tables: Writable, input: AcquireInput, context: Context): Grant {
   const first = firstLiveClaim(tables, input.name);
@@ -80,8 +81,8 @@ export function acquire(tables: Writable, input: AcquireInput, context: Context)
 }
 
 /**
- * Gives the holder its full time to live again. Returns false if the caller no longer holds the
- * lock. Unlike `acquire`, this command never grants a lock anew.
+ * Resets the holder's expiry to its full TTL. Returns false if the caller no longer holds the lock.
+ * Unlike `acquire`, this never grants the lock again once it has been lost.
  */
 export function renew(tables: Writable, input: ClaimName & HeldLock): boolean {
   const holder = holderWith(tables, input);
@@ -90,13 +91,15 @@ export function renew(tables: Writable, input: ClaimName & HeldLock): boolean {
   return true;
 }
 
-/** Throws the rejection `QUORATE_LOCK_LOST` unless the token holds the lock. */
+/**
+ * Throws a `QUORATE_LOCK_LOST` rejection unless the lock is currently held with the given token.
+ */
 export function check(tables: Writable, lock: HeldLock): void {
   if (holderWith(tables, lock) !== undefined) return;
   throw rejection("QUORATE_LOCK_LOST", { name: lock.name });
 }
 
-/** Removes a claim, whether it holds the lock or waits. */
+/** Removes a claim, whether it holds the lock or is still waiting for it. */
 export function release(tables: Writable, { name, id }: ClaimName): void {
   const stored = queueOf(tables, name).find(({ claim }) => claim.id === id);
   if (stored === undefined) return;
@@ -104,8 +107,9 @@ export function release(tables: Writable, { name, id }: ClaimName): void {
 }
 
 /**
- * Makes all further renewals of the holder fail. The holder keeps its place until it releases the
- * lock or its claim expires, unless `immediately` is set. Returns false if the lock is free.
+ * Revokes a lock so that the holder's future renewals fail. Unless `immediately` is set, the holder
+ * stays at the front of the queue until it releases the lock or its claim expires. Returns false if
+ * the lock is free.
  */
 export function revoke(tables: Writable, { name, immediately }: RevokeInput): boolean {
   const first = firstLiveClaim(tables, name);
@@ -119,10 +123,11 @@ export function revoke(tables: Writable, { name, immediately }: RevokeInput): bo
 }
 
 /**
- * Returns true if a claim exists. With a token, the claim must also hold its lock with that token.
+ * Returns true if a claim exists. If a token is given, the claim must also hold the lock with that
+ * token.
  *
- * This query reads one key and does not read the time. A watch that scans a table or reads the time
- * is evaluated only at intervals, which would delay every handover.
+ * This query deliberately reads only a single key. Watches that scan a table or read the time are
+ * throttled, which would delay every lock handover.
  */
 export function hasClaim({ lockClaims }: Readable, { key, token }: WatchedClaim): boolean {
   const claim = lockClaims.get(key);
@@ -131,11 +136,11 @@ export function hasClaim({ lockClaims }: Readable, { key, token }: WatchedClaim)
 }
 
 /**
- * Adapts the locks of a backup to a restored cluster.
+ * Adjusts the lock state after a cluster is restored from a backup.
  *
- * Every held lock is revoked, because the lost cluster may have passed it on after the backup.
- * Every claim gets its full time to live again, because its owner may have renewed it after the
- * backup.
+ * Every held lock is revoked, because the old cluster may have handed it to someone else after the
+ * backup was taken. Every claim's expiry is also reset to its full TTL, because its owner may have
+ * renewed it since the backup.
  */
 export function onRestore(tables: Writable, restoredAt: number, context: Context): void {
   skipLostTokens(tables, restoredAt, context);

@@ -1,9 +1,10 @@
-// The wait of a restored cluster for the holders of the lost cluster.
+// After a restore, delays granting locks until any that were granted by the old cluster should have
+// expired.
 //
-// The lost cluster may have granted any lock after its backup, so all locks wait. No record has the
-// time to live of such a grant, and the bound of 24 hours is too long to wait for. So a claim waits
-// for the longest time to live in the history of the backup. It also waits for its own, because
-// the same code may have made its first request after the backup.
+// The old cluster could have granted any lock after the backup was taken, so the wait applies to
+// all locks. We have no record of those grants' TTLs, and the 24-hour maximum is too long to wait.
+// Instead, a claim waits for the longest TTL ever granted before the backup, or for its own TTL if
+// that's longer, since the code requesting it may have run for the first time after the backup.
 
 import type { WritableTables } from "@quorate/state";
 import { MAX_TTL_MS } from "./inputs.ts";
@@ -12,7 +13,10 @@ import type { tokenTables } from "./tokens.ts";
 type Writable = WritableTables<typeof tokenTables>;
 
 const LONGEST_TTL = "longestTtlMs";
-/** The age of this record is the time since the restore. Like a claim, it survives a restart. */
+/**
+ * Key of a record whose age tells us how long ago the restore happened. Like a claim's TTL, this
+ * survives restarts.
+ */
 const RESTORE = "restore";
 
 export function noteGrant({ lockCounters }: Writable, ttlMs: number): void {
@@ -20,7 +24,7 @@ export function noteGrant({ lockCounters }: Writable, ttlMs: number): void {
 }
 
 export function beginRestoreWait({ lockCounters }: Writable): void {
-  // The extra millisecond covers the rounding of `elapsedMs`.
+  // The extra millisecond makes up for `elapsedMs` being rounded down.
   lockCounters.set(RESTORE, 0, { ttlMs: MAX_TTL_MS + 1 });
 }
 
@@ -28,7 +32,10 @@ export function endRestoreWait({ lockCounters }: Writable, _input: undefined): v
   lockCounters.delete(RESTORE);
 }
 
-/** Returns the time until a claim with this time to live may get a token, usually 0. */
+/**
+ * Returns how long a claim with the given TTL must wait before it can be granted. This is 0 unless
+ * the cluster was recently restored.
+ */
 export function restoreWaitMs({ lockCounters }: Writable, ttlMs: number): number {
   const ageMs = MAX_TTL_MS - (lockCounters.remainingMs(RESTORE) ?? 0);
   const longestMs = Math.max(ttlMs, lockCounters.get(LONGEST_TTL) ?? 0);

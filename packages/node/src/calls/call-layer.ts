@@ -1,26 +1,31 @@
-// The call layer: only the leader runs a call, and the log carries its effects. On every node,
-// state/replicated-state.ts passes the committed entries to this file. Start reading here.
+// The call layer replicates the effects of calls rather than the calls themselves: only the leader
+// executes a call, and the log carries the resulting writes to the other nodes. On every node,
+// state/replicated-state.ts feeds committed entries to this file, which is the best place to start
+// reading.
 //
-// The path of a write:
+// A write goes through four stages:
 //
-// 1. Submit. `submit` below passes the request to the leader's queue (leader/leader.ts).
-// 2. Run. In its next turn, the leader runs the queued requests in an engine (leader/pipeline.ts).
-//    Their writes are "pending": later calls see them, but queries do not.
-// 3. Seal. The effects and results of those calls form an effect batch, which names its
-//    predecessor. The leader proposes the batch, and the callers wait (leader/sealed-batches.ts).
-// 4. Apply. Raft commits the batch, and `apply` below receives it. The leader confirms its pending
-//    writes, so that queries see them, and responds to the callers. A follower copies the effects.
+// 1. Submit. `submit` adds the request to the leader's queue (leader/leader.ts).
+// 2. Run. On its next turn, the leader executes the queued requests in an engine
+//    (leader/pipeline.ts). Their writes are *pending*, meaning that they're visible to later calls
+//    but not to queries.
+// 3. Seal. The leader packs the effects and results of those calls into an *effect batch*, which
+//    records the name of the batch before it. It then proposes the batch while the callers wait
+//    (leader/sealed-batches.ts).
+// 4. Apply. Once Raft commits the batch, it's passed to `apply`. The leader confirms its pending
+//    writes, making them visible to queries, and responds to the callers. Followers just copy the
+//    effects.
 //
-// If a proposal fails or the leader changes, a pending batch may never commit. The leader then
-// drops all pending writes, which is called an undo. Every node skips a batch whose predecessor
-// was not applied, so no value that was computed from a lost write takes effect.
+// If a proposal fails or leadership changes, a pending batch may never commit, so the leader
+// discards all of its pending writes. This is called an *undo*. Every node also skips any batch
+// whose predecessor wasn't applied, so a value computed from a lost write can never take effect.
 //
 //   node-calls.ts   connects this layer to a node
-//   callers/        the sources of requests: this node, its clients, other nodes
-//   leader/         runs requests, detects duplicates, proposes batches
-//   poison-guard/   keeps one command from stopping every leader in turn
-//   committed/      the state that every node derives from the log
-//   format/         the bytes of entries and snapshots
+//   callers/        accepts requests from this node, its clients and other nodes
+//   leader/         executes requests, detects duplicates and proposes batches
+//   poison-guard/   stops one bad command from taking down each leader in turn
+//   committed/      holds the state that every node derives from the log
+//   format/         encodes and decodes log entries and snapshots
 
 import type { Clock, CommittedCommand, EntryId, QuorateError } from "@quorate/contracts";
 import { commandTooLarge } from "@quorate/raft/internal";
@@ -39,23 +44,23 @@ import type { Log } from "./log.ts";
 import type { EncodedResult, Submission } from "./submission.ts";
 
 export type CallLayerOptions = Omit<LeaderDependencies, "committed" | "callers" | "log"> & {
-  /** The position of an engine is its number in requests, batches and snapshots. */
+  /** Requests, batches and snapshots identify an engine by its index in this array. */
   readonly engines: readonly Engine[];
 };
 
 export class CallLayer {
-  /** The index of the last entry that was applied, or that a restored snapshot includes. */
+  /** The index of the last entry applied, either directly or by restoring a snapshot. */
   lastIndex = 0;
   readonly #options: CallLayerOptions;
   readonly #clock: Clock;
   readonly #committed: CommittedState;
   readonly #callers = new WaitingCallers();
   #log: Log | undefined;
-  /** The term in which this node leads. It may be set before the log is connected. */
+  /** The current term if this node is the leader. This can be set before the log is connected. */
   #leadingTerm: number | undefined;
   #lastLedTerm: number | undefined;
   #leader: Leader | undefined;
-  /** The monotonic time at which the committed `elapsedMs` was last current. */
+  /** The monotonic clock reading that corresponds to the committed `elapsedMs`. */
   #elapsedAtMs: number;
 
   constructor(options: CallLayerOptions) {
@@ -69,17 +74,20 @@ export class CallLayer {
     return this.#leader?.term;
   }
 
-  /** The latest term in which this process has led. */
+  /** The most recent term in which this process was the leader. */
   get lastLedTerm(): number | undefined {
     return this.#lastLedTerm;
   }
 
-  /** The error with which this leader rejects all writes after `onRestore` has failed. */
+  /** If `onRestore` failed on this leader, the error that all writes are rejected with. */
   get rejection(): QuorateError | undefined {
     return this.#leader?.rejection;
   }
 
-  /** The number of calls that wait on this leader for an engine, for example for its write lock. */
+  /**
+   * The number of calls on this leader that are blocked by an engine, e.g. waiting for its write
+   * lock.
+   */
   get blockedCalls(): number {
     return this.#leader?.blockedCalls ?? 0;
   }
@@ -88,19 +96,19 @@ export class CallLayer {
     return this.#committed.results.size;
   }
 
-  /** The name, the revision and the time of the last batch that was applied. */
+  /** The name, revision and cluster time of the last applied batch. */
   get progress(): Readonly<Pick<CommittedState, "lastBatch" | "revision" | "elapsedMs">> {
     const { lastBatch, revision, elapsedMs } = this.#committed;
     return { lastBatch, revision, elapsedMs };
   }
 
-  /** Connects the layer to its log. Call it once, when the Raft node has started. */
+  /** Connects the layer to the Raft log. Must be called once, after the Raft node has started. */
   connect(log: Log): void {
     this.#log = log;
     this.setRole(this.#leadingTerm);
   }
 
-  /** Call it at each change of role. `leadingTerm` is undefined unless this node leads. */
+  /** Must be called on every role change. Pass undefined if this node isn't the leader. */
   setRole(leadingTerm: number | undefined): void {
     const log = this.#log;
     const previous = this.#leader;
@@ -119,7 +127,10 @@ export class CallLayer {
     this.#leader = new Leader(dependencies, leadingTerm);
   }
 
-  /** Runs a request if this node leads. The submission may end before this method returns. */
+  /**
+   * Queues a request if this node is the leader, and fails it otherwise. The submission's callbacks
+   * may be invoked synchronously.
+   */
   submit(submission: Submission): void {
     const log = this.#log;
     if (log === undefined) throw new Error("the layer for calls is not connected to a log");
@@ -139,12 +150,15 @@ export class CallLayer {
     return this.#leader?.withdraw(submission) ?? false;
   }
 
-  /** Call it when an engine stops blocking calls for a reason other than a call or a batch. */
+  /**
+   * Tells the leader to retry its blocked calls. This is only needed when an engine is unblocked by
+   * something other than a call or a batch.
+   */
   wake(): void {
     this.#leader?.wake();
   }
 
-  /** Returns the committed result of a call in this node's own session, if it is cached. */
+  /** Looks up the cached result of a committed call from this node's own session. */
   committedResult({ requestId }: CallRequest): EncodedResult | undefined {
     const session = requestId && this.#committed.results.sessions.get(requestId.session);
     if (requestId === undefined || session?.opened.secret !== requestId.secret) return undefined;
@@ -158,12 +172,12 @@ export class CallLayer {
     };
   }
 
-  /** Notes that a call with an idempotency key begins now. */
+  /** Records the start time of a call that has an idempotency key. */
   noteStart(): CallStart {
     return new CallStart(this.#clock, this.#committed.elapsedMs);
   }
 
-  /** Returns the context for a query. On a follower, `elapsedMs` is an estimate. */
+  /** Returns the context to run a query in. On a follower, `elapsedMs` is only an estimate. */
   queryContext(): EngineContext {
     const { revision, elapsedMs: loggedMs } = this.#committed;
     const elapsedMs =
@@ -171,7 +185,7 @@ export class CallLayer {
     return { revision, now: Math.floor(this.#options.wallClock()), elapsedMs };
   }
 
-  /** Applies committed entries in order. Returns a promise only if an engine does. */
+  /** Applies committed entries in order. Runs synchronously unless an engine returns a promise. */
   apply(entries: readonly CommittedCommand[]): Promise<void> | undefined {
     for (const [position, entry] of entries.entries()) {
       const applying = this.#applyEntry(entry);
@@ -210,18 +224,20 @@ export class CallLayer {
     return undefined;
   }
 
-  /** Applies a batch when its last fragment arrives. Most batches have only one fragment. */
+  /**
+   * Buffers a fragment and applies the batch once it's complete. Most batches fit in one fragment.
+   */
   #applyFragment(fragment: Fragment, entryId: EntryId): Promise<void> | undefined {
     const committed = this.#committed;
     const leader = this.#leader;
     const fragments = committed.assembler.add(fragment);
     if (fragments === undefined) return undefined;
-    // The leader still has its own batch in memory, and does not need to decode it.
+    // The leader still has its own batches in memory, so it can skip decoding them.
     const pending = leader?.pendingBatch(fragment.name);
     const batch = pending ?? decodeEffectBatch(fragment.name, join(fragments));
     const isAccepted = committed.accepts(batch, entryId);
-    // The leader's pending writes are invalid in two cases: they lack the writes of this batch, or
-    // they build on this batch and it is skipped.
+    // The leader has to discard its pending writes if they were made without seeing this batch, or
+    // if they depend on this batch and it's being skipped.
     if (pending === undefined || !isAccepted) leader?.undo();
     if (!isAccepted) return undefined;
     this.#elapsedAtMs = this.#clock.now();
@@ -238,7 +254,7 @@ export class CallLayer {
 
   #applyBarrier(name: BatchName, term: number): void {
     this.#committed.assembler.discard();
-    // A new leader continues from the logged time, so the estimate must restart from there too.
+    // A new leader resumes cluster time from the last logged value, so reset our estimate to match.
     if (term !== this.#committed.lastBatch.term) this.#elapsedAtMs = this.#clock.now();
     this.#leader?.onBarrier(name);
   }

@@ -1,25 +1,28 @@
-// The part of a Raft node that the call layer needs.
+// The interface through which the call layer uses a Raft node.
 
 import type { QuorateError } from "@quorate/contracts";
 
 export type Log = {
   /**
-   * Appends an entry. Entries enter the log in the order of the calls to this method.
+   * Appends an entry to the log. Entries are appended in the order that they're proposed.
    *
-   * Resolves when the entry was applied on this node. Rejects with a `QuorateError` whose
-   * `outcome` says whether the entry may still commit.
+   * Resolves once the entry has been applied on this node. Rejects with a `QuorateError` whose
+   * `outcome` indicates whether the entry might still commit.
    */
   propose(entry: Uint8Array): Promise<unknown>;
-  /** Returns monotonic milliseconds that exclude long pauses of Raft's loop. */
+  /** Returns a monotonic time in milliseconds that excludes long pauses in the Raft loop. */
   activeMs(): number;
-  /** Tells the followers that this leader may block its loop for `ms`. The value 0 cancels that. */
+  /**
+   * Warns the followers that this leader's event loop may be blocked for `ms` milliseconds. Pass 0
+   * to withdraw the warning.
+   */
   expectPause(ms: number): void;
-  /** Returns the error for a request that this node cannot run, because it does not lead. */
+  /** Builds the error for a request that can't be served because this node isn't the leader. */
   notLeading(): QuorateError;
-  /** Stops the node because of a defect. */
+  /** Stops the node after an internal error. */
   readonly fail: (error: unknown) => void;
   readonly maxCommandBytes: number;
-  /** Why `maxCommandBytes` is below its option or default. Undefined if it is not. */
+  /** If `maxCommandBytes` is lower than the configured or default value, explains why. */
   readonly commandLimitCause?: string | undefined;
   readonly maxUncommittedBytes: number;
 };

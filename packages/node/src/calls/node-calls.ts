@@ -1,8 +1,8 @@
-// Connects the call layer to a Raft node. Requests enter in three ways:
+// Connects the call layer to a Raft node. There are three entry points for requests:
 //
-//   call          a call of this node, retried until it completes       callers/own-calls.ts
-//   clients       a request of a client, tried once                     callers/client-requests.ts
-//   onForwarded   the requests that a follower has forwarded            callers/forwarding.ts
+//   call          this node's calls, retried until they complete   callers/own-calls.ts
+//   clients       client requests, which are only tried once       callers/client-requests.ts
+//   onForwarded   requests forwarded by a follower                 callers/forwarding.ts
 
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -46,14 +46,20 @@ type NodeCallsDependencies = {
   >;
   readonly clock: Clock;
   readonly monitor: Pick<NodeMonitor, "measurements">;
-  /** Aborted when the node is closed or has failed. After a failure, its reason is the error. */
+  /** Aborted when the node closes or fails. If it failed, the abort reason is the error. */
   readonly ending: AbortSignal;
 };
 
-/** A proposal needs no timeout. It ends when it is applied or lost, or soon after a step-down. */
+/**
+ * Proposals don't need a timeout, because they always settle when the entry is applied or lost, or
+ * shortly after the leader steps down.
+ */
 const untilDecided: CallOptions = { timeoutMs: Infinity };
 
-/** A small `maxUncommittedBytes` may slow a burst of calls down, but must not make them fail. */
+/**
+ * A lower bound on the buffer for this node's calls, so that a small `maxUncommittedBytes` only
+ * slows down a burst of calls instead of failing them.
+ */
 const MIN_OWN_CALLS_BYTES = 8 * 1024 * 1024;
 const MAX_OWN_CALLS = 100_000;
 
@@ -95,13 +101,13 @@ export class NodeCalls {
     ending.addEventListener("abort", () => this.#close());
   }
 
-  /** Sends a call to the current leader, and retries it until it gets a response or times out. */
+  /** Sends a call to the current leader, retrying until it gets a response or times out. */
   call(call: Omit<CallRequest, "requestId">, options: OwnCallOptions): Promise<CallResult> {
     const { raft } = this.#dependencies;
     const limitBytes = raft.limits.maxCommandBytes;
     try {
-      // Check the size before forwarding, because a transport would silently drop the message.
-      // The calls of a bundle that is too large are sent again, each on its own.
+      // Check the size before forwarding, because the transport would silently drop an oversized
+      // message. If a bundle is too large, its calls will be resent individually.
       const sizeBytes = call.body.length + (call.isBundle ? traceBytesOf(call) : 0);
       if (sizeBytes > limitBytes) {
         throw commandTooLarge("call", { sizeBytes, limitBytes }, raft.commandLimitCause);
@@ -113,12 +119,12 @@ export class NodeCalls {
     }
   }
 
-  /** Resolves when the cluster has committed a request of this node. */
+  /** Sends a session keep-alive from this node, and resolves once the cluster has committed it. */
   keepSession(options: CallOptions): Promise<CallResult> {
     return this.#ownCalls.submit({ type: "keepSession" }, options);
   }
 
-  /** Serves the requests that another node has forwarded. Rejects if they are malformed. */
+  /** Handles requests forwarded by another node. Rejects if the message is malformed. */
   onForwarded(message: Uint8Array): Promise<Uint8Array> {
     const { id, layer } = this.#dependencies;
     return handleForwarded(message, {
@@ -140,7 +146,8 @@ export class NodeCalls {
   }
 
   onNewLeader(): void {
-    // Wait for the end of this turn. The event that makes this node the leader may still follow.
+    // Defer the retries until the end of this turn, because the event that makes this node the
+    // leader may not have been delivered yet.
     this.#dependencies.clock.defer(() => this.#ownCalls.onNewLeader());
   }
 
@@ -150,11 +157,11 @@ export class NodeCalls {
   }
 
   #notLeading(): QuorateError {
-    // The error omits why this node has stopped, so that the caller tries another node.
+    // Leave out the reason why this node stopped, so that the caller retries on another node.
     if (this.#dependencies.ending.aborted) return stopped(this.#dependencies.id, "none");
     const status = this.#dependencies.raft.currentStatus();
-    // The status names this node as the leader a moment before `setRole` is called. The error
-    // must not direct the caller back to this node.
+    // The status reports this node as the leader slightly before `setRole` is called. Clear the
+    // leader hint in that case so that we don't redirect the caller back to ourselves.
     const leaderId = status.leaderId === status.id ? undefined : status.leaderId;
     return notLeader({ ...status, leaderId });
   }

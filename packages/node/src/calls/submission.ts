@@ -1,47 +1,50 @@
-// A submission connects the two sides of this layer: callers/ creates it, and leader/ queues it,
-// runs it and reports its result.
+// Submissions are the interface between the two halves of the call layer. The code in callers/
+// creates them, and the code in leader/ queues them, executes them and reports their results.
 
 import type { EntryId, QuorateError } from "@quorate/contracts";
 import { bundleSize, type RequestId, type Request, traceBytesOf } from "@quorate/state/protocol";
 
-/** A committed completion, still as bytes. A provisional completion has the index 0. */
+/** A committed completion that hasn't been decoded yet. Provisional completions have index 0. */
 export type EncodedResult = EntryId & {
   readonly completion: Uint8Array;
   readonly replayed: boolean;
 };
 
 /**
- * One attempt of a request. It ends with one call of `onResult` or `onFailure`, unless it is
- * withdrawn. It may take effect from the moment at which it is submitted.
+ * A single attempt at a request. Unless it's withdrawn, it ends with exactly one call to `onResult`
+ * or `onFailure`. It may take effect at any time after it's submitted.
  */
 export type Submission = {
   readonly request: Request;
-  /** True if a node makes the request for itself, and not for a client. */
+  /** True if the request was made by a node itself rather than on behalf of a client. */
   readonly isFromNode?: boolean;
-  /** True if the caller has given up. The leader then drops the request if it is still queued. */
+  /**
+   * True if the caller has given up, in which case the leader drops the request if it's still
+   * queued.
+   */
   readonly isCancelled: boolean;
-  /** Called if the leader skips the cancelled request in its queue. */
+  /** Called when the leader drops a cancelled request from its queue. */
   onDropped?(): void;
   onResult(result: EncodedResult): void;
   onFailure(error: QuorateError): void;
 };
 
-/** Takes submissions: the call layer of a leader, or the forwarder of a follower. */
+/** Accepts submissions. This is the call layer on the leader, and the forwarder on a follower. */
 export type Destination<Item extends Submission = Submission> = {
   submit(submission: Item): void;
   /**
-   * Removes a submission that waits in a queue, and returns true. That proves that it has no
-   * effect. Returns false wherever else the submission is.
+   * Removes a submission if it's still queued. Returns true if it was removed, which guarantees
+   * that it had no effect, and false in every other case.
    */
   withdraw(submission: Item): boolean;
 };
 
-/** Returns the session and the sequence number, which all attempts of a call share. */
+/** Returns the call's session and sequence number, which are the same for all of its attempts. */
 export function requestIdOf({ request }: Submission): RequestId | undefined {
   return request.type === "call" ? request.requestId : undefined;
 }
 
-/** Returns how many writes a request counts as in metrics. */
+/** Returns the number of writes that a request represents, for use in metrics. */
 export function callsIn(request: {
   readonly body: Uint8Array;
   readonly isBundle?: boolean | undefined;
@@ -49,19 +52,19 @@ export function callsIn(request: {
   return request.isBundle ? bundleSize(request.body) : 1;
 }
 
-/** The estimated memory of the objects around a queued request. */
+/** The estimated memory overhead of each queued request. */
 const OVERHEAD_BYTES = 512;
 
-/** A first-in, first-out queue. It uses two stacks, so that `take` needs no `shift`. */
+/** A FIFO queue, implemented as two stacks so that `take` doesn't have to `shift` an array. */
 export class SubmissionQueue {
   sizeBytes = 0;
-  /** New submissions, newest last. */
+  /** Recently added submissions, with the newest at the end. */
   #arrived: Submission[] = [];
-  /** Earlier submissions, oldest last. */
+  /** Older submissions in reverse order, so that the oldest can be popped first. */
   #next: Submission[] = [];
   /**
-   * The submissions of the stacks that were not removed. Only `remove` creates it. A search of the
-   * stacks for each call of a burst that times out would block the leader for seconds.
+   * The submissions in the stacks that haven't been removed, built lazily by `remove`. Without this
+   * set, a burst of timeouts would scan the stacks once per call and block the leader for seconds.
    */
   #present: Set<Submission> | undefined;
 
@@ -75,7 +78,7 @@ export class SubmissionQueue {
     this.sizeBytes += sizeOf(submission);
   }
 
-  /** Puts submissions in front of all others. */
+  /** Inserts submissions at the front of the queue. */
   putBack(submissions: readonly Submission[]): void {
     for (const submission of submissions.toReversed()) {
       this.#next.push(submission);
@@ -95,12 +98,16 @@ export class SubmissionQueue {
     return undefined;
   }
 
-  /** Returns false if the submission is not in this queue. It must not be added again. */
+  /**
+   * Removes a submission, or returns false if it isn't in the queue. A removed submission must not
+   * be added again.
+   */
   remove(submission: Submission): boolean {
     this.#present ??= new Set(this.#next.concat(this.#arrived));
     if (!this.#present.delete(submission)) return false;
     this.sizeBytes -= sizeOf(submission);
-    // A leader that cannot commit takes nothing, and would keep the removed requests in memory.
+    // Compact the stacks once most of their entries have been removed. A leader that can't commit
+    // never calls `take`, so it would otherwise keep the removed requests in memory.
     const isMostlyRemoved = 2 * this.size < this.#arrived.length + this.#next.length;
     if (isMostlyRemoved) this.putBack(this.takeAll());
     return true;
@@ -125,7 +132,7 @@ export class SubmissionQueue {
   }
 }
 
-/** Returns the estimated memory of a waiting submission. */
+/** Estimates the memory used by a queued submission. */
 export function sizeOf({ request }: Submission): number {
   if (request.type !== "call") return OVERHEAD_BYTES;
   return OVERHEAD_BYTES + request.body.length + traceBytesOf(request);

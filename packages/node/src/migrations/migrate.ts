@@ -1,11 +1,13 @@
-// Runs the migrations of this node's release. Start reading here.
+// Runs the migrations defined by this node's release of the application. This is the place to start
+// reading.
 //
-// A migration is a list of steps, and a step runs in slices. Each slice is an ordinary call, and
-// the state stores the progress. So a slice may be retried, and several nodes may migrate at
-// once. A breaking step begins only if the release of every node has it.
+// A migration is a list of steps, and each step runs in slices. Every slice is an ordinary call
+// that records its progress in the replicated state, so slices are safe to retry and several nodes
+// can migrate concurrently. A breaking step only starts once every node is running a release that
+// includes it.
 //
-//   releases.ts          asks another node which steps its release has
-//   outdated-node.ts     keeps a node that lacks a breaking step from leading
+//   releases.ts          asks another node which steps its release includes
+//   outdated-node.ts     stops a node that's missing a breaking step from acting as leader
 
 import { fullCodeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import { afterPossibleEffect, conditionOf } from "@quorate/contracts/internal";
@@ -29,13 +31,16 @@ export type Migrator = {
 };
 
 const PAUSE_MS = 200;
-/** How often a node is asked for its steps. One lost message must not block a migration. */
+/**
+ * How many times to ask a node for its steps, so that one lost message doesn't block a migration.
+ */
 const MAX_ATTEMPTS = 3;
 
 /** See `StateNode.migrate`. */
 export async function migrate(migrator: Migrator, options: CallOptions): Promise<void> {
-  // An error describes only the last slice. If its outcome "none" reached an operator after earlier
-  // slices, they might roll back to a release that cannot read the migrated records.
+  // An error only describes the last slice, so track whether any earlier slice may have taken
+  // effect. If we reported the outcome as "none" after a partial migration, an operator might roll
+  // back to a release that can't read the migrated records.
   let mayHaveEffect = false;
   const call: Migrator["call"] = async (slice, bounds) => {
     try {
@@ -67,14 +72,14 @@ async function runSteps(migrator: Migrator, options: CallOptions): Promise<void>
       }
     }
   }
-  // Wait until this node has applied the last slice. Its status and its stale reads then show the
-  // steps as done.
+  // Wait for this node to apply the last slice, so that its status and stale reads show the steps
+  // as done by the time we return.
   await migrator.read(emptyQuery, { ...options, timeoutMs: options.timeoutMs ?? Infinity });
 }
 
 /**
- * Runs one slice, and resolves with true if the step is done. It waits through elections, and
- * through leaders whose release lacks the step.
+ * Runs one slice and resolves to true if the step is now done. Keeps retrying during elections, and
+ * while the leader is running a release that doesn't include the step.
  */
 async function runSliceWithRetries(migrator: Migrator, step: Step, options: CallOptions) {
   const { clock, ending, machine, monitor, publish } = migrator.parts;
@@ -108,13 +113,13 @@ async function runSlice(migrator: Migrator, step: Step, options: CallOptions): P
       ({ name, status }) => name === step.name && status === "pending",
     );
   if (step.isBreaking && isPending()) {
-    // Catch up first, because another node may have begun the step. It must then continue, even
-    // if a node has failed or was rolled back since.
+    // Catch up first in case another node has already started the step. A step that has started
+    // must run to completion, even if a node has since failed or been rolled back.
     await read(emptyQuery, options);
     if (isPending()) await requireOnAllMembers(parts, step.name);
   }
   const result = await call({ path: migratePath, input: step.name }, options);
-  return (result as { isDone: boolean }).isDone; // the result of `migratePath`
+  return (result as { isDone: boolean }).isDone; // as returned by `migratePath`
 }
 
 function isTemporary(error: unknown): error is QuorateError {
@@ -127,8 +132,8 @@ function isTemporary(error: unknown): error is QuorateError {
 }
 
 /**
- * Throws `QUORATE_MIGRATION_BLOCKED` unless the release of every node has the step. Learners
- * count too, because they serve queries and may become voters.
+ * Throws `QUORATE_MIGRATION_BLOCKED` unless every node is running a release that includes the step.
+ * Learners are checked too, because they serve queries and may be promoted to voters.
  */
 async function requireOnAllMembers(parts: NodeParts, step: string): Promise<void> {
   const { voters, learners, outgoing = [] } = parts.raft.currentStatus().configuration;

@@ -1,16 +1,19 @@
-// Handles an outdated node: its release lacks a breaking migration that has begun. Such a node
-// still replicates and votes. But as the leader it would reject the writes of the whole cluster, so
-// it transfers its leadership whenever it is elected.
+// Moves leadership away from an outdated node, meaning one whose release doesn't include a breaking
+// migration that has already started. An outdated node can still replicate and vote, but as leader
+// it would reject every write in the cluster, so it transfers leadership whenever it's elected.
 
 import type { NodeId } from "@quorate/core";
 import type { LeaderChanges } from "../leader-changes.ts";
 import type { NodeParts } from "../state/node-parts.ts";
 import { stepsOf } from "./releases.ts";
 
-/** The pause between two searches for a successor. */
+/** How long to wait between attempts to find a successor. */
 const PAUSE_MS = 1000;
 
-/** Warns once when this node becomes outdated, and from then on transfers its leadership. */
+/**
+ * Warns once when this node becomes outdated, and from then on transfers leadership whenever the
+ * node is elected.
+ */
 export function stepAsideIfOutdated(parts: NodeParts, leaderChanges: LeaderChanges): void {
   const { id, machine, publish } = parts;
   const check = (): void => {
@@ -28,7 +31,7 @@ export function stepAsideIfOutdated(parts: NodeParts, leaderChanges: LeaderChang
 async function avoidLeading(parts: NodeParts, leaderChanges: LeaderChanges): Promise<void> {
   const { raft, clock } = parts;
   const { signal } = parts.ending;
-  // Even the first search waits for a pause, because the caller is in the middle of a commit.
+  // Yield even before the first attempt, because the caller is in the middle of a commit.
   let pauseMs = 0;
   while (!signal.aborted) {
     await leaderChanges.pause(clock, pauseMs, signal);
@@ -41,22 +44,22 @@ async function avoidLeading(parts: NodeParts, leaderChanges: LeaderChanges): Pro
 async function transferLeadership(parts: NodeParts): Promise<void> {
   const { id, raft, machine } = parts;
   const { steps, missing } = machine.tables.migrations;
-  // The successor needs every breaking step that has begun. Otherwise it would be outdated too, and
-  // would transfer the leadership back.
+  // The successor must have every breaking migration step that has started. Otherwise it would be
+  // outdated too, and would transfer leadership straight back.
   const begun = steps.filter(({ isBreaking, status }) => isBreaking && status !== "pending");
   const required = [...missing, ...begun.map(({ name }) => name)];
   const offer = async (voter: NodeId): Promise<void> => {
     const known = await stepsOf(parts, voter);
     if (!required.every((step) => known?.includes(step))) return;
-    // Another voter may have replied first and taken over. This node is a follower then, and its
-    // request would be forwarded and cause a second transfer.
+    // Another voter may have replied first and already taken over. Since this node is now a
+    // follower, its request would be forwarded to the new leader and trigger a second transfer.
     if (raft.currentStatus().role !== "leader") return;
     await raft.transferLeadership(voter).catch(() => undefined);
   };
   const { configuration, peers, commitIndex } = raft.currentStatus();
   const others = configuration.voters.filter((voter) => voter !== id);
-  // Try the voters that have caught up first. Otherwise a voter that replies quickly, but is far
-  // behind, would make every transfer time out.
+  // Try up-to-date voters first. Otherwise a voter that replies quickly but is far behind on the
+  // log would make every transfer time out.
   const current = others.filter((voter) =>
     peers.some((peer) => peer.id === voter && peer.matchIndex >= commitIndex),
   );

@@ -1,6 +1,6 @@
-// Keeps the readiness probe of a follower from failing while the leader's application is blocked,
-// for example by a migration. The leader's worker still confirms reads. If every probe failed, a
-// load balancer would have no node left for those reads.
+// Keeps a follower's readiness probe passing while the leader's application is blocked, for example
+// by a migration. The leader's worker thread can still confirm reads, but if every probe failed,
+// the load balancer would have nowhere to send them.
 
 import type { CallOptions } from "@quorate/raft";
 import { emptyQuery } from "@quorate/state/protocol";
@@ -10,13 +10,16 @@ import type { NodeParts } from "./node-parts.ts";
 type Confirmed = { readonly index: number };
 
 const MAX_STEP_MS = 200;
-/** A pause, a request and a read take one step each. A further step remains for the caller. */
+/**
+ * The timeout is split into equal steps: one each for the initial wait, the request to the leader
+ * and the read, plus one left over for the caller.
+ */
 const STEPS = 4;
 
 /**
- * Settles like `commit`, which must end after `timeoutMs`. Resolves earlier, with the index of a
- * linearizable read, if the leader's application does not respond. A leader that responds but
- * rejects the commit still fails the probe.
+ * Waits for `commit`, which must settle within `timeoutMs`. If the leader's application is
+ * unresponsive, resolves early with the index of a linearizable read instead. A leader that
+ * responds but rejects the commit still fails the probe.
  */
 export function commitUnlessBlocked(
   parts: NodeParts,

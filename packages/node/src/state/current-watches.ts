@@ -1,12 +1,13 @@
-// Ends the watches of a node that may have missed writes. All watches go through this file,
-// including the watches of remote clients.
+// Terminates watches when their node may have missed writes. Every watch goes through this file,
+// including those opened by remote clients.
 //
-// While a node has watches, it repeats a linearizable read of nothing (thesis 6.4). That read
-// succeeds only if the leader has a majority and this node has applied all committed entries. So
-// one check covers a node that is cut off, removed, failed, or stuck behind its leader.
+// While a node has open watches, it periodically performs an empty linearizable read (thesis 6.4),
+// called a *confirmation*. The read only succeeds if the leader has a majority and this node has
+// applied every committed entry, so this one check detects a node that's partitioned, removed,
+// failed or stuck behind the leader.
 //
-// The status would not be sufficient: a follower that cannot finish a snapshot still receives
-// heartbeats.
+// Checking the node's status wouldn't be enough, because a follower that can't finish installing a
+// snapshot still receives heartbeats.
 
 import { type Clock, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import type { RaftNode } from "@quorate/raft";
@@ -23,13 +24,16 @@ export type CurrentWatchesParts = {
 };
 
 /**
- * The milliseconds for which confirmations may fail before a watch ends. With 0, the first failure
- * ends the watch.
+ * How long confirmations may keep failing before a watch is terminated, in milliseconds. With 0,
+ * the first failure ends the watch.
  */
 export type WatchPatience = {
-  /** The limit before the first confirmation. */
+  /** Applies until the first successful confirmation. */
   readonly startMs: number;
-  /** The limit after the first confirmation. Default 4,000, which outlasts an election. */
+  /**
+   * Applies after the first successful confirmation. Defaults to 4,000, which is long enough to
+   * ride out an election.
+   */
   readonly outageMs?: number | undefined;
 };
 
@@ -38,22 +42,28 @@ type OpenWatch = {
   readonly watcher: Watcher;
   readonly patience: WatchPatience;
   readonly addedAtMs: number;
-  /** Ends the runs of the query. Undefined until the first confirmation. */
+  /** Stops re-running the query. Undefined until the first successful confirmation. */
   stop: (() => void) | undefined;
 };
 
-/** The pause between confirmations. A much shorter pause would keep the leader from being idle. */
+/**
+ * The interval between confirmations. A much shorter interval would prevent the leader from going
+ * idle.
+ */
 const PAUSE_MS = 2000;
 const RETRY_PAUSE_MS = 100;
 const DEFAULT_OUTAGE_MS = 4000;
 
-/** Watches on the state of one node. They share their confirmations. */
+/** Tracks the watches on one node's state, so that they can share confirmations. */
 export class CurrentWatches {
   readonly #parts: CurrentWatchesParts;
   readonly #open = new Set<OpenWatch>();
-  /** The watches that wait for their first confirmation, which must begin after they were added. */
+  /**
+   * Watches waiting for their first confirmation, which only counts if it started after the watch
+   * was added.
+   */
   readonly #starting = new Set<OpenWatch>();
-  /** The start of the first confirmation that has failed since the last success. */
+  /** When the first confirmation in the current run of failures started. */
   #failingSinceMs: number | undefined;
   #isConfirming = false;
   #cancelPause: (() => void) | undefined;
@@ -67,14 +77,13 @@ export class CurrentWatches {
   }
 
   /**
-   * Starts a watch, and returns the function that ends it. The watcher is never called
-   * synchronously.
+   * Starts a watch and returns a function that stops it. The watcher is never called synchronously.
    *
-   * The first result includes every write that was acknowledged before this call. So it is not
-   * older than any earlier result of another node.
+   * The first result reflects every write acknowledged before this call, so it's never older than a
+   * result previously received from another node.
    *
-   * The watch ends with `QUORATE_STALE_TOO_OLD` when its patience is used up. It also ends with the
-   * error of its query, or with the error that stopped the node.
+   * The watch fails with `QUORATE_STALE_TOO_OLD` if confirmations keep failing for longer than
+   * `patience` allows. It also fails if its query throws, or with the error that stopped the node.
    */
   add(call: Call, watcher: Watcher, patience: WatchPatience): () => void {
     const addedAtMs = this.#parts.clock.now();
@@ -85,7 +94,7 @@ export class CurrentWatches {
     return () => this.#end(watch);
   }
 
-  /** Ends all open watches with an error. */
+  /** Terminates every open watch with the given error. */
   failAll(error: unknown): void {
     for (const watch of this.#open) this.#fail(watch, error);
   }
@@ -128,8 +137,8 @@ export class CurrentWatches {
 
   #start(watch: OpenWatch, confirmedIndex: number): void {
     const onError = (error: unknown): void => this.#fail(watch, error);
-    // The state's index may be lower than the confirmed index, because the state does not see
-    // entries without a command.
+    // The state machine only sees entries that contain a command, so its index can be lower than
+    // the confirmed index.
     const onResult = (result: unknown, index: number): void =>
       watch.watcher.onResult(result, Math.max(index, confirmedIndex));
     try {
@@ -147,7 +156,7 @@ export class CurrentWatches {
       return;
     }
     this.#failingSinceMs ??= startedAtMs;
-    // An election takes longer in a cluster with long timeouts.
+    // Scale the default with the cluster's timeouts, since longer timeouts mean slower elections.
     const defaultOutageMs = Math.max(DEFAULT_OUTAGE_MS, 2 * contactTimeoutMs);
     const error = withRemoval(notCurrent(id, cause), this.#parts.raft);
     for (const watch of this.#open) {

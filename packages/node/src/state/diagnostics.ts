@@ -1,4 +1,4 @@
-// The conditions and metrics of tables, sessions, jobs and the database.
+// Reports conditions and metrics for tables, sessions, jobs and the database.
 
 import { type QuorateError, reasonOf } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -7,11 +7,11 @@ import type { DatabaseStatus, Engine, StateLimits } from "@quorate/state";
 import type { Job } from "./jobs.ts";
 
 export type StateDiagnostics = MachineDiagnostics<{
-  /** Only from a node of `openDatabase`. */
+  /** Only present if the node was started with `openDatabase`. */
   readonly database?: DatabaseStatus;
 }>;
 
-/** The fields of `ReplicatedState` that this file reads. */
+/** The subset of `ReplicatedState` that the diagnostics need. */
 type Observed = {
   readonly limits: StateLimits;
   readonly rejection: QuorateError | undefined;
@@ -88,7 +88,7 @@ function stateMetrics(machine: Observed): MetricTable {
 }
 
 function jobMetrics(machine: Observed): MetricTable {
-  // Prometheus uses the label `job` for its targets.
+  // The label is called `name` because Prometheus already uses `job` for scrape targets.
   const byName = (read: (job: Job) => number | boolean | undefined) => () =>
     machine.jobs().map((job) => [{ name: job.name }, read(job)] as const);
   return {

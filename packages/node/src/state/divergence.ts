@@ -1,13 +1,15 @@
-// Stops a node whose records differ from those of a majority.
+// Stops a node whose records have diverged from the majority's.
 //
-// A follower notices that its hash differs from the leader's, but either of the two may be wrong.
-// So it asks all voters for their hashes at one revision. The request has its own hash, so that a
-// wrong leader learns of the difference, and asks too. A node stops only itself.
+// A follower can see that its hash differs from the leader's, but not which of them is wrong, so it
+// asks every voter for its hash at the same revision. The request includes the follower's own hash,
+// so that a corrupted leader also notices the mismatch and runs the same check. A node only ever
+// stops itself.
 //
-// A node that has received a snapshot has the records of its leader, right or wrong. If it counted,
-// a wrong leader and its copy would stop the only intact node. So a copy counts only after all
-// other voters have agreed with it once. A snapshot does not say where its records came from, so a
-// node that starts from its own snapshot is a copy too.
+// A node that was restored from a snapshot is a *copy*: it has its leader's records, whether or not
+// they're correct. If copies were counted, a corrupted leader and its copy could outvote the only
+// healthy node, so a copy is ignored until all the other voters have agreed with it once. Snapshots
+// don't record where their data came from, so a node that starts from its own snapshot is also
+// treated as a copy.
 
 import { QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
@@ -19,7 +21,7 @@ import type { NodeParts } from "./node-parts.ts";
 type Sample = { readonly revision: number; readonly hash: string };
 type Report = { readonly hash: string; readonly isCopy: boolean };
 
-/** The time that the other voters get to apply a revision, before they are asked about it. */
+/** How long to give the other voters to apply a revision before asking for their hash of it. */
 const CATCH_UP_MS = 250;
 const TIMEOUT_MS = 1000;
 const sampleSchema = schema.object<Sample>({ revision: schema.count, hash: schema.text });
@@ -29,7 +31,10 @@ export class DivergenceCheck {
   readonly #parts: NodeParts;
   readonly #leaderChanges: LeaderChanges;
   #isRunning = false;
-  /** True from a snapshot until all other voters have agreed with this node. */
+  /**
+   * Set when the state is restored from a snapshot, and cleared once all the other voters have
+   * agreed with this node's hash.
+   */
   #isCopy = false;
 
   constructor(parts: NodeParts, leaderChanges: LeaderChanges) {
@@ -40,7 +45,7 @@ export class DivergenceCheck {
       if (tables.divergence !== undefined) void this.#run();
     };
     const onReplaced = (): void => {
-      // Before the first write, there is no record that could be wrong, and no hash to compare.
+      // Before the first write there are no records that could be wrong, and no hash to compare.
       this.#isCopy = tables.lastRevision > 0;
       if (this.#isCopy) void this.#run();
     };
@@ -49,9 +54,9 @@ export class DivergenceCheck {
     onCommit();
   }
 
-  /** Responds with this node's hash at the revision of a sample, or with null. */
+  /** Returns this node's hash at the requested revision, or null if it isn't available. */
   respond(request: Uint8Array): Report | null {
-    // `aboutOf` validates the value.
+    // The cast is safe because `aboutOf` validates the value against the schema.
     const sample = aboutOf(request, sampleSchema) as Sample | undefined;
     const hash = sample && this.#parts.machine.tables.hashAt(sample.revision);
     if (hash === undefined) return null;
@@ -59,7 +64,10 @@ export class DivergenceCheck {
     return { hash, isCopy: this.#isCopy };
   }
 
-  /** Repeats while the doubt lasts, because the deciding voter may be down at first. */
+  /**
+   * Keeps comparing hashes until the question is settled, because the voter that would break the
+   * tie may be down at first.
+   */
   async #run(): Promise<void> {
     if (this.#isRunning) return;
     this.#isRunning = true;
@@ -82,14 +90,15 @@ export class DivergenceCheck {
     const reports = await Promise.all(
       others.map((to) => ask<Report>(peers, { ...request, to, expected: reportSchema })),
     );
-    // A snapshot may have replaced the state meanwhile.
+    // A snapshot may have replaced the state while we were waiting for responses.
     if (machine.tables.hashAt(sample.revision) !== sample.hash) return;
     if (reports.every((report) => report?.hash === sample.hash)) this.#isCopy = false;
     const hashes = reports.map((report) => (report?.isCopy === false ? report.hash : undefined));
     for (const hash of new Set(hashes)) {
       if (hash === undefined || hash === sample.hash) continue;
       const witnesses = others.filter((_, at) => hashes[at] === hash);
-      // A single voter is a majority, but it is no more credible than its learner.
+      // Require at least two nodes to agree. A sole voter is a majority, but it's no more likely to
+      // be right than its learner.
       const isMajority = witnesses.length > Math.max(1, voters.length / 2);
       if (isMajority) raft.fail(outvoted(id, sample, witnesses));
     }

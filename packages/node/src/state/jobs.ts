@@ -1,18 +1,18 @@
-// Reads the jobs of `@quorate/locks` for the metrics.
+// Reads job status from `@quorate/locks` so that it can be exported as metrics.
 
 import type { Call, State } from "@quorate/state";
 
-/** A part of `ListedJob` of `@quorate/locks`. */
+/** A subset of the `ListedJob` type in `@quorate/locks`. */
 export type Job = {
   readonly name: string;
   readonly isFailing: boolean;
   readonly lastRun?: { readonly finishedAt: number } | undefined;
 };
 
-/** Callers choose the names of jobs, so the number of series needs a bound. */
+/** Job names are chosen by callers, so cap the number of jobs to bound metric cardinality. */
 const MAX_JOBS = 1000;
 
-/** An application may give `locks.state` any name. */
+/** Finds `locks.state` by its kind, since an application can register it under any name. */
 export function nameOfLocksIn(state: State): string | undefined {
   return Object.entries(state).find(([, definition]) => definition.kind === "locks")?.[0];
 }
@@ -22,6 +22,6 @@ export function readJobs(
   nameOfLocks: string,
 ): readonly Job[] {
   const page = machine.query({ path: `${nameOfLocks}.listJobs`, input: { limit: MAX_JOBS } });
-  // A definition of this kind has this query.
+  // The cast is safe because every locks definition has a `listJobs` query.
   return (page as { readonly jobs: readonly Job[] }).jobs;
 }

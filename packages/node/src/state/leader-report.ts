@@ -1,5 +1,5 @@
-// Lets a follower request the facts that only the leader has: the summary of its election, its
-// conditions, and the state of each member.
+// Lets a follower fetch information that only the leader has: the summary of its election, its
+// active conditions and the status of each member.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import { type ElectionCompleted, healthOf, type MemberHealth, type Condition } from "@quorate/raft";
@@ -7,13 +7,16 @@ import { electionReasons, encodeJson } from "@quorate/raft/internal";
 import { ask, callTypes } from "../peer-calls.ts";
 import type { NodeParts } from "./node-parts.ts";
 
-/** The cluster as its leader sees it. It has no points in time, so clocks need not agree. */
+/**
+ * The leader's view of the cluster. It doesn't contain any timestamps, so it isn't affected by
+ * clock skew.
+ */
 export type LeaderView = {
   readonly id: string;
   readonly term: number;
   readonly commitIndex: number;
   readonly tolerates: number;
-  /** A node that has not responded for this long is `silent`. */
+  /** A node is reported as `silent` if it hasn't responded for this long. */
   readonly contactTimeoutMs: number;
   readonly members: readonly Omit<MemberHealth, "lastError">[];
   readonly conditions: readonly Condition[];
@@ -21,16 +24,16 @@ export type LeaderView = {
 
 type Report = {
   readonly election: ElectionCompleted | undefined;
-  /** Absent if the sender no longer leads. */
+  /** Absent if the sender is no longer the leader. */
   readonly view?: LeaderView | undefined;
-  /** The sender's clock, in milliseconds since 1970. */
+  /** The sender's wall-clock time, in milliseconds since the Unix epoch. */
   readonly timeMs?: number | undefined;
 };
 
 const TIMEOUT_MS = 800;
 /**
- * The delay before a follower requests the summary, which exists only after the leader's first
- * commit. The delay doubles with each attempt.
+ * How long a follower waits before requesting the election summary, which isn't available until the
+ * leader's first commit. The delay doubles with each attempt.
  */
 const DELAY_MS = { first: 50, last: 6400 };
 
@@ -90,10 +93,13 @@ const reportSchema = object<Report>({
   timeMs: optional(number),
 });
 
-/** Requests reports while this node follows, and responds with them while it leads. */
+/**
+ * Requests reports from the leader while this node is a follower, and serves them while it's the
+ * leader.
+ */
 export class LeaderReports {
   readonly #parts: NodeParts;
-  /** The requests in flight, by the id of the leader. */
+  /** In-flight requests, keyed by leader ID. */
   readonly #requests = new Map<string, Promise<Report | undefined>>();
   #cancelTimer = (): void => {};
 
@@ -109,14 +115,15 @@ export class LeaderReports {
     this.#requestElection(DELAY_MS.first);
   }
 
-  /** Responds to `request` of another node. */
+  /** Answers another node's `request` call. */
   respond(): Uint8Array {
     return encodeJson(this.#ownReport());
   }
 
   /**
    * Resolves with the leader's report, or with undefined if no leader responds. Concurrent callers
-   * share one request, so that the leader's load does not grow with the number of open pages.
+   * share one request, so that the load on the leader doesn't grow with the number of open
+   * dashboards.
    */
   async request(): Promise<Report | undefined> {
     const { id, leaderId } = this.#parts.raft.currentStatus();
@@ -165,14 +172,15 @@ export class LeaderReports {
 }
 
 /**
- * Returns how far this node's clock is ahead of the clock of the report's election. The report was
- * written between request and response, so any time in between proves no difference.
+ * Estimates how far this node's clock is ahead of the clock that timestamped the reported election.
+ * The report was created at some point during the round trip, so a timestamp within that window
+ * isn't evidence of clock skew.
  */
 function clockOffsetOf(
   { timeMs, election }: Report,
   { sentAtMs, receivedAtMs }: { readonly sentAtMs: number; readonly receivedAtMs: number },
 ): number | undefined {
-  // The sender's own offset is set if it reports the election of another node.
+  // The sender includes its own clock offset if it's relaying another node's election.
   const senderOffsetMs = election?.clockOffsetMs;
   if (timeMs === undefined || (timeMs >= sentAtMs && timeMs <= receivedAtMs)) return senderOffsetMs;
   return Math.round((sentAtMs + receivedAtMs) / 2 - timeMs) + (senderOffsetMs ?? 0);

@@ -1,9 +1,10 @@
-// Finds out how much memory this process may use. The default limits of a node depend on it.
+// Determines how much memory this process can use, so that a node's default limits can be scaled to
+// fit.
 
 import { defaultLimits } from "@quorate/core/internal";
 import type { NodeLimits } from "@quorate/raft";
 
-/** The memory that a process may use, in bytes. */
+/** The memory available to a process, in bytes. */
 export type Memory = { readonly processBytes: number; readonly heapBytes: number };
 
 type NodeProcess = {
@@ -14,12 +15,15 @@ type NodeProcess = {
   ): { getHeapStatistics(): { heap_size_limit: number } } | undefined;
 };
 
-/** The largest size that V8 gives to the young generation by default. */
+/** The default maximum size of V8's young generation. */
 const MAX_YOUNG_BYTES = 192 * 1024 * 1024;
 
-/** Returns Infinity for a limit that the runtime does not report, as in browsers. */
+/**
+ * Returns this process's memory limits. A limit is Infinity if the runtime doesn't report it, for
+ * example in a browser.
+ */
 export function memoryOfProcess(): Memory {
-  // An import would break the bundles for browsers.
+  // Access these modules through the global, because importing them would break browser bundles.
   const { process } = globalThis as { readonly process?: NodeProcess };
   const machineBytes = process?.getBuiltinModule?.("node:os")?.totalmem();
   const heapBytes = process?.getBuiltinModule?.("node:v8")?.getHeapStatistics().heap_size_limit;
@@ -30,10 +34,11 @@ export function memoryOfProcess(): Memory {
 }
 
 /**
- * Returns the limits with a default for `maxUncommittedBytes` that fits the memory.
+ * Fills in a default for `maxUncommittedBytes` based on the available memory.
  *
- * The default is a small share of the memory. A leader holds the waiting calls, their effects and
- * the entries at the same time, and all copies stay until the garbage collector runs.
+ * The default is only a small fraction of memory because the leader holds pending calls, their
+ * effects and their log entries at the same time, and none of those copies is freed until the
+ * garbage collector runs.
  */
 export function logLimitsWithin({ processBytes }: Memory, given: NodeLimits = {}): NodeLimits {
   const { maxCommandBytes = defaultLimits.maxCommandBytes } = given;
@@ -43,8 +48,8 @@ export function logLimitsWithin({ processBytes }: Memory, given: NodeLimits = {}
 }
 
 /**
- * Estimates the room for long-lived objects. The limit that V8 reports includes the young
- * generation, which can be three times as large as a small old generation.
+ * Estimates the heap space available for long-lived objects. The limit that V8 reports includes the
+ * young generation, which on a small heap can be three times the size of the old generation.
  */
 function oldGenerationOf(heapBytes: number): number {
   return Math.max(heapBytes - MAX_YOUNG_BYTES, heapBytes / 4);

@@ -1,5 +1,5 @@
-// The parts of a running node, which `startNode` creates. `StateNode`, the migrations and the
-// leader's report all work on them.
+// The components of a running node. `startNode` creates them, and they're shared by `StateNode`,
+// the migration code and the leader reports.
 
 import type { Clock, SnapshotStore, ConditionEvent, IncidentEvent } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -17,13 +17,16 @@ export type NodeParts = {
   readonly snapshots: SnapshotStore | undefined;
   readonly peers: StateRaft["peerCalls"];
   readonly clock: Clock;
-  /** Returns milliseconds since 1970. */
+  /** Returns the current time in milliseconds since the Unix epoch. */
   readonly wallClock: () => number;
-  /** Aborted when the node is closed or has failed. After a failure, the reason is the error. */
+  /** Aborted when the node is closed or fails. If it failed, the abort reason is the error. */
   readonly ending: AbortController;
   readonly publish: Publish;
   readonly closeTimeoutMs: number;
 };
 
-/** Passes an event to the monitor and to `onEvent`, with the remedy of its code as a default. */
+/**
+ * Sends an event to the monitor and `onEvent`. The event's hint defaults to the standard one for
+ * its code.
+ */
 export type Publish = (event: ConditionEvent | IncidentEvent) => void;

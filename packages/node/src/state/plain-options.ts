@@ -1,9 +1,10 @@
-// The options of `RaftNode.start` that are plain data. They pass through this package, also into a
-// worker. They are found by exclusion: a list that lacked one would compile, and ignore it.
+// Selects the `RaftNode.start` options that are plain data, which this package passes through
+// unchanged, including to a worker. We list the exceptions instead of the plain options, because an
+// allowlist that missed an option would still compile and would silently ignore it.
 
 import { type AnyNodeOptions, sharedOptions } from "@quorate/raft/internal";
 
-/** This package prepares these options itself, because a worker cannot receive a copy of them. */
+/** These options can't be cloned into a worker, so this package sets them up itself. */
 const prepared = [
   "listen",
   "transport",
@@ -25,6 +26,6 @@ export function plainOptionsOf(options: object): PlainOptions {
   const isPlain = (name: string) =>
     name in sharedOptions && !prepared.some((each) => each === name);
   const plain = Object.entries(options).filter(([name]) => isPlain(name));
-  // `startNode` has checked the values.
+  // The cast is safe because `startNode` has already validated the values.
   return Object.fromEntries(plain) as PlainOptions;
 }

@@ -1,5 +1,5 @@
-// One node's copy of a replicated state. It joins the engine for tables, the call layer above
-// that engine, and the watches. The Raft node drives it as its state machine.
+// One node's replica of the state. It ties together the table engine, the call layer on top of it
+// and the watches, and serves as the Raft node's state machine.
 
 import {
   type Clock,
@@ -29,52 +29,57 @@ export type ReplicatedStateParts = GuardOptions & {
   readonly clock: Clock;
   readonly wallClock: () => number;
   readonly random: Random;
-  /** A second engine. It may bring the object through which the worker supervises its work. */
+  /**
+   * An optional second engine. It can supply its own `LongWork`, which the worker uses to supervise
+   * the engine's work.
+   */
   readonly database?: (Engine & { readonly longWork?: LongWork }) | undefined;
-  /** Wraps all code of the user: commands, queries, migrations and `onRestore`. */
+  /** Wraps every call into user code: commands, queries, migrations and `onRestore`. */
   readonly around?: (<T>(run: () => T) => T) | undefined;
   readonly onCommandFailed: (failure: CommandFailure) => void;
   readonly onCondition: (condition: Condition) => void;
   readonly onIncident?: (incident: Incident) => void;
 };
 
-/** The size of a state. */
+/** Size statistics for the replicated state. */
 export type StateSize = ResultsSize & {
-  /** The number of keys in all tables. */
+  /** The total number of keys across all tables. */
   readonly keys: number;
-  /** The memory of all records, which `maxStateBytes` limits. */
+  /** The memory used by all records, which is limited by `maxStateBytes`. */
   readonly bytes: number;
 };
 
-/** The runs of one command on this node, and the size of their writes and results. */
+/** How many times a command has run on this node, and the total size of its writes and results. */
 export type CommandEffects = { runs: number; sizeBytes: number };
 
-/** One node's copy of the state: its records, sessions, limits and watches. */
+/** One node's replica of the state, including its records, sessions, limits and watches. */
 export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   readonly zeroCopy = true;
-  /** The limits of this node, which apply while it leads. */
+  /** This node's limits, which only apply while it's the leader. */
   readonly limits: StateLimits;
   readonly diagnostics: StateDiagnostics = diagnosticsOf(this);
   readonly tables: TableEngine;
-  /** The name of `locks.state` among the definitions, if the state has it. */
+  /** The name that `locks.state` is registered under, if the state includes it. */
   readonly nameOfLocks: string | undefined;
   readonly database: Engine | undefined;
   readonly layer: CallLayer;
   readonly longWork: LongWork;
-  /** Returns the cluster id, which cursors contain. The node sets it before the first watch. */
+  /** Returns the cluster ID to embed in cursors. The node sets this before any watch starts. */
   clusterId = (): string | undefined => undefined;
-  /** A database sets this function, because it has watches of its own. */
+  /** Overridden by the database, which tracks its watches separately. */
   isDatabaseWatched = (): boolean => false;
-  /** True if the records come from a snapshot, and not only from the entries of the log. */
+  /**
+   * True if the records were restored from a snapshot rather than built entirely from log entries.
+   */
   isFromSnapshot = false;
   readonly #engines: readonly Engine[];
   readonly #queries: QueryGuard;
   readonly #effects = new Map<string, CommandEffects>();
   readonly #watches: TableWatches;
   /**
-   * The hashes of the engines at the node's `lastApplied`, while a snapshot or a slow `apply` is
-   * partly applied. The present hashes are those of no index, so a healthy node would look
-   * corrupted to an operator who compares it with another.
+   * The engines' hashes as of `lastApplied`, saved while a snapshot install or slow `apply` is in
+   * progress. During that time the live hashes don't correspond to any log index, so a healthy node
+   * would look corrupted to an operator comparing it with another.
    */
   #hashesBefore: readonly string[] | undefined;
   #wasRead = false;
@@ -113,37 +118,43 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     });
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "ReplicatedState";
   }
 
-  /** The reason for which this node rejects all writes as the leader, if there is one. */
+  /** The error that this node rejects all writes with while it's the leader, if any. */
   get rejection(): QuorateError | undefined {
     return this.layer.rejection;
   }
 
-  /** `QUORATE_STATE_DIVERGED` as long as the records differ from those of the leader. */
+  /**
+   * The `QUORATE_STATE_DIVERGED` condition, which is set while this node's records differ from the
+   * leader's.
+   */
   get divergence(): Condition | undefined {
     return this.tables.divergence;
   }
 
-  /** `QUORATE_RELEASE_OUTDATED` if this release lacks a breaking migration that has begun. */
+  /**
+   * A `QUORATE_RELEASE_OUTDATED` error if this release is missing a breaking migration that has
+   * already started.
+   */
   get outdated(): QuorateError | undefined {
     return this.tables.outdated;
   }
 
-  /** The runs of each command since the start. Only the leader runs commands. */
+  /** Per-command statistics since the node started. Commands only run on the leader. */
   get effects(): ReadonlyMap<string, Readonly<CommandEffects>> {
     return this.#effects;
   }
 
-  /** True while a snapshot or a slow `apply` is in progress. */
+  /** True while a snapshot install or slow `apply` is in progress. */
   get isPartlyApplied(): boolean {
     return this.#hashesBefore !== undefined;
   }
 
-  /** Returns the machine that the Raft node drives. */
+  /** Wraps this state as the durable state machine that the Raft node drives. */
   makeDurable(parts: SnapshotParts): DurableStateMachine<Call, unknown, undefined> {
     const durable = this.database?.makeDurable?.(this, parts) ?? withSnapshots(this, parts);
     return {
@@ -160,11 +171,15 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     };
   }
 
-  /** Returns undefined for each entry, because the call layer responds to the callers itself. */
+  /**
+   * Applies committed entries. Each result is undefined, because the call layer responds to callers
+   * directly.
+   */
   apply(entries: readonly CommittedCommand[]): undefined[] | Promise<undefined[]> {
     if (this.#isInUserCode) return this.#applyLater(entries);
     const results = entries.map(() => undefined);
-    // Only a database applies asynchronously.
+    // The hashes only need saving if there's a database, since no other engine applies
+    // asynchronously.
     const hashes = this.database && this.#presentHashes();
     const applying = this.layer.apply(entries);
     if (applying === undefined) return results;
@@ -176,20 +191,23 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   }
 
   /**
-   * Serves a query. Throws `QUORATE_NOT_DEFINED/query`, `QUORATE_INPUT_INVALID/notPlainData`, or
-   * its own error.
+   * Runs a query. Throws `QUORATE_NOT_DEFINED/query`, `QUORATE_INPUT_INVALID/notPlainData`, or
+   * whatever the query itself throws.
    */
   query(call: Call): unknown {
     this.noteRead();
     return this.#read(call);
   }
 
-  /** Keeps a worker from collecting entries, which would make stale reads older. */
+  /**
+   * Records that the state is being read, so that the worker doesn't hold entries back for
+   * batching, which would make stale reads even staler.
+   */
   noteRead(): void {
     this.#wasRead = true;
   }
 
-  /** Returns true if the state has a watch, or was read since the previous call. */
+  /** Returns true if the state is being watched or has been read since the last call. */
   takeIsRead(): boolean {
     const wasRead = this.#wasRead;
     this.#wasRead = false;
@@ -209,20 +227,27 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   }
 
   /**
-   * Serves a query now and whenever its result changes. Returns a function that ends the watch.
+   * Runs a query and notifies the watcher immediately, then again whenever the result changes.
+   * Returns a function that stops the watch.
    */
   watch(call: Call, watcher: Watcher): () => void {
     return this.#watches.add(call, watcher);
   }
 
-  /** Returns 16 hexadecimal digits that are equal on nodes with equal `lastApplied`. */
+  /**
+   * Returns a hash of the state as 16 hex digits. Nodes with the same `lastApplied` should have the
+   * same hash.
+   */
   stateHash(): string {
     const hashes = this.#hashesBefore ?? this.#presentHashes();
     const combined = hashes.reduce((all, hash) => all ^ BigInt(`0x${hash}`), 0n);
     return combined.toString(16).padStart(16, "0");
   }
 
-  /** Returns the first jobs by name, or no jobs while this node cannot serve queries. */
+  /**
+   * Returns the first page of jobs in name order, or an empty list if this node can't currently
+   * serve queries.
+   */
   jobs(): readonly Job[] {
     const canRead = !this.#isRestoring && this.outdated === undefined;
     if (this.nameOfLocks === undefined || !canRead) return [];
@@ -233,13 +258,16 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     return { ...this.tables.size, ...this.layer.size };
   }
 
-  /** Returns the limit that makes this node reject writes while it leads, if any. */
+  /**
+   * Returns the limit that has been reached, if any. While it's the leader, this node rejects
+   * writes because of that limit.
+   */
   reachedLimit(): "maxStateBytes" | "maxResultBytes" | undefined {
     if (this.tables.isFull) return "maxStateBytes";
     return this.layer.size.resultBytes >= this.limits.maxResultBytes ? "maxResultBytes" : undefined;
   }
 
-  /** Ends the timers of the watches. */
+  /** Cancels the watches' timers. */
   close(): void {
     this.#watches.close();
   }
@@ -264,19 +292,24 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   }
 
   /**
-   * Applies the entries after the user's code has returned.
+   * Defers applying entries until the running user code has returned.
    *
-   * A command or query may call its own node, whose methods first apply the committed entries. The
-   * records must not change during that code: its scans would skip keys, or read freed memory.
+   * A command or query can call methods on its own node, and those methods start by applying any
+   * committed entries. If the records changed while user code was running, its scans could skip
+   * keys or read freed memory.
    */
   async #applyLater(entries: readonly CommittedCommand[]): Promise<undefined[]> {
     await Promise.resolve();
-    // A time limit ends a command without running `finally`.
+    // Reset the flag here, because a command that hits its time limit is terminated without running
+    // `finally` blocks.
     this.#isInUserCode = false;
     return this.apply(entries);
   }
 
-  /** A new node stores the cluster id a moment after its first contact with the leader. */
+  /**
+   * Throws if the cluster ID isn't known yet. A new node only stores the ID shortly after it first
+   * hears from the leader.
+   */
   #knownClusterId(): string {
     const clusterId = this.clusterId();
     if (clusterId !== undefined) return clusterId;
@@ -284,7 +317,10 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     throw new QuorateError({ code: "QUORATE_NO_LEADER", message });
   }
 
-  /** Callers cannot make the map grow, because an unknown command does not run. */
+  /**
+   * Updates a command's statistics. Unknown commands never run, so callers can't grow the map
+   * without bound.
+   */
   #countRun(path: string, effectBytes: number): void {
     const effects = this.#effects.get(path) ?? { runs: 0, sizeBytes: 0 };
     if (effects.runs === 0) this.#effects.set(path, effects);

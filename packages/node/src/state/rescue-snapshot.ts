@@ -1,5 +1,5 @@
-// Makes the backup of a node whose files are lost. Its snapshot store is unusable, so the bytes
-// come from memory, and from the files that its database still has open.
+// Creates a backup from a node that has lost its files. The snapshot store is unusable, so the data
+// comes from memory and from any files that the database still has open.
 
 import { type ChecksummedSnapshot, type Clock, QuorateError } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";
@@ -10,7 +10,10 @@ import type { StateRaft } from "./state-raft.ts";
 
 type Parts = { readonly raft: StateRaft; readonly machine: ReplicatedState; readonly clock: Clock };
 
-/** Resolves with undefined if the node has applied nothing. */
+/**
+ * Builds a snapshot from the live state. Resolves with undefined if the node hasn't applied any
+ * entries.
+ */
 export async function rescueSnapshot({
   raft,
   machine,
@@ -21,8 +24,8 @@ export async function rescueSnapshot({
   if (clusterId === undefined || index === 0) return undefined;
   if (lastApplied !== index || machine.isPartlyApplied) throw stillApplying();
 
-  // The checksum precedes the content, so the state is read twice. A copy of the state could
-  // exhaust the memory of the only process that has it.
+  // The checksum has to be sent before the content, so we read the state twice. Buffering it
+  // instead could exhaust the memory of the only process that still has the data.
   const { lastIndex } = machine.layer;
   async function* chunks(): AsyncGenerator<Uint8Array> {
     yield* machine.database?.readOpenFiles?.() ?? [];
@@ -34,7 +37,8 @@ export async function rescueSnapshot({
   for await (const chunk of chunks()) {
     sizeBytes += chunk.length;
     checksum = crc32(chunk, checksum);
-    // A blocked process would fail its liveness probe, and be restarted.
+    // Yield to the event loop. Otherwise the process could fail its liveness probe and be
+    // restarted.
     await new Promise<void>((resolve) => clock.defer(resolve));
   }
   return { snapshot: { clusterId, index, term, configuration, sizeBytes, checksum }, chunks };

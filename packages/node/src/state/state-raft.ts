@@ -1,5 +1,5 @@
-// The Raft node under a replicated state, and the options from which it starts. Both are the same
-// whether Raft runs in the application's thread or in a worker thread.
+// Types for the Raft node that underlies a replicated state, and for its startup options. They're
+// the same whether Raft runs on the application thread or in a worker thread.
 
 import type { RaftNode, RaftNodeOptions } from "@quorate/raft";
 import type { Call } from "@quorate/state";
@@ -8,31 +8,36 @@ import type { LentLease } from "../worker/lent-lease.ts";
 import type { ReplicatedState } from "./replicated-state.ts";
 
 /**
- * The methods of a `RaftNode`. With the option `worker`, `currentStatus` and `explain` return the
- * worker's latest report. It is never older than an event, and its indexes include every result.
+ * The `RaftNode` interface. With the `worker` option, `currentStatus` and `explain` are based on
+ * the worker's latest report, which is never older than any event you've received. Its indexes also
+ * cover every result you've received.
  */
 export type StateRaft = Omit<RaftNode<Call, unknown, undefined>, "peerCalls" | "ready"> & {
   /** @internal */
   readonly peerCalls: PeerCalls;
   /**
-   * Only with a worker: the last entry that the state of this thread has.
+   * The index of the last entry applied on this thread. Only present when Raft runs in a worker.
    *
    * @internal
    */
   readonly appliedIndex?: number;
   /**
-   * Only with a worker: returns the lease for a further thread.
+   * Returns a handle that lets another thread use the read lease. Only present when Raft runs in a
+   * worker.
    *
    * @internal
    */
   lendLease?(): LentLease;
 };
 
-/** The options of the Raft node under a state, with a machine that has no snapshot store yet. */
+/**
+ * Options for starting the underlying Raft node. The state machine isn't connected to a snapshot
+ * store yet.
+ */
 export type RaftSetup = Omit<RaftNodeOptions<Call, unknown, undefined>, "stateMachine"> & {
   readonly machine: ReplicatedState;
 };
 
-/** The part of a `RaftSetup` that does not depend on the thread in which Raft runs. */
+/** The parts of `RaftSetup` that are the same regardless of which thread Raft runs on. */
 export type CommonSetup = Omit<RaftSetup, "storage" | "snapshots" | "transport" | "archive"> &
   Required<Pick<RaftSetup, "monitor" | "clock" | "wallClock" | "onCall" | "onEvent">>;

@@ -1,4 +1,5 @@
-// Presents a watch as an async iterable. A slow reader misses results, but never the latest result.
+// Exposes a watch as an async iterable. A slow consumer may skip intermediate results, but always
+// receives the latest one.
 
 import { isQuorateError } from "@quorate/contracts";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
@@ -7,29 +8,32 @@ import type { Call, WatchOptions } from "@quorate/state";
 import { CurrentWatches, type CurrentWatchesParts } from "./current-watches.ts";
 
 type WatchParts = CurrentWatchesParts & {
-  /** Ends all watches. If its reason is a `QuorateError`, they throw it. */
+  /**
+   * Aborting this signal ends all watches. If the abort reason is a `QuorateError`, the watches
+   * throw it.
+   */
   readonly closing: AbortSignal;
 };
 
 type Shared = {
   readonly watches: CurrentWatches;
   readonly closing: AbortSignal;
-  /** The functions that end the open iterators. */
+  /** One abort callback for each open iterator. */
   readonly open: Set<() => void>;
 };
 
 /**
- * Returns the function that watches a query. A watch yields the present result, and then every
- * result that differs. It throws the errors of `CurrentWatches.add`, and the reason of its signal
- * if that reason is a `QuorateError`.
+ * Returns a function that starts watching a query. A watch yields the current result, followed by a
+ * new result whenever it changes. It throws the same errors as `CurrentWatches.add`, and also
+ * throws its signal's abort reason if that is a `QuorateError`.
  */
 export function queryWatcher(
   parts: WatchParts,
 ): (call: Call, options: WatchOptions) => AsyncGenerator {
   const { closing } = parts;
   const watches = new CurrentWatches(parts);
-  // `AbortSignal.any` would leak. Node keeps its listeners, and through them the whole node, until
-  // the signal aborts. A simulated crash never aborts the signal.
+  // Avoid `AbortSignal.any`, which would leak memory. Node.js retains its listeners (and through
+  // them the whole node) until the signal aborts, which never happens in a simulated crash.
   const open = new Set<() => void>();
   closing.addEventListener("abort", () => open.forEach((onAbort) => onAbort()), { once: true });
   return (call, options) => watchQuery({ watches, closing, open }, call, options);
@@ -47,7 +51,8 @@ async function* watchQuery(
     latest = result;
     news.resolve();
   };
-  // Releases everything at once, because the reader may never ask for the next result.
+  // Clean up immediately rather than in `finally`, because the consumer may never ask for another
+  // result.
   const end = (how: NonNullable<typeof ending>): void => {
     ending ??= how;
     stop();

@@ -1,12 +1,16 @@
-// Measures the time in which both threads have run. It is the source of `elapsedMs` on a leader.
+// Measures the time during which both threads were running. The leader derives `elapsedMs` from
+// this.
 //
-// While either thread is blocked, no holder can renew its lock. If that time counted, the first
-// turn after the pause would expire the claims whose renewals wait in the channel.
+// Lock holders can't renew their locks while either thread is blocked. If that time were counted,
+// locks would expire right after the pause, while their renewals were still queued in the channel.
 
 import type { Clock } from "@quorate/contracts";
 
 export class ActiveTime {
-  /** The most that one pause counts. A running worker sends at least two batches in this time. */
+  /**
+   * The maximum time counted for a single pause. A running worker sends at least two batches within
+   * this interval.
+   */
   maxPauseMs = 0;
   readonly #clock: Clock;
   #contactAtMs: number;
@@ -17,12 +21,12 @@ export class ActiveTime {
     this.#contactAtMs = clock.now();
   }
 
-  /** Never decreases, and never runs faster than the clock. */
+  /** The total active time, which is monotonic and never advances faster than the clock. */
   get ms(): number {
     return this.#countedUntil(this.#clock.now());
   }
 
-  /** Called when this thread has received a batch from the worker. */
+  /** Called whenever this thread receives a batch from the worker. */
   onContact(): void {
     const nowMs = this.#clock.now();
     this.#countedMs = this.#countedUntil(nowMs);

@@ -1,5 +1,5 @@
-// Imports the modules that the options name, and creates the adapters. This file runs in the
-// worker.
+// Runs in the worker thread, where it imports the modules named in the options and creates the
+// adapters.
 
 import {
   type Archive,
@@ -25,14 +25,18 @@ export type AdapterModules = {
   readonly store: AdapterModule | undefined;
   readonly transport: AdapterModule | undefined;
   readonly archive: AdapterModule | undefined;
-  /** Where the transport listens; undefined for a node that runs alone. */
+  /** The transport's listen address, or undefined for a standalone node. */
   readonly address: string | undefined;
 };
 
-/** Rejects with `QUORATE_OPTIONS_INVALID`, or with the coded error of an adapter. */
+/**
+ * Creates and validates the adapters. Rejects with `QUORATE_OPTIONS_INVALID`, or with any
+ * `QuorateError` that an adapter throws.
+ */
 export async function loadAdapters(modules: AdapterModules): Promise<Adapters> {
   const stores = await make(modules.storage, "storage");
-  // `files` returns both stores. Other functions return only the log storage.
+  // `files` returns both the log storage and the snapshot store, whereas other factories only
+  // return the log storage.
   const hasBothStores = isPlainObject(stores) && "storage" in stores;
   const storage = hasBothStores ? stores["storage"] : stores;
   const snapshots = hasBothStores ? stores["snapshots"] : undefined;
@@ -43,7 +47,8 @@ export async function loadAdapters(modules: AdapterModules): Promise<Adapters> {
   checkAdapter(storageSchema, "storage", storage);
   checkAdapter(schema.optional(snapshotStoreSchema), "snapshots.store", store);
   checkAdapter(transportSchema, "transport", transport);
-  // They were validated, and `RaftNode.start` checks the archive.
+  // The casts are safe because the stores and transport were validated above, and `RaftNode.start`
+  // validates the archive.
   return {
     storage: storage as LogStorage,
     store: store as SnapshotStore | undefined,
@@ -84,7 +89,7 @@ async function make(adapter: AdapterModule, option: string): Promise<unknown> {
   }
 }
 
-/** Returns options in which each module is replaced by its adapter. */
+/** Recursively replaces each `AdapterModule` in the options with the adapter it creates. */
 async function withAdapters(value: unknown, option: string): Promise<unknown> {
   if (isAdapterModule(value)) return make(value, option);
   if (Array.isArray(value)) {

@@ -1,10 +1,11 @@
-// One period in which the application's thread does not respond, and the rule for when it has
-// lasted too long for a leader.
+// Tracks a *block*, a period during which the application thread is unresponsive, and decides when
+// it has become a *hang*, meaning that it has lasted too long for the node to stay leader. The
+// limit depends on what the thread is running:
 //
-//   The thread runs   Limit            Reason
-//   a read            1.5 s            the read continues after a transfer, so nothing is lost
-//   a write of SQL    its own limit    a transfer discards the write
-//   other code        `worker.hangMs`
+//   Running       Limit            Reason
+//   a read        1.5 s            reads survive a leadership transfer, so nothing is lost
+//   a SQL write   its own limit    a leadership transfer discards the write
+//   other code    `worker.hangMs`
 
 import type { IncidentEvent } from "@quorate/contracts";
 import type { Culprit } from "./hang-notices.ts";
@@ -12,30 +13,32 @@ import type { RunningWork } from "./long-work.ts";
 
 export const READ_LIMIT_MS = 1500;
 /**
- * A liveness probe or an operator may kill a blocked leader before the limit of its write. After
- * this time, the write counts as the cause of such a loss.
+ * A liveness probe or an operator may kill a blocked leader before its write reaches the time
+ * limit. Once a write has run for this long, it's treated as the cause if that happens.
  */
 const SUSPECT_AFTER_MS = 20_000;
 
-/** The state of the node at one tick of the watchdog. */
+/** The node's state at a single watchdog tick. */
 export type Sample = {
-  /** Counts `activeMs`, because a pause of the whole process is no block. */
+  /** Measured with `activeMs`, so that a pause of the whole process doesn't count as a block. */
   readonly atMs: number;
   readonly work: RunningWork | undefined;
-  /** Undefined unless the node leads. */
+  /** The current term, or undefined if this node isn't the leader. */
   readonly leadingTerm: number | undefined;
 };
 
 export class Block {
-  /** True from the moment at which the block exceeds its limit. */
+  /** Set once the block has exceeded its time limit. */
   isHang = false;
   culprit: Culprit | undefined;
   readonly #hangMs: number;
   readonly #first: Sample;
   #latest: Sample;
-  /** The time in the running write. */
+  /** Time spent in the current write. */
   #writeMs = 0;
-  /** The time outside of writes. An endless loop of short writes counts here too. */
+  /**
+   * Time spent on anything other than a long write. This includes an endless loop of short writes.
+   */
   #otherMs = 0;
 
   constructor(first: Sample, hangMs: number) {
@@ -63,10 +66,12 @@ export class Block {
     this.#latest = sample;
     if (!isSameWork) {
       this.#writeMs = 0;
-      // The caller of a discarded write may be on this thread, and retry it after the block.
+      // Keep the culprit during a hang, because the discarded write's caller may be on this thread
+      // and retry it once the block ends.
       if (!this.isHang) this.culprit = undefined;
     }
-    // The write of an earlier term cannot commit, so no leader must wait for it.
+    // A write from an earlier term can never commit, so it doesn't get the longer time limit for
+    // writes.
     const canCommit = leadingTerm !== undefined && leadingTerm === this.#first.leadingTerm;
     if (work?.kind === "write" && isSameWork && canCommit) {
       this.#extendWrite(work, passedMs);
@@ -79,7 +84,7 @@ export class Block {
 
   #extendWrite({ limitMs, fingerprint }: RunningWork & { kind: "write" }, passedMs: number): void {
     this.#writeMs += passedMs;
-    // A caller with a very short timeout must not cause elections.
+    // Enforce a minimum limit, so that a caller with a very short timeout can't trigger elections.
     const isOverdue = this.#writeMs >= Math.max(limitMs, READ_LIMIT_MS);
     if (isOverdue) this.isHang = true;
     const isSuspect = isOverdue || this.#writeMs >= SUSPECT_AFTER_MS;

@@ -1,17 +1,19 @@
-// The notice that a worker sends to the other nodes while its application hangs, and its effect
-// on them. Their applications respond to the notice, not their workers. It has three purposes:
+// While its application is hung, a worker sends hang notices to the other nodes. This file defines
+// the notices and how they're handled. They're answered by the receiver's application thread rather
+// than its worker, and serve three purposes:
 //
-// - A response proves that the node can lead. See watchdog.ts.
-// - The receivers log the incident. The sender's application may never be able to do so.
-// - The receivers do not run the write that blocks the sender. Its caller retries it, and every
-//   node of a release sends the same migration. It would otherwise block each leader in turn.
+// - A response proves that the receiver is able to take over as leader. See watchdog.ts.
+// - Receivers log the incident, which the hung application may never get to do.
+// - Receivers refuse to run the write that's blocking the sender. Otherwise it would block each
+//   leader in turn, because its caller retries it, and because every node on the same release
+//   submits the same migration.
 
 import { type Clock, type IncidentEvent, QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import { aboutOf, callTypes, jsonCall } from "../peer-calls.ts";
 
-/** A write that no other leader may run. */
+/** Identifies a write that's blocking a node, so that other leaders can refuse to run it. */
 export type Culprit = { readonly fingerprint: number; readonly limitMs: number };
 
 type Notice = Pick<IncidentEvent, "detail" | "hint"> & {
@@ -19,7 +21,10 @@ type Notice = Pick<IncidentEvent, "detail" | "hint"> & {
   readonly culprit: Culprit | undefined;
 };
 
-/** A notice applies for this long. That covers the election after its sender was killed. */
+/**
+ * How long a notice stays in effect. This is long enough to cover the election that follows if the
+ * sender is killed.
+ */
 const VALID_MS = 10_000;
 
 const { number, object, optional, text } = schema;
@@ -34,7 +39,7 @@ export function encodeNotice(notice: Notice): Uint8Array {
   return jsonCall(callTypes.hangNotice, notice);
 }
 
-/** The latest notice of each other node. */
+/** Tracks the latest hang notice from each peer. */
 export class HangNotices {
   readonly #clock: Clock;
   readonly #latest = new Map<NodeId, Notice & { readonly untilMs: number }>();
@@ -43,9 +48,12 @@ export class HangNotices {
     this.#clock = clock;
   }
 
-  /** Records a notice. Calls `onIncident` unless it repeats the previous notice of its sender. */
+  /**
+   * Records a notice and calls `onIncident`, unless the notice only repeats the sender's previous
+   * one.
+   */
   receive(data: Uint8Array, onIncident: (incident: IncidentEvent) => void): void {
-    // `aboutOf` validates the value.
+    // The cast is safe because `aboutOf` validates the value against the schema.
     const notice = aboutOf(data, noticeSchema) as Notice | undefined;
     if (notice === undefined) return;
     const { peer, detail, hint } = notice;
@@ -64,10 +72,10 @@ export class HangNotices {
   }
 
   /**
-   * Returns the error for a write that must not run, because it blocks another node.
+   * Returns an error if this write must be rejected because it's already blocking another node.
    *
-   * A call with a higher limit gets `QUORATE_BUSY`, which its node retries. So that call runs
-   * once the write has proved to end.
+   * If the call has a higher time limit than the original, the error is `QUORATE_BUSY`, which the
+   * calling node retries. This lets the call run once the original write is known to have finished.
    */
   rejectionOf(write: Culprit): QuorateError | undefined {
     if (this.#latest.size === 0) return undefined;

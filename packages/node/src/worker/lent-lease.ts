@@ -1,21 +1,27 @@
-// The lease for a third thread, which reads a copy or a view of the state without any message.
+// Shares the read lease with a third thread, so that it can read a copy or view of the state
+// without exchanging any messages.
 
 import type { Consistency } from "@quorate/raft";
 import { LeaseReader, type SharedLease } from "./shared-lease.ts";
 import { clockOriginMs, clockWithOrigin } from "./thread-clock.ts";
 
-/** Plain data for a message to a thread of this process. */
+/**
+ * A handle to the lease. It's plain data, so it can be posted to another thread in this process.
+ */
 export type LentLease = {
   readonly lease: SharedLease;
-  /** The `clockOriginMs` of the application's thread. */
+  /** The application thread's `clockOriginMs`. */
   readonly originMs: number;
-  /** For each of `levels`, the reads that the node's measurements lack so far. */
+  /**
+   * The number of reads not yet added to the node's metrics, with one counter for each entry in
+   * `levels`.
+   */
   readonly reads: Int32Array;
 };
 
 const levels: readonly Consistency[] = ["lease", "linearizable"];
 
-/** The side of the application's thread. */
+/** Used on the application thread to share the lease with other threads. */
 export class LeaseLender {
   readonly #lease: SharedLease;
   readonly #reads = new Int32Array(
@@ -30,7 +36,7 @@ export class LeaseLender {
     return { lease: this.#lease, originMs: clockOriginMs(), reads: this.#reads };
   }
 
-  /** Reports the reads of the borrowers since the previous call. */
+  /** Reports how many reads the borrowers have made since the last call. */
   takeReads(onReads: (consistency: Consistency, count: number) => void): void {
     for (const [at, level] of levels.entries()) {
       const count = Atomics.exchange(this.#reads, at, 0);
@@ -39,7 +45,7 @@ export class LeaseLender {
   }
 }
 
-/** The side of the third thread. */
+/** Used on the third thread to check reads against the borrowed lease. */
 export class LeaseBorrower {
   readonly #reader: LeaseReader;
   readonly #reads: Int32Array;
@@ -49,7 +55,7 @@ export class LeaseBorrower {
     this.#reads = reads;
   }
 
-  /** Like `covers` of `LeaseReader`. If it returns true, it counts the read. */
+  /** Like `LeaseReader.covers`, but also counts the read if it's allowed. */
   admitsRead(appliedIndex: number, consistency: Exclude<Consistency, "stale">): boolean {
     if (!this.#reader.covers(appliedIndex, consistency)) return false;
     Atomics.add(this.#reads, levels.indexOf(consistency), 1);

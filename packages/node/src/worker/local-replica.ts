@@ -1,8 +1,9 @@
-// The state machine in the application's thread, which may be behind the worker.
+// Drives the state machine on the application thread, which can lag behind the worker.
 //
-// The worker does not wait until an entry is applied: see remote-machine.ts. Most entries are
-// applied as they arrive, but some wait, for example for space on the disk. Everything that assumes
-// such an entry then waits here, in order: later entries, snapshots, and the results of calls.
+// The worker doesn't wait for entries to be applied (see remote-machine.ts). Most entries are
+// applied as soon as they arrive, but some have to wait, for example for disk space. When that
+// happens, everything that depends on the entry is queued here in order: later entries, snapshots
+// and call results.
 
 import type {
   CommittedCommand,
@@ -15,23 +16,27 @@ import type {
 import { applyCommands } from "@quorate/contracts/internal";
 import type { Call } from "@quorate/state";
 
-/** Work that waits for the machine. Exactly one of its functions is called. */
+/** Work that's waiting for the state machine. Exactly one of `run` and `onStop` is called. */
 export type Task = { readonly run: () => void; readonly onStop?: (error: StopError) => void };
 type StopError = (outcome: Outcome) => Error;
 
 type ReplicaParts = {
   readonly machine: DurableStateMachine<Call, unknown, undefined>;
   readonly onApplied: () => void;
-  /** Called if `apply` has left the state incomplete. It must call `stop`. */
+  /**
+   * Called if `apply` fails and leaves the state partially applied. This callback must call `stop`.
+   */
   readonly onFailed: (error: unknown) => void;
 };
 
 export class LocalReplica {
-  /** The last entry that is known to be applied. The worker sends only entries with commands. */
+  /**
+   * The last entry known to have been applied. The worker only sends entries that contain commands.
+   */
   last: EntryId = { index: 0, term: 0 };
   readonly #parts: ReplicaParts;
   readonly #tasks = new Set<Task>();
-  /** True while the state is incomplete. It stays true after a failure. */
+  /** True while the state is partially applied, and permanently after a failure. */
   #isBusy = false;
   #applying: Promise<void> | undefined;
   #stopError: StopError | undefined;
@@ -40,12 +45,14 @@ export class LocalReplica {
     this.#parts = parts;
   }
 
-  /** True if the state is complete, and has all entries that the worker has sent. */
+  /** True if every entry received from the worker has been fully applied. */
   get isCurrent(): boolean {
     return !this.#isBusy && this.#tasks.size === 0 && this.#stopError === undefined;
   }
 
-  /** Runs a task after the entries that have arrived, if possible at once. */
+  /**
+   * Runs a task once all the entries received so far have been applied, synchronously if possible.
+   */
   add(task: Task): void {
     if (this.#stopError !== undefined) task.onStop?.(this.#stopError);
     else if (this.isCurrent) task.run();
@@ -76,17 +83,21 @@ export class LocalReplica {
     });
   }
 
-  /** Call it only in a task, or while `isCurrent` is true. */
+  /** Must only be called from a task, or while `isCurrent` is true. */
   query(query: Call): unknown {
     return this.#parts.machine.query(query);
   }
 
-  /** Records that the entries between `last` and this position have no commands. */
+  /**
+   * Advances `last` to the given position. The entries in between must not contain any commands.
+   */
   advanceTo({ index, term }: EntryId): void {
     if (index > this.last.index) this.last = { index, term };
   }
 
-  /** Begins no more work. Resolves when an `apply` in progress no longer uses the files. */
+  /**
+   * Stops starting new work. Resolves once any in-progress `apply` has finished using the files.
+   */
   async stop(errorOf: StopError): Promise<void> {
     this.#stopError ??= errorOf;
     for (const task of this.#tasks) task.onStop?.(errorOf);
@@ -103,7 +114,8 @@ export class LocalReplica {
     return new Promise((resolve, reject) => {
       this.add({
         run: () => resolve(work()),
-        // The error must not reach the worker before `close`, or its node would fail instead.
+        // Delay the rejection so that it doesn't reach the worker before `close` does. Otherwise
+        // the Raft node would fail instead of closing cleanly.
         onStop: (stopped) => void this.#untilBatchEnds().then(() => reject(stopped("none"))),
       });
     });
@@ -113,14 +125,15 @@ export class LocalReplica {
     this.#isBusy = true;
     try {
       const results = applyCommands(this.#parts.machine, commands);
-      // An unconditional `await` would let the callers of these commands continue first, and they
-      // would find the replica still busy.
+      // Only `await` if the result is a promise. Otherwise the callers of these commands would
+      // resume first and find the replica still busy.
       const isSlow = results instanceof Promise;
       if (isSlow) await results;
       this.#finish(commands.at(-1) ?? this.last);
       if (isSlow) this.#runTasks();
     } catch (error) {
-      // Fail at once. Until the worker had the error, watches would read the incomplete state.
+      // Fail immediately rather than waiting for the error to reach the worker, because watches
+      // could read the partially applied state in the meantime.
       this.#parts.onFailed(error);
       throw error;
     }

@@ -1,36 +1,36 @@
-// Tells the worker what the application's thread is running, such as a statement of SQL. A blocked
-// thread sends no messages, so the threads share memory. See watchdog.ts.
+// Tells the worker what the application thread is currently running, such as a SQL statement. This
+// uses shared memory because a blocked thread can't send messages. See watchdog.ts.
 
 import type { Clock } from "@quorate/contracts";
 import { HangNotices } from "./hang-notices.ts";
 
-/** The kind of synchronous work decides for how long it may block a leader. */
+/** A unit of synchronous work. Its kind determines how long it's allowed to block a leader. */
 export type Work =
   | { readonly kind: "read" | "command" }
   | {
       readonly kind: "write";
       readonly limitMs: number;
-      /** Equal for equal writes, whichever caller sends them. */
+      /** Identical writes have the same fingerprint, regardless of which caller sent them. */
       readonly fingerprint?: number | undefined;
     };
 
 export type RunningWork = Work & {
-  /** Differs from one piece of work to the next. */
+  /** Changes with each new unit of work. */
   readonly serial: number;
-  /** The text of a statement without its values, or the path of a command or query. */
+  /** The statement's text with its values removed, or the path of the command or query. */
   readonly name: string | undefined;
 };
 
-/** The part of a `LongWork` that the worker receives. */
+/** The shared memory that a `LongWork` exposes to the worker. */
 export type SharedLongWork = {
-  /** Odd while work runs. */
+  /** Incremented when work starts and again when it ends, so it's odd while work is running. */
   readonly counter: Int32Array;
   readonly fields: Float64Array;
   readonly name: Uint8Array;
 };
 
 const kinds = ["read", "command", "write"] as const;
-/** The positions in `fields`. */
+/** Indexes into `fields`. */
 const KIND = 0;
 const LIMIT_MS = 1;
 const FINGERPRINT = 2;
@@ -41,12 +41,15 @@ const MAX_NAME_BYTES = 1024;
 const encoder = /* @__PURE__ */ new TextEncoder();
 
 export class LongWork {
-  /** The work that blocks other nodes, as their workers have reported it. */
+  /** Notices from other nodes' workers about the work that's blocking those nodes. */
   readonly notices: HangNotices;
-  /** Undefined without a worker. Browsers have no shared memory. */
+  /** Only allocated if there's a worker, because shared memory isn't available in browsers. */
   #shared: SharedLongWork | undefined;
   #depth = 0;
-  /** The name in the shared memory. Most work repeats it, which then needs no copy. */
+  /**
+   * The name currently in shared memory. Consecutive work usually has the same name, so caching it
+   * avoids a copy.
+   */
   #name = "";
   #nameBytes = 0;
 
@@ -54,7 +57,7 @@ export class LongWork {
     this.notices = new HangNotices(clock);
   }
 
-  /** True if a worker watches this thread. */
+  /** True if a worker is monitoring this thread. */
   get isShared(): boolean {
     return this.#shared !== undefined;
   }
@@ -77,7 +80,7 @@ export class LongWork {
     }
   }
 
-  /** Nested calls belong to the outer work. */
+  /** Marks the start of a unit of work. Nested calls count as part of the outermost work. */
   begin(work: Work): void {
     if (this.#shared === undefined) return;
     this.#depth += 1;
@@ -92,7 +95,7 @@ export class LongWork {
     Atomics.add(counter, 0, 1);
   }
 
-  /** Names the running work. The name appears in logs, so it must contain no values of users. */
+  /** Sets the name of the running work. The name is logged, so it must not contain user data. */
   setName(name: string): void {
     if (this.#shared === undefined || this.#depth !== 1) return;
     if (name !== this.#name) this.#nameBytes = encoder.encodeInto(name, this.#shared.name).written;
@@ -106,19 +109,23 @@ export class LongWork {
     if (this.#depth === 0) Atomics.add(this.#shared.counter, 0, 1);
   }
 
-  /** Call it from the event loop. A time limit ends work without running its `finally` blocks. */
+  /**
+   * Ends any work that was left open, which can happen because a time limit terminates work without
+   * running its `finally` blocks. Must be called from the event loop.
+   */
   endAll(): void {
     while (this.#depth > 0) this.end();
   }
 }
 
-/** Returns the work that the application's thread is running, if any. */
+/** Returns the work that the application thread is currently running, if any. */
 export function runningWork(shared: SharedLongWork): RunningWork | undefined {
   const serial = Atomics.load(shared.counter, 0);
   if (serial % 2 === 0) return undefined;
   const [kindIndex = 0, limitMs = 0, fingerprint, nameBytes] = shared.fields;
   const bytes = shared.name.slice(0, nameBytes);
-  // The fields may be a mix of two pieces of work.
+  // If the counter changed while we were reading, the fields may come from two different units of
+  // work.
   if (Atomics.load(shared.counter, 0) !== serial) return undefined;
   const name = bytes.length === 0 ? undefined : new TextDecoder().decode(bytes);
   const kind = kinds[kindIndex] ?? "command";

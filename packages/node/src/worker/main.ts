@@ -1,4 +1,4 @@
-// The entry point of the worker thread. No other file imports it: thread.ts finds it by its name.
+// The worker thread's entry point. Nothing imports this file; thread.ts locates it by filename.
 
 import { loadAdapters } from "./adapters.ts";
 import { RaftHost } from "./raft-host.ts";

@@ -1,5 +1,5 @@
-// The application thread's copy of the status of the worker's node. `currentStatus` is synchronous
-// and cannot ask the worker, so it rests on the latest report: see reporter.ts.
+// Keeps a copy of the Raft node's status on the application thread. `currentStatus` is synchronous,
+// so it relies on the worker's latest report instead of asking the worker. See reporter.ts.
 
 import type { Clock, QuorateError } from "@quorate/contracts";
 import type { DiagnosisLine, NodeStatus } from "@quorate/raft";
@@ -9,7 +9,9 @@ import type { Report } from "./protocol.ts";
 type MirrorParts = {
   readonly clock: Clock;
   readonly hangMs: number;
-  /** The index of the last command that this thread has applied. It may be ahead of the report. */
+  /**
+   * The index of the last command applied on this thread, which can be ahead of the latest report.
+   */
   readonly lastApplied: () => number;
 };
 
@@ -19,11 +21,12 @@ export class Mirror {
   readonly statuses: StatusFeed = new StatusFeed(() => this.status());
   readonly #parts: MirrorParts;
   #report: Report | undefined;
-  /** The `lastApplied` of the latest report that this thread has caught up with. */
+  /** The `lastApplied` index from the most recent report that this thread has caught up to. */
   #reachedIndex = 0;
   /**
-   * True if `status` has returned no leader because the report was old. After a long statement this
-   * node still leads, so no event would wake the callers that wait for a leader.
+   * Set when `status` reports no leader because the report is stale, so that the next report wakes
+   * any callers waiting for a leader. If this node is still the leader after a long statement,
+   * there's no event to wake them.
    */
   #hasHiddenLeader = false;
 
@@ -31,13 +34,13 @@ export class Mirror {
     this.#parts = parts;
   }
 
-  /** The first report arrives before the start ends. */
+  /** The latest report. The first one always arrives before startup completes. */
   get report(): Report {
     if (this.#report === undefined) throw new Error("the worker has not reported yet");
     return this.#report;
   }
 
-  /** Undefined before the first report. */
+  /** The node ID, or undefined until the first report arrives. */
   get id(): string | undefined {
     return this.#report?.status.id;
   }
@@ -53,7 +56,7 @@ export class Mirror {
     this.statuses.onAwaitingVoters(report.status.isAwaitingVoters);
   }
 
-  /** Called when this thread has applied all entries that a report counts as applied. */
+  /** Called once this thread has applied every entry up to a report's `lastApplied`. */
   onApplied(index: number): void {
     this.#reachedIndex = index;
     this.statuses.onChange();
@@ -73,8 +76,8 @@ export class Mirror {
       lastIndex: Math.max(status.lastIndex, lastApplied),
       stateAgeMs: status.stateAgeMs === undefined ? undefined : status.stateAgeMs + reportAgeMs,
     };
-    // After a block of this length, the watchdog may have transferred the leadership. The report of
-    // that transfer still waits in the channel.
+    // If this thread has been blocked for this long, the watchdog may have transferred leadership,
+    // and the report saying so would still be queued in the channel.
     const isOutdatedLeader = status.role === "leader" && reportAgeMs > Math.max(hangMs, 1000);
     if (isOutdatedLeader) this.#hasHiddenLeader = true;
     return this.state !== "running" || isOutdatedLeader ? withoutLeader(current) : current;
@@ -90,7 +93,7 @@ export class Mirror {
   stop(state: "failed" | "closed", failure?: QuorateError): void {
     this.state = state;
     this.failure = failure;
-    // A node may fail before it has started. Then no reader exists.
+    // A node can fail before it has started, in which case there are no status readers to close.
     if (this.#report !== undefined) this.statuses.close();
   }
 }

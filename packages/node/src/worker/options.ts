@@ -1,5 +1,5 @@
-// The options of a node whose Raft runs in a worker thread. Objects cannot move between threads, so
-// each adapter is replaced by the name of its module, and the worker creates it again.
+// Options for running Raft in a worker thread. Adapter objects can't be passed between threads, so
+// each one is replaced by a reference to its module, which the worker uses to recreate it.
 
 import { type SnapshotStore, QuorateError } from "@quorate/contracts";
 import { type AdapterOrigin, check, schema } from "@quorate/contracts/adapter-kit";
@@ -10,43 +10,50 @@ import { nodeOptions, type StartNodeOptions } from "../options.ts";
 import { plainOptionsOf } from "../state/plain-options.ts";
 
 /**
- * Names a function that makes an adapter. The worker imports it and calls it with `options`. Use it
- * for an adapter whose options are not plain data, such as a callback.
+ * Identifies a factory function for an adapter, which the worker imports and calls with `options`.
+ * Use this when an adapter needs options that aren't plain data, such as a callback.
  */
 export type AdapterModule = {
-  /** An absolute URL, such as `import.meta.resolve("@quorate/storage-file")`. */
+  /** The module's absolute URL, such as `import.meta.resolve("@quorate/storage-file")`. */
   readonly module: string | URL;
-  /** The name of the exported function. It may return a promise. */
+  /** The name of the exported factory function, which may be async. */
   readonly export: string;
   /**
-   * Plain data: primitives, bytes, arrays and plain objects. An `AdapterModule` inside it, such as
-   * the codec of a transport, is replaced by what its function returns.
+   * The argument to pass to the factory. It must be plain data: primitives, bytes, arrays and plain
+   * objects. Any nested `AdapterModule`, such as a transport's codec, is replaced by the adapter it
+   * creates.
    */
   readonly options?: unknown;
-  /** Set it for a transport that finds the nodes through a broker, such as NATS. */
+  /**
+   * Set this to true if the transport reaches other nodes through a message broker such as NATS.
+   */
   readonly usesBroker?: boolean;
 };
 
-/** The settings of the worker thread. */
+/** Options for the worker thread. */
 export type WorkerOptions = {
   /**
-   * If the application's thread does not respond for this many milliseconds, the node transfers
-   * its leadership and accepts no transfer. Default 5000. A read has at most 1500, and a write of
-   * SQL has the limit of its call.
+   * How long the application thread can be unresponsive, in milliseconds, before the node gives up
+   * leadership and starts refusing leadership transfers. Defaults to 5000. Reads are allowed at
+   * most 1500 ms, and SQL writes use their call's own time limit.
    */
   readonly hangMs?: number;
-  /** The limit of the worker's heap, at least 16 MiB. Default: Node's own limit. */
+  /**
+   * The worker's maximum heap size, which must be at least 16 MiB. Defaults to the standard Node.js
+   * limit.
+   */
   readonly maxHeapBytes?: number;
 };
 
-/** The options of `startNode` with Raft in a worker thread. */
+/** Options for `startNode` when Raft runs in a worker thread. */
 export type WorkerNodeOptions<S extends State> = Omit<
   StartNodeOptions<S>,
   "worker" | "storage" | "snapshots" | "transport" | "archive" | "clock" | "random"
 > & {
   /**
-   * Runs Raft, the stores and the transport in a worker thread, so that an application that blocks
-   * its event loop causes no election. Commands and queries stay in the application's thread.
+   * Runs Raft, storage and the transport in a worker thread, so that blocking the application's
+   * event loop doesn't trigger an election. Commands and queries still run on the application
+   * thread.
    */
   readonly worker: true | WorkerOptions;
   readonly storage: StartNodeOptions<S>["storage"] | AdapterModule;
@@ -58,7 +65,10 @@ export type WorkerNodeOptions<S extends State> = Omit<
 };
 
 export const DEFAULT_HANG_MS = 5000;
-/** The deepest nesting of options. It ends the check of an object that contains itself. */
+/**
+ * The maximum nesting depth for options, which stops validation from recursing forever on a
+ * circular object.
+ */
 const MAX_DEPTH = 32;
 
 const { is, object, optional, text } = schema;
@@ -98,15 +108,16 @@ const copied: schema.Schema = (value, path) => plainAt(0)(withModules(value), pa
 export function usesWorker<S extends State>(
   options: StartNodeOptions<S> | WorkerNodeOptions<S>,
 ): options is WorkerNodeOptions<S> {
-  // The options are not checked yet.
+  // The options haven't been validated yet, so don't assume anything about their shape.
   const { worker = false }: { readonly worker?: unknown } = Object(options);
   return worker !== false;
 }
 
-/** Throws `QUORATE_OPTIONS_INVALID` for the first option with a wrong type. */
+/** Throws `QUORATE_OPTIONS_INVALID` for the first option that has the wrong type. */
 export function checkWorkerOptions(options: object): void {
   checkOptionValues(workerNodeOptions, options, { hint });
-  // A port copies these options. `members` holds only strings, so it may be of any class.
+  // These options are cloned into the worker, so they must be plain data. `members` is exempt
+  // because it only holds strings, so its class doesn't matter.
   const { members: _members, ...plain } = plainOptionsOf(options);
   for (const name of [...Object.keys(plain), "snapshots"]) {
     check(copied, { name, value: Reflect.get(options, name), hint });
@@ -114,9 +125,9 @@ export function checkWorkerOptions(options: object): void {
 }
 
 /**
- * Returns a copy of `value` that a port can send: each portable adapter is replaced by its
- * `AdapterModule`, and each `URL` of a module by its string. Throws
- * `QUORATE_WORKER_FAILED/notStarted`.
+ * Returns a copy of `value` that can be posted to the worker, with each portable adapter replaced
+ * by its `AdapterModule` and each module `URL` converted to a string. Throws
+ * `QUORATE_WORKER_FAILED/notStarted` if an adapter has been bundled.
  */
 export function withModules(value: unknown, depth = 0): unknown {
   if (depth > MAX_DEPTH) return value;
@@ -133,7 +144,10 @@ export function withModules(value: unknown, depth = 0): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, inner(each)]));
 }
 
-/** A worker that imported the URL of a bundle would run the whole application again. */
+/**
+ * Returns the URL of an adapter's module, or throws if the adapter has been bundled. Importing the
+ * bundle in the worker would run the whole application a second time.
+ */
 function urlOf({ meta, file, export: name }: AdapterOrigin): string {
   const { url = "" }: { readonly url?: string } = meta;
   const withoutExtension = url.replace(/\.[cm]?[jt]s(\?.*)?$/, "");
@@ -152,7 +166,8 @@ export function isAdapterModule(value: unknown): value is AdapterModule {
 
 export function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
   if (typeof value !== "object" || value === null) return false;
-  // Test runners make objects in another realm, which has an `Object.prototype` of its own.
+  // Don't compare against `Object.prototype`, because test runners create objects in another realm
+  // that has its own copy.
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
@@ -166,7 +181,10 @@ function moduleAt(depth: number): schema.Schema {
   });
 }
 
-/** Accepts only plain data. A port rejects a function, and silently drops an instance's methods. */
+/**
+ * Only accepts plain data, because `postMessage` throws on functions and silently drops the methods
+ * of class instances.
+ */
 function plainAt(depth: number): schema.Schema {
   return (value, path) => {
     if (depth > MAX_DEPTH) return { path, expected: "data without a cycle", value };

@@ -1,19 +1,24 @@
-// Prepares values for the port between two threads, which copies them.
+// Helpers for preparing values to be cloned to another thread through a message port.
 
-/** Returns the bytes in a buffer of their own. A port would copy the whole buffer of a view. */
+/**
+ * Returns the bytes in their own buffer, because posting a view would clone its entire underlying
+ * buffer.
+ */
 export function withOwnBuffer(bytes: Uint8Array): Uint8Array {
   return bytes.byteLength === bytes.buffer.byteLength ? bytes : new Uint8Array(bytes);
 }
 
 /**
- * Returns a copy with only strings, numbers and booleans. A port rejects a signal or a function.
+ * Returns a copy containing only the string, number and boolean properties, because signals and
+ * functions can't be posted to another thread.
  */
 export function scalarsOf<Value extends object>(value: Value): Value {
   const scalars: Record<string, unknown> = {};
-  // `for…in` includes inherited properties, which a port would omit.
+  // Use `for…in` to pick up inherited properties, which cloning would omit.
   for (const key in value) {
     if (["string", "number", "boolean"].includes(typeof value[key])) scalars[key] = value[key];
   }
-  // Besides the optional signal, options of calls and membership changes have only scalars.
+  // The cast is safe because call options and membership changes only contain scalars, apart from
+  // the optional signal.
   return scalars as Value;
 }

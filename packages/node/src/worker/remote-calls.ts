@@ -1,8 +1,9 @@
-// The proposals and reads of the application's thread. The worker decides them, but they end only
-// when this thread has applied the entries that the worker has sent before their result.
+// Handles proposals and reads on the application thread. The worker decides their outcome, but they
+// don't complete until this thread has applied every entry that the worker sent before the result.
 //
-// Otherwise a read would miss acknowledged writes. And the call layer would take a proposal that
-// ends before its batch is applied for a skipped batch, and report that its calls had no effect.
+// Otherwise a read could miss acknowledged writes. Also, if a proposal completed before its batch
+// was applied, the call layer would assume that the batch had been skipped and wrongly report that
+// its calls had no effect.
 
 import type { Clock, Outcome } from "@quorate/contracts";
 import { aborted, TimeSlicer } from "@quorate/contracts/internal";
@@ -33,7 +34,10 @@ type CallsParts = {
   readonly clock: Clock;
 };
 
-/** A call that the worker has decided. `outcome` is that of an error during its further wait. */
+/**
+ * A call whose result has arrived from the worker. `outcome` is used for any error that occurs
+ * while the call waits for the replica to catch up.
+ */
 type Decided<Value> = {
   readonly startMs: number;
   readonly options: CallOptions;
@@ -42,7 +46,9 @@ type Decided<Value> = {
   readonly timeout: (timeoutMs: number) => Error;
 };
 
-/** Its methods are like those of `RaftNode`, with checked arguments. */
+/**
+ * Implements the `RaftNode` proposal and read methods. Arguments must already have been validated.
+ */
 export class RemoteCalls {
   readonly #parts: CallsParts;
   readonly #budget: ReadBudget;
@@ -69,7 +75,10 @@ export class RemoteCalls {
     });
   }
 
-  /** A stale read without `maxAgeMs` needs no message, and neither does a read under the lease. */
+  /**
+   * Runs a query. Stale reads without `maxAgeMs` and reads covered by the lease skip the round trip
+   * to the worker.
+   */
   query(query: Call, options: QueryOptions): Queried<unknown> | Promise<Queried<unknown>> {
     if (!this.#isLocal(options)) return this.#askWorker(query, options);
     const { replica } = this.#parts;
@@ -78,7 +87,10 @@ export class RemoteCalls {
     return { result: replica.query(query), index, term, consistency };
   }
 
-  /** True if a read of this level that begins now may use the present state, without any wait. */
+  /**
+   * Returns true if a read starting now at this consistency level can use the current state without
+   * waiting.
+   */
   isCurrent(consistency: Consistency): boolean {
     const { replica, lease } = this.#parts;
     return (
@@ -99,7 +111,8 @@ export class RemoteCalls {
     const { signal, minIndex = 0 } = options;
     const startMs = clock.now();
     const confirming = channel.call("query", scalarsOf(options), { signal, outcome: "none" });
-    // An empty query already stands for all SQL reads of a turn, so it waits for no others.
+    // An empty query already represents all the SQL reads in this event loop turn, so send it now
+    // instead of waiting to batch it.
     if (query.path === emptyQuery.path && minIndex === 0) channel.flush();
     const confirmed = await confirming;
     const read: Decided<Queried<unknown>> = {
@@ -114,14 +127,16 @@ export class RemoteCalls {
   }
 
   #readWhenApplied<Value>(read: Decided<Value>): Value | Promise<Value> {
-    // The worker no longer counts this read, so its limit does not protect a replica that is stuck.
+    // Enforce the pending read limit here too. The worker has stopped counting this read, so reads
+    // could otherwise pile up behind a stuck replica.
     if (this.#waitingCalls >= this.#parts.maxPendingReads()) throw busy("reads");
     return this.#whenApplied(read);
   }
 
   /**
-   * The worker has confirmed the read after it began, with a majority or under its lease. So that
-   * state and every later one are valid for it, however late the query runs.
+   * Runs the query for a confirmed read. The worker confirmed the read after it started, using
+   * either a majority or its lease, so it's safe to serve from the confirmed state or any later
+   * one, no matter how late the query runs.
    */
   #respond(query: Call, confirmed: Confirmed, options: QueryOptions): Queried<unknown> {
     const { id, replica, clock } = this.#parts;
@@ -129,7 +144,7 @@ export class RemoteCalls {
     const { maxAgeMs = Infinity } = options;
     replica.advanceTo(confirmed);
     const result = replica.query(query);
-    // This thread may have been blocked since the worker checked the age.
+    // Check the age again, because this thread may have been blocked since the worker checked it.
     const ageMs = contactAtMs === undefined ? 0 : clock.now() - contactAtMs;
     if (ageMs > maxAgeMs) throw tooOld(id(), { ageMs, maxAgeMs });
     const { index, term } = replica.last;

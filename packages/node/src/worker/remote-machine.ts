@@ -1,10 +1,11 @@
-// The state machine as the worker sees it: it sends each step to local-replica.ts.
+// The worker's proxy for the state machine, which forwards each operation to local-replica.ts.
 //
-// Waking a thread costs more than applying an entry. So the worker counts entries as applied once
-// they are in the channel, and the other thread keeps later results behind them.
+// Waking a thread costs more than applying an entry, so the worker treats entries as applied as
+// soon as they're in the channel. The application thread is responsible for holding back later
+// results until it has really applied them.
 //
-// While nobody reads this node, the entries of a stream wait in the channel for each other. Any
-// other message takes them along, so the result of a write or a read never waits for them.
+// While nothing is reading from this node, consecutive entries are held in the channel and sent in
+// batches. Any other message flushes them, so batching never delays the result of a write or read.
 
 import type {
   Clock,
@@ -17,26 +18,37 @@ import type {
 import { withOwnBuffer } from "./port-values.ts";
 import type { ToApplication } from "./protocol.ts";
 
-/** Without a limit, the channel of a blocked application would grow with every write. */
+/**
+ * Provides backpressure. Without this limit, the channel would grow with every write while the
+ * application is blocked.
+ */
 const MAX_UNCONFIRMED_BYTES = 1024 * 1024;
-/** The estimated memory of an entry in the channel, besides its data. */
+/** The estimated memory overhead of each entry in the channel, excluding its data. */
 const ENTRY_BYTES = 1024;
-/** A node that nobody reads gets entries at most once in this time. */
+/**
+ * While a node isn't being read, entries are sent to the application thread at most once per
+ * interval.
+ */
 export const UNREAD_INTERVAL_MS = 10;
-/** Longer than the interval of pings, whose responses report the readers. */
+/**
+ * Must be longer than the ping interval, because the worker learns about reads from ping responses.
+ */
 const EXPECTS_READS_MS = 500;
 
 export class RemoteMachine implements DurableStateMachine<undefined, undefined, undefined> {
   readonly zeroCopy = true;
   snapshots: SnapshotStore | undefined;
-  /** Until then, each `apply` is confirmed, so that its error becomes the error of the start. */
+  /**
+   * Until startup completes, every `apply` waits for confirmation, so that an apply error causes
+   * startup to fail.
+   */
   hasStarted = false;
   readonly #channel: ToApplication;
   readonly #clock: Clock;
   #unconfirmedBytes = 0;
   #expectsReadsUntilMs = -Infinity;
   #sentAtMs = -Infinity;
-  /** Present while entries may wait in the channel. */
+  /** Set while entries may be waiting in the channel. */
   #cancelTimer: (() => void) | undefined;
 
   constructor(channel: ToApplication, clock: Clock) {
@@ -57,7 +69,10 @@ export class RemoteMachine implements DurableStateMachine<undefined, undefined, 
     return results;
   }
 
-  /** The other thread runs the query when it gets the result of the read. */
+  /**
+   * Only notes the read. The application thread runs the actual query once the read has been
+   * confirmed.
+   */
   query(): undefined {
     this.expectReads();
   }
@@ -70,7 +85,7 @@ export class RemoteMachine implements DurableStateMachine<undefined, undefined, 
     return this.#channel.call("install", snapshot);
   }
 
-  /** Sends the waiting entries, and for a while lets no entries wait. */
+  /** Flushes any waiting entries and temporarily disables batching. */
   expectReads(): void {
     this.#expectsReadsUntilMs = this.#clock.now() + EXPECTS_READS_MS;
     if (this.#cancelTimer !== undefined) this.#send();

@@ -1,5 +1,5 @@
-// Lets the application's thread use the snapshot store, which is in the worker. Only one chunk of
-// each writer or reader is in flight, so a snapshot is never whole in memory.
+// Gives the application thread access to the snapshot store, which lives in the worker. Each reader
+// or writer has only one chunk in flight, so a snapshot is never held in memory in full.
 
 import {
   QuorateError,
@@ -15,7 +15,7 @@ import { withOwnBuffer } from "./port-values.ts";
 type Expected = Parameters<SnapshotWriter["commit"]>[0];
 type Range = { readonly offsetBytes: number; readonly lengthBytes: number };
 
-/** An `id` names an open writer or reader. */
+/** The snapshot store's RPC methods. Each `id` identifies an open reader or writer. */
 export type StoreMethods = {
   readonly createSnapshot: (position: SnapshotPosition) => Promise<number>;
   readonly writeSnapshot: (part: { id: number; chunk: Uint8Array }) => Promise<void>;
@@ -28,7 +28,10 @@ export type StoreMethods = {
 
 type StoreChannel = Pick<Channel<StoreMethods>, "call">;
 
-/** The application's end. The worker loads and closes the store itself. */
+/**
+ * Returns the application thread's proxy for the store. It can't load or close the store, because
+ * the worker does that itself.
+ */
 export function remoteStore(channel: StoreChannel): SnapshotStore {
   return {
     load: () => Promise.reject(ownedByWorker()),
@@ -49,7 +52,7 @@ export function remoteStore(channel: StoreChannel): SnapshotStore {
   };
 }
 
-/** The worker's end. */
+/** Implements the snapshot store's RPC methods in the worker. */
 export function storeMethods(storeOf: () => SnapshotStore | undefined): StoreMethods {
   const writers = new Map<number, SnapshotWriter>();
   const readers = new Map<number, SnapshotReader>();
@@ -63,7 +66,7 @@ export function storeMethods(storeOf: () => SnapshotStore | undefined): StoreMet
     createSnapshot: async (position) => add(writers, await ifOpen(storeOf()).create(position)),
     writeSnapshot: ({ id, chunk }) => ifOpen(writers.get(id)).write(chunk),
     async commitSnapshot({ id, expected }) {
-      // After a failure, the writer is still needed for `abort`.
+      // If the commit fails, keep the writer so that it can still be aborted.
       const stored = await ifOpen(writers.get(id)).commit(expected);
       writers.delete(id);
       return stored;

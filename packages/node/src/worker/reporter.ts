@@ -1,27 +1,37 @@
-// Decides when the application's thread gets the worker's events, and a report with its status and
-// measurements.
+// Decides when to send the worker's events, and reports of its status and metrics, to the
+// application thread.
 //
-// A report costs more than a write or a read, so those cause none. A report goes with each event
-// and each ping, and follows a moment after the log has changed.
+// A report is more expensive than a write or read, so individual requests don't trigger one.
+// Instead, a report accompanies every event and ping, and another is sent shortly after the log
+// changes.
 
 import type { Clock } from "@quorate/contracts";
 import { type ElectionCompleted, type NodeEvent, NodeMonitor } from "@quorate/raft";
 import type { Input } from "@quorate/raft/internal";
 import type { TimedEvent, ToApplication } from "./protocol.ts";
 
-/** The most events that wait for a blocked application. Later events are dropped. */
+/**
+ * The maximum number of events to queue while the application is blocked. Any further events are
+ * dropped.
+ */
 const MAX_UNREAD_EVENTS = 10_000;
-/** The same for the reports about the log. Each is outdated by the next. */
+/**
+ * The maximum number of log change reports to queue while the application is blocked. Each report
+ * supersedes the previous one.
+ */
 const MAX_UNREAD_REPORTS = 20;
-/** These events are never lost, because the calls of the application depend on them. */
+/** These events are never dropped, because the application's calls depend on them. */
 const essential = new Set<NodeEvent["type"]>(["roleChanged", "leaderChanged", "failed"]);
 
-/** The worker's monitor. */
+/** The worker's monitor, which forwards events and reports to the application thread. */
 export class Reporter extends NodeMonitor {
   readonly #channel: ToApplication;
   readonly #clock: Clock;
   #unread = { events: 0, reports: 0 };
-  /** The latest commit since the last report. It stands for the earlier ones. */
+  /**
+   * The latest commit event since the last report. It supersedes earlier ones, which are never
+   * sent.
+   */
   #commit: TimedEvent | undefined;
   #hasEvents = false;
   #isReportDue = false;
@@ -59,7 +69,7 @@ export class Reporter extends NodeMonitor {
     this.#channel.notify("election", election);
   }
 
-  /** Sends a report before the other messages of this turn. */
+  /** Schedules a report to be sent ahead of the other messages in this event loop turn. */
   report(): void {
     if (this.#commit !== undefined) this.#channel.notify("event", this.#commit);
     this.#commit = undefined;
@@ -67,7 +77,7 @@ export class Reporter extends NodeMonitor {
     this.#channel.flushSoon();
   }
 
-  /** Returns undefined unless the batch that is leaving needs a report. */
+  /** Returns undefined unless the outgoing batch needs to include a report. */
   takeDueReport(): { readonly hasEvents: boolean } | undefined {
     if (!this.#isReportDue) return undefined;
     const hasEvents = this.#hasEvents;
@@ -77,9 +87,7 @@ export class Reporter extends NodeMonitor {
     return { hasEvents };
   }
 
-  /**
-   * Called when the application has responded to a ping, which shows that it reads its messages.
-   */
+  /** Called when the application answers a ping, which shows that it's processing messages. */
   onPong(): void {
     this.#unread = { events: 0, reports: 0 };
     const wasBlocked = this.#clock.now() - this.#reportedAtMs > this.timing.heartbeatMs;

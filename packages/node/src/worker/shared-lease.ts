@@ -1,14 +1,15 @@
-// The lease of the worker's Raft node in shared memory, so that other threads read without a hop.
+// Publishes the Raft node's read lease in shared memory, so that other threads can serve reads
+// without a round trip to the worker.
 //
-// A message could not carry it. The index of the lease rises whenever the node stores an entry, and
-// a reader must see that before the leader can commit the entry.
+// Sending the lease in a message wouldn't be safe. Its index advances whenever the node stores an
+// entry, and readers must see the new index before the leader can commit that entry.
 
 import type { Clock } from "@quorate/contracts";
 import type { ReadLease } from "@quorate/core";
 import type { Consistency } from "@quorate/raft";
 import { LeaseClock } from "@quorate/raft/internal";
 
-/** The index of a lease, and its end in microseconds of the clock of the application's thread. */
+/** Holds a lease's index and its expiry time, in microseconds on the application thread's clock. */
 export type SharedLease = BigInt64Array;
 
 const INDEX = 0;
@@ -22,7 +23,7 @@ export function newSharedLease(): SharedLease {
   return shared;
 }
 
-/** The worker's side. */
+/** Publishes the lease from the worker thread. */
 export class LeaseWriter {
   readonly #shared: SharedLease;
   #written: ReadLease | undefined;
@@ -35,7 +36,8 @@ export class LeaseWriter {
     const previous = this.#written;
     this.#written = lease;
     if (lease?.until === previous?.until && lease?.index === previous?.index) return;
-    // A reader must not combine the end of one lease with the index of another.
+    // Invalidate the lease first, so that a reader can't combine one lease's expiry time with
+    // another's index.
     if (lease?.until !== previous?.until) Atomics.store(this.#shared, UNTIL, NO_LEASE);
     if (lease === undefined) return;
     Atomics.store(this.#shared, INDEX, BigInt(lease.index));
@@ -44,20 +46,20 @@ export class LeaseWriter {
   }
 }
 
-/** The side of one reading thread. */
+/** Reads the shared lease. Each reading thread has its own instance. */
 export class LeaseReader {
   readonly #shared: SharedLease;
   readonly #clock: LeaseClock;
 
-  /** `clock` must have the origin of the application's thread: see thread-clock.ts. */
+  /** `clock` must have the same origin as the application thread's clock. See thread-clock.ts. */
   constructor(shared: SharedLease, clock: Pick<Clock, "now" | "wallTime">) {
     this.#shared = shared;
     this.#clock = new LeaseClock(clock);
   }
 
   /**
-   * Returns true if a state that has applied `appliedIndex` is current for a read of this level
-   * that begins now.
+   * Returns true if a state that has been applied up to `appliedIndex` is fresh enough for a read
+   * starting now at this consistency level.
    */
   covers(appliedIndex: number, consistency: Consistency): boolean {
     const until = Atomics.load(this.#shared, UNTIL);

@@ -1,5 +1,5 @@
-// Starts the worker thread. Node's modules are requested at run time, because an import would break
-// the bundles for browsers.
+// Starts the worker thread. Node.js built-in modules are loaded at run time, because static imports
+// would break browser bundles.
 
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import type { AdapterModules } from "./adapters.ts";
@@ -7,15 +7,16 @@ import { withModules } from "./options.ts";
 import type { Thread } from "./remote-raft.ts";
 import { clockOriginMs } from "./thread-clock.ts";
 
-/** The data from which main.ts starts. */
+/** The startup data passed to main.ts. */
 export type WorkerData = {
   readonly adapters: AdapterModules;
-  /** The result of `clockOriginMs` in the application's thread. */
+  /** The application thread's `clockOriginMs`. */
   readonly originMs: number;
 };
 
 /**
- * Throws `QUORATE_WORKER_FAILED/notStarted` if this runtime or this bundle cannot start the worker.
+ * Spawns the worker thread. Throws `QUORATE_WORKER_FAILED/notStarted` if the runtime or the way the
+ * application was bundled makes that impossible.
  */
 export function startThread(
   adapters: Readonly<Record<keyof AdapterModules, unknown>>,
@@ -28,8 +29,9 @@ export function startThread(
     const hint = "remove the option worker, and pass the adapters as objects";
     throw new QuorateError({ code: "QUORATE_WORKER_FAILED", reason: "notStarted", message, hint });
   }
-  // The worker inherits the flags of this process, such as `--conditions`. With `--input-type`
-  // among them, Node rejects a file as the entry point, but accepts a script that imports it.
+  // The worker inherits this process's flags, such as `--conditions`. If they include
+  // `--input-type`, Node.js refuses to use a file as the entry point, so we evaluate a script that
+  // imports the file instead.
   const worker = new threads.Worker(`import(${JSON.stringify(mainUrl())})`, {
     eval: true,
     name: "quorate",
@@ -41,7 +43,8 @@ export function startThread(
     post: (batch) => worker.postMessage(batch, []),
     listen: (onBatch) => void worker.on("message", onBatch),
     onCrash(listener) {
-      // Node delivers the worker's last messages, and closes its files and sockets, before `exit`.
+      // Wait for `exit` before reporting a crash, because by then Node.js has delivered the
+      // worker's last messages and closed its files and sockets.
       let cause: unknown;
       worker.on("error", (error) => {
         cause ??= error;
@@ -59,7 +62,8 @@ export function startThread(
 }
 
 function mainUrl(): string {
-  // In a CommonJS bundle there is no URL. In a bundle of ES modules, it is the URL of the bundle.
+  // `import.meta.url` is missing in a CommonJS bundle, and points to the bundle itself in an ES
+  // module bundle.
   const meta: { readonly url?: string } = import.meta;
   const url = meta.url ?? "";
   const main = url.replace(/\/worker\/thread\.([jt]s)(\?.*)?$/, "/worker/main.$1");

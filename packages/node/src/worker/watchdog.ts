@@ -1,9 +1,9 @@
-// Keeps the leadership away from a node whose application hangs. The worker's heartbeats continue
-// during a hang, so no other node would replace a leader that runs no calls.
+// Moves leadership away from a node whose application has hung. The worker keeps sending heartbeats
+// during a hang, so without this the cluster would never replace a leader that can't process calls.
 //
-//   long-work.ts      shows what the application's thread is running
-//   block.ts          decides when a block is a hang
-//   hang-notices.ts   reports a hang to the other nodes
+//   long-work.ts      exposes what the application thread is running
+//   block.ts          decides when an unresponsive thread counts as hung
+//   hang-notices.ts   notifies the other nodes of a hang
 
 import type { Clock, IncidentEvent, Transport } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -30,13 +30,13 @@ const NOTICE_EVERY_MS = 500;
 
 export class Watchdog {
   readonly #parts: WatchdogParts;
-  /** Begins with each ping, and ends with its pong. */
+  /** Tracks the outstanding ping, from when it's sent until the pong arrives. */
   #block: Block | undefined;
-  /** The latest incident about that block. */
+  /** The latest incident reported for the current block. */
   #incident: IncidentEvent | undefined;
   #nextNoticeMs = 0;
   #hasNamedCulprit = false;
-  /** The voters to which a transfer has failed during that block. */
+  /** Voters that we've failed to transfer leadership to during the current block. */
   readonly #failedTargets = new Set<NodeId>();
   #cancelTimer = (): void => {};
 
@@ -50,7 +50,8 @@ export class Watchdog {
   }
 
   onPong(): void {
-    // A long write has ended within its limit, so other leaders may run it again.
+    // The long write finished within its time limit, so tell the other nodes that they can run it
+    // again.
     if (this.#hasNamedCulprit && !this.isHanging) this.#sendNotices(undefined);
     this.#hasNamedCulprit = false;
     this.#block = undefined;
@@ -75,7 +76,8 @@ export class Watchdog {
     const wasHang = block.isHang;
     block.extend(sample);
     const isNewHang = block.isHang && !wasHang;
-    // A write within its limit is no hang, but an operator must learn why all writes wait.
+    // A write that's within its time limit isn't a hang, but report it anyway so that operators can
+    // see why all other writes are waiting.
     const isNewLongWrite = this.#incident === undefined && block.isLongWrite;
     if (isNewHang || isNewLongWrite) {
       this.#incident = blockIncident(raft.currentStatus().id, block);
@@ -114,26 +116,28 @@ export class Watchdog {
   }
 
   /**
-   * The target has just responded to a notice. So its application is not blocked, and it will not
-   * run the write that blocks this node.
+   * Transfers leadership to a voter that has just answered a hang notice. The answer shows that the
+   * voter's application is responsive and that it won't run the write that's blocking this node.
    */
   #transferTo(voter: NodeId): void {
     const { raft } = this.#parts;
     const { role, transferringTo } = raft.currentStatus();
     if (role !== "leader" || transferringTo !== undefined) return;
-    // The fastest voter may be unable to take over. It misses one round, so that another is tried.
+    // The fastest voter to respond may not be able to take over, so after a failed transfer, skip
+    // it for one round to give another voter a chance.
     if (this.#failedTargets.delete(voter)) return;
     raft.transferLeadership(voter).catch(() => this.#failedTargets.add(voter));
   }
 }
 
 /**
- * Returns a transport that drops `timeoutNow` while the application hangs. Otherwise two such
- * nodes would pass leadership back and forth. Their own elections continue: a hanging node may
- * be the only one with the whole log, and it transfers leadership as soon as it has won.
+ * Wraps a transport so that it drops `timeoutNow` messages while the application is hung. Otherwise
+ * two hung nodes would pass leadership back and forth. A hung node can still start its own
+ * elections, because it may be the only node with a complete log, and it transfers leadership as
+ * soon as it wins.
  */
 export function rejectingTransfers(transport: Transport, isHanging: () => boolean): Transport {
-  // A node that runs alone accepts no other object.
+  // A standalone node only accepts `noTransport` itself, so don't wrap it.
   if (transport === noTransport) return transport;
   return {
     get maxMessageBytes() {

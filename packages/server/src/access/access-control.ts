@@ -1,5 +1,5 @@
-// Identifies clients by token or certificate, and enforces their roles and limits. Both ports of a
-// node share one `AccessControl`.
+// Authenticates clients by token or certificate, and enforces their roles and rate limits. A node's
+// HTTP port and client port share one `AccessControl`.
 
 import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
 import type { Call, State } from "@quorate/state";
@@ -10,51 +10,60 @@ import { type Authorization, Permissions } from "./authorization.ts";
 import { checkAccess, hashToken, invalidAccess, roles } from "./rules.ts";
 import type { Access, AccessLimits, ExposedPort, Grant, Role } from "./rules.ts";
 
-/** An administrative request that has ended. */
+/** The audit record for a finished admin request. */
 export type AuditRecord = {
-  /** The name of the client's token or certificate, or `anonymous` with open access. */
+  /** The name of the client's token or certificate, or `anonymous` if access is open. */
   readonly client: string;
   readonly address: string | undefined;
-  /** For example `DELETE /v1/cluster/members/n3`. */
+  /** What the client requested, for example `DELETE /v1/cluster/members/n3`. */
   readonly action: string;
-  /** The request's content. It ends with `…` after 1 MiB of a body, or 1 KiB if it is denied. */
+  /**
+   * The request's content. Bodies are truncated with `…` after 1 MiB, or after 1 KiB if the request
+   * was denied.
+   */
   readonly input: string;
-  /** `ok`, or the code of the error. */
+  /** `ok` if the request succeeded, otherwise the error code. */
   readonly result: string;
 };
 
-/** The options of `serve` that control access. */
+/** The access control options for `serve`. */
 export type AccessOptions = {
   /**
-   * The clients that may use the node. Default: `"open"`. A port beyond loopback addresses requires
-   * this option.
+   * Which clients may use the node. Defaults to `"open"`, but must be set explicitly if a port
+   * listens on a non-loopback address.
    */
   readonly access?: Access | undefined;
   /**
-   * Called after each request that needs the role `admin`. A request that is sent on to the leader
-   * is recorded only there. Must not throw.
+   * Called after each request that requires the `admin` role. If a request is passed on to the
+   * leader, only the leader records it. Must not throw.
    */
   readonly onAudit?: ((record: AuditRecord) => void) | undefined;
 };
 
-/** Records the result of an administrative request: `ok`, or the code of its error. */
+/** Records the result of an admin request, which is either `ok` or an error code. */
 export type Audit = (result: string, stage: Stage) => void;
 
-/** The connection of a client. */
+/** The client's end of a connection. */
 export type Remote = {
   readonly address?: string;
-  /** Checks the client's certificate now. Absent if the port does not request certificates. */
+  /**
+   * Validates the client's certificate as of now. Not set if the port doesn't ask for client
+   * certificates.
+   */
   readonly certificate?: () => { readonly rejection: string } | { readonly name: string };
 };
 
-/** Why a client is rejected. `detail` has no final full stop. */
+/**
+ * Explains why a client was rejected. `detail` is embedded in other messages, so it shouldn't end
+ * with a full stop.
+ */
 export type ClientRejection = {
   readonly code: string;
   readonly reason?: string | undefined;
   readonly detail: string;
 };
 
-/** A leaky bucket: the counts of requests and bytes decrease at the rates of their limits. */
+/** A leaky bucket. The request and byte counts drain at the rates set by the client's limits. */
 type Usage = { requests: number; bytes: number; atMs: number; watches: number };
 type Account = {
   readonly name: string;
@@ -62,7 +71,7 @@ type Account = {
   readonly limits: AccessLimits;
   readonly usage: Usage;
 };
-/** The token of a client and its hash, its connection, and the headers of an HTTP request. */
+/** Everything that can identify a client. `headers` is only set for HTTP requests. */
 type Credentials = {
   readonly token: string | undefined;
   readonly hash: string | undefined;
@@ -74,27 +83,27 @@ type AccessParts = AccessOptions & {
   readonly state?: State;
   readonly clock?: Clock;
   readonly authorize?: Authorization | undefined;
-  /** Receives the errors of `authorize`. */
+  /** Called when an `authorize` callback throws or times out. */
   readonly onDefect?: (error: unknown) => void;
 };
 
-/** The rules of one node, and the usage of its clients. */
+/** Holds a node's access rules and tracks each client's usage against its limits. */
 export class AccessControl {
   readonly isOpen: boolean;
   readonly clock: Clock;
   readonly onAudit: AccessOptions["onAudit"];
   readonly authorization: Authorization | undefined;
   readonly onDefect: (error: unknown) => void;
-  /** The paths of the commands that need the role `admin`, such as `locks.revoke`. */
+  /** The commands that require the `admin` role, such as `locks.revoke`. */
   readonly adminCommands: ReadonlySet<string>;
   readonly #ports: readonly ExposedPort[];
   readonly #anonymous: Account = { name: "anonymous", role: "admin", limits: {}, usage: noUsage() };
   #access: Access | undefined;
-  /** The keys are hashes, so the duration of a lookup reveals nothing about a token. */
+  /** Keyed by token hash, so that lookup timing doesn't leak anything about a token. */
   #tokens: ReadonlyMap<string, Account> = new Map();
   #certificates: ReadonlyMap<string, Account> = new Map();
 
-  /** Throws `QUORATE_OPTIONS_INVALID`. */
+  /** Throws `QUORATE_OPTIONS_INVALID` if the access rules are invalid. */
   constructor(parts: AccessParts = {}) {
     const { access, onAudit, ports = [], state = {}, clock = systemClock } = parts;
     this.authorization = parts.authorize;
@@ -115,8 +124,8 @@ export class AccessControl {
   }
 
   /**
-   * Replaces the rules, and keeps the usage of each client. Throws `QUORATE_OPTIONS_INVALID`, and
-   * then changes nothing.
+   * Replaces the access rules without resetting any client's usage. If the new rules are invalid,
+   * throws `QUORATE_OPTIONS_INVALID` and keeps the old ones.
    */
   replace(access: Access | undefined): void {
     checkAccess(access, this.#ports);
@@ -140,7 +149,9 @@ export class AccessControl {
     this.#certificates = new Map(certificates.map((grant) => [grant.name, accountOf(grant)]));
   }
 
-  /** Identifies a client by its token. Without a token, uses the certificate of its connection. */
+  /**
+   * Identifies a client by its token, falling back to its TLS certificate if it didn't send one.
+   */
   identify(
     token: string | undefined,
     remote: Remote = {},
@@ -152,7 +163,7 @@ export class AccessControl {
     return "code" in account ? account : new Caller(this, credentials, account);
   }
 
-  /** Returns the account that the current rules give to these credentials. */
+  /** Finds the account for these credentials under the current rules. */
   lookUp({ hash, remote }: Credentials): Account | ClientRejection {
     if (this.isOpen) return this.#anonymous;
     if (hash !== undefined) {
@@ -170,10 +181,10 @@ export class AccessControl {
   }
 }
 
-/** An identified client, for one HTTP request or one connection to the client port. */
+/** An authenticated client. Each instance covers one HTTP request or one client port connection. */
 export class Caller {
   readonly control: AccessControl;
-  /** Undefined without the option `authorize`. */
+  /** Undefined unless the `authorize` option is set. */
   readonly permissions: Permissions | undefined;
   readonly #credentials: Credentials;
   #account: Account;
@@ -189,12 +200,12 @@ export class Caller {
         : new Permissions({ authorization, clock, onDefect, caller: () => this.#details() });
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which cannot read private fields. */
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "Caller";
   }
 
-  /** The name of its token or certificate; `anonymous` with open access. */
+  /** The name of the client's token or certificate, or `anonymous` if access is open. */
   get name(): string {
     return this.#account.name;
   }
@@ -204,8 +215,8 @@ export class Caller {
   }
 
   /**
-   * Applies the current rules. Returns a rejection if the token or certificate is no longer
-   * accepted.
+   * Rechecks the client against the current rules, and returns a rejection if its token or
+   * certificate is no longer accepted.
    */
   refresh(): ClientRejection | undefined {
     const account = this.control.lookUp(this.#credentials);
@@ -214,12 +225,12 @@ export class Caller {
     return undefined;
   }
 
-  /** Returns true if the client has this role or a stronger role. */
+  /** Returns true if the client has at least the required role. */
   hasRole(required: Role): boolean {
     return roles.indexOf(this.#account.role) >= roles.indexOf(required);
   }
 
-  /** Throws `QUORATE_FORBIDDEN` unless the client has this role or a stronger role. */
+  /** Throws `QUORATE_FORBIDDEN` unless the client has at least the required role. */
   require(required: Role): void {
     if (this.hasRole(required)) return;
     const { name, role } = this.#account;
@@ -228,8 +239,8 @@ export class Caller {
   }
 
   /**
-   * Throws `QUORATE_FORBIDDEN`, and audits that, unless the client has the role `admin`. Returns
-   * the function that audits the result of the request.
+   * Requires the `admin` role and returns a function for auditing the request's result. If the
+   * client isn't an admin, audits the denial and throws `QUORATE_FORBIDDEN`.
    */
   requireAdmin(request: Pick<AuditRecord, "action" | "input">): Audit {
     const audit: Audit = (result, stage) => this.audit({ ...request, result }, stage);
@@ -239,8 +250,8 @@ export class Caller {
   }
 
   /**
-   * Requires the role `write`. If one of the commands is administrative, works like `requireAdmin`
-   * instead.
+   * Requires the `write` role, or behaves like `requireAdmin` if any of the calls is an admin
+   * command.
    */
   requireCommands(calls: readonly Call[]): Audit | undefined {
     const found = calls.filter(({ path }) => this.control.adminCommands.has(path));
@@ -253,8 +264,9 @@ export class Caller {
   }
 
   /**
-   * Throws if the client has a limit of requests, which a bundle of many calls would evade. The
-   * error is not retryable, so the client then sends each call on its own.
+   * Throws if the client has a request rate limit, because bundling calls would let it bypass the
+   * limit. The error isn't retryable, which makes the client fall back to sending calls
+   * individually.
    */
   checkBundle(): void {
     if ((this.#account.limits.requestsPerSecond ?? Infinity) === Infinity) return;
@@ -262,7 +274,10 @@ export class Caller {
     throw new QuorateError({ code: "QUORATE_RATE_LIMITED", message, retryable: false });
   }
 
-  /** Counts a request. Throws `QUORATE_RATE_LIMITED`. */
+  /**
+   * Counts a request against the client's rate limits. Throws `QUORATE_RATE_LIMITED` if a limit has
+   * been reached.
+   */
   countRequest(): void {
     const { requestsPerSecond = Infinity, bytesPerSecond = Infinity } = this.#account.limits;
     if (requestsPerSecond === Infinity && bytesPerSecond === Infinity) return;
@@ -279,8 +294,8 @@ export class Caller {
   }
 
   /**
-   * Counts a watch, and returns the idempotent function that releases it. Throws
-   * `QUORATE_RATE_LIMITED`.
+   * Counts a watch against `maxWatches` and returns an idempotent function that releases it. Throws
+   * `QUORATE_RATE_LIMITED` if the limit has been reached.
    */
   countWatch(): () => void {
     const { usage, limits } = this.#account;
@@ -299,7 +314,8 @@ export class Caller {
     { action, input, result }: Pick<AuditRecord, "action" | "input" | "result">,
     stage: Stage,
   ): void {
-    // The leader records the request when it arrives there. After a write, it is not sent on.
+    // The client will retry on the leader, which will audit the request there. But a request that
+    // has already written isn't retried, so it has to be audited here.
     const needsLeader = result === "QUORATE_NOT_LEADER" || result === "QUORATE_NO_LEADER";
     if (needsLeader && stage !== "written") return;
     this.control.onAudit?.({

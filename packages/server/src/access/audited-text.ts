@@ -1,28 +1,29 @@
-// Decides how much of a request the audit keeps. If it kept only the beginning, a client could
-// hide the part that matters behind padding. So a request that may have had an effect is whole.
+// Decides how much of a request goes into the audit log. Requests that may have taken effect are
+// recorded in full, because otherwise a client could use padding to push the important part past
+// the cutoff.
 
-/** A denied request keeps this many characters, so that it cannot flood the log. */
+/** Denied requests are truncated to this many characters so that they can't flood the log. */
 const SHORT_LENGTH = 1024;
-/** The built-in routes reject a larger body. Only a route of the application can read more. */
+/** The built-in routes reject larger bodies, so only an application route can exceed this limit. */
 const MAX_BODY_BYTES = 1024 * 1024;
 
 /**
- * How far a request has come. Its error cannot tell that, because a route of the application may
- * throw any code after an effect.
+ * How far a request got. This can't be inferred from the error, because an application route can
+ * throw any error code after it has already written.
  *
- * - `denied`: its role or the option `authorize` has rejected it, so nothing has run.
- * - `permitted`: it has passed these checks.
- * - `written`: its route has also begun a write that may have changed the cluster.
+ * - `denied`: the role check or the `authorize` option rejected the request, so nothing ran.
+ * - `permitted`: the request passed both checks.
+ * - `written`: the route also started a write that may have changed the cluster.
  */
 export type Stage = "denied" | "permitted" | "written";
 
-/** Returns the action or the input for the record of a request. */
+/** Prepares an action or input for the audit record, truncating it if the request was denied. */
 export function auditedText(text: string, stage: Stage): string {
   const isCut = stage === "denied" && text.length > SHORT_LENGTH;
   return isCut ? `${text.slice(0, SHORT_LENGTH)}…` : text;
 }
 
-/** Collects the body of a request while its route reads it. */
+/** Captures a request body for the audit log as the route reads it. */
 export class AuditedBody {
   readonly #chunks: Uint8Array[] = [];
   #sizeBytes = 0;
@@ -40,7 +41,7 @@ export class AuditedBody {
   }
 }
 
-/** Drops what a parser of JSON ignores: white space, and all but the last of repeated fields. */
+/** Strips whitespace and overridden duplicate keys, which a JSON parser would ignore anyway. */
 function withoutPadding(text: string): string {
   try {
     return JSON.stringify(JSON.parse(text));

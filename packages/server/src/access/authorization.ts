@@ -1,4 +1,4 @@
-// Lets the application decide about each call and query, by its user and its input.
+// Lets the application allow or deny each call and query based on the user and the input.
 
 import { hash } from "node:crypto";
 import { type Clock, QuorateError } from "@quorate/contracts";
@@ -10,46 +10,57 @@ import { emptyQuery } from "@quorate/state/protocol";
 import { countInput } from "../node/waiting-inputs.ts";
 import type { Role } from "./rules.ts";
 
-/** The information that a node has about the sender of a request. */
+/** What the node knows about the sender of a request. */
 export type CallerDetails = {
-  /** The name of the sender's token or certificate in `access`, or `anonymous` with open access. */
+  /**
+   * The name that `access` gives the sender's token or certificate, or `anonymous` if access is
+   * open.
+   */
   readonly name: string;
-  /** The `token` of the client. With open access, the node has not checked it. */
+  /** The client's `token`. If access is open, the node hasn't verified it. */
   readonly token: string | undefined;
-  /** The headers of an HTTP request, with its cookies. Empty at the client port. */
+  /** The HTTP request headers, including cookies. Empty for connections to the client port. */
   readonly headers: Headers;
-  /** The other end of the connection, which may be a proxy. */
+  /** The connection's remote address, which may belong to a proxy. */
   readonly address: string | undefined;
 };
 
-/** A user of the application. `id` must be the same at every node, and after a new login. */
+/** An application user. The `id` must be the same on every node and across logins. */
 export type User = { readonly id: string };
 
-/** An action that a user requests. */
+/** An action that a user wants to perform. */
 export type Action = {
   /**
-   * `call`: a command, alone or in a batch. `query`: a read or a watch. `changes`: a change feed,
-   * or the rows of a table on the cluster page. `admin`: another request that needs the role
-   * `admin`, such as a backup.
+   * The kind of action:
+   *
+   * - `call`: a command, either on its own or in a batch.
+   * - `query`: a read or a watch.
+   * - `changes`: following a change feed, or viewing a table's rows in the dashboard.
+   * - `admin`: any other request that requires the `admin` role, such as a backup.
    */
   readonly type: "call" | "query" | "changes" | "admin";
-  /** The command, query or table, such as `shop.orders`. For `admin`, the method and the route. */
+  /**
+   * The command, query or table, such as `shop.orders`. For `admin` actions, this is the HTTP
+   * method and route.
+   */
   readonly path: string;
-  /** The input as the caller has sent it. The state has not checked it yet. */
+  /** The raw input from the client, which hasn't been validated yet. */
   readonly input: unknown;
 };
 
 /**
- * Decides about requests that the role of their client permits. If a function throws or takes over
- * 5 s, the request fails with `QUORATE_INTERNAL/authorize`, and `onDefect` receives the cause.
+ * Callbacks that authorize requests once they've passed the role check. If a callback throws or
+ * takes longer than 5 seconds, the request fails with `QUORATE_INTERNAL/authorize` and the cause is
+ * passed to `onDefect`.
  */
 export type Authorization<U extends User = User> = {
   /**
-   * Returns the user behind a request or a connection, or undefined for `QUORATE_UNAUTHENTICATED`.
-   * Each user has its own idempotency keys. Default: `{ id: caller.name }`.
+   * Returns the user behind a request or connection, or undefined to reject it with
+   * `QUORATE_UNAUTHENTICATED`. Idempotency keys are scoped to the user. If you omit this callback,
+   * the user's `id` is `caller.name`.
    */
   identify?(caller: CallerDetails): U | undefined | Promise<U | undefined>;
-  /** Returns true to allow the action. Otherwise it fails with `QUORATE_FORBIDDEN`. */
+  /** Return true to allow the action. Any other result makes it fail with `QUORATE_FORBIDDEN`. */
   allow(action: Action & { readonly user: U; readonly role: Role }): boolean | Promise<boolean>;
 };
 
@@ -62,15 +73,15 @@ type PermissionParts = {
   readonly authorization: Authorization;
   readonly clock: Clock;
   readonly onDefect: (error: unknown) => void;
-  /** Returns the current details. The rules of access can change while a connection is open. */
+  /** This is a function because the access rules can change while a connection is open. */
   readonly caller: () => CallerDetails & { readonly role: Role };
 };
 
-/** How long a decision holds for a connection or a watch that stays open. */
+/** How long before an open connection or watch has to be authorized again. */
 const VALID_MS = 10_000;
 const TIMEOUT_MS = 5000;
 
-/** The decisions about one HTTP request or one connection to the client port. */
+/** Runs the `authorize` callbacks for one HTTP request or one client port connection. */
 export class Permissions {
   readonly #parts: PermissionParts;
   #identified: { readonly user: Promise<User>; readonly atMs: number } | undefined;
@@ -79,7 +90,10 @@ export class Permissions {
     this.#parts = parts;
   }
 
-  /** Rejects with `QUORATE_UNAUTHENTICATED` or `QUORATE_INTERNAL/authorize`. */
+  /**
+   * Identifies the user, caching the result for `VALID_MS`. Rejects with `QUORATE_UNAUTHENTICATED`
+   * or `QUORATE_INTERNAL/authorize`.
+   */
   user(): Promise<User> {
     const nowMs = this.#parts.clock.now();
     if (this.#identified === undefined || nowMs - this.#identified.atMs >= VALID_MS) {
@@ -89,8 +103,9 @@ export class Permissions {
   }
 
   /**
-   * Resolves with the user if all actions are allowed. Rejects like `user`, with
-   * `QUORATE_FORBIDDEN`, or with `QUORATE_BUSY` if the inputs that wait here are too large.
+   * Resolves with the user if every action is allowed, and rejects with `QUORATE_FORBIDDEN` if not.
+   * Also rejects if `user()` does, or with `QUORATE_BUSY` if too much input is already waiting for
+   * authorization.
    */
   async require(actions: readonly Action[]): Promise<User> {
     const { authorization, caller } = this.#parts;
@@ -101,8 +116,8 @@ export class Permissions {
       const { role } = caller();
       const decide = async (action: Action) => authorization.allow({ ...action, user, role });
       const decisions: unknown[] = await this.#ask(() => Promise.all(actions.map(decide)));
-      // Only `true` allows an action. A mistake, such as returning a record, must not open the
-      // service.
+      // Insist on exactly `true`, so that a callback that returns a record or another truthy value
+      // by mistake doesn't grant access.
       const rejected = actions.find((_action, position) => decisions[position] !== true);
       if (rejected !== undefined) throw forbidden(rejected);
       return user;
@@ -111,7 +126,7 @@ export class Permissions {
     }
   }
 
-  /** Repeats `require` for a watch until it fails, or until the returned function is called. */
+  /** Periodically reauthorizes a watch until a check fails or the returned function is called. */
   keepChecking(actions: readonly Action[], onFailure: (error: unknown) => void): () => void {
     const { clock } = this.#parts;
     let cancelTimer: (() => void) | undefined;
@@ -150,8 +165,8 @@ export class Permissions {
   }
 
   /**
-   * Runs code of the application with a time limit. Its errors are reported as defects, and callers
-   * never see their messages.
+   * Runs an application callback with a timeout. Errors go to `onDefect`, and their messages are
+   * never exposed to clients.
    */
   async #ask<Result>(decide: () => Promise<Result>): Promise<Result> {
     const { clock, onDefect } = this.#parts;
@@ -176,10 +191,11 @@ export function callActions(calls: readonly Call[]): readonly Action[] {
 }
 
 /**
- * Returns the actions of a query. The empty query only finds the leader, so it needs no permission.
+ * Returns the actions to authorize for a query. The empty query is only used to find the leader, so
+ * it doesn't need permission.
  *
- * The built-in queries for a change feed and for rows both reveal a whole table. They share one
- * type of action, so that an application that hides a feed also hides the rows.
+ * The built-in change feed and row queries both expose a whole table. They map to the same action
+ * type so that an application that denies the feed also denies the rows.
  */
 export function queryActions({ path, input }: Call): readonly Action[] {
   if (path === emptyQuery.path) return [];
@@ -196,8 +212,8 @@ export function adminActions(route: string): readonly Action[] {
 }
 
 /**
- * Returns the idempotency key under which the cluster stores the result. With shared keys, a user
- * who guesses the key of another would receive that user's result, or block that user's call.
+ * Scopes an idempotency key to a user before the cluster stores a result under it. Otherwise,
+ * anyone who guessed another user's key could read that user's result or block their call.
  */
 export function keyOfUser({ id }: User, key: string): string {
   return hash("sha256", JSON.stringify([id, key]), "base64url");

@@ -1,66 +1,71 @@
-// Declares which clients may use a node, and creates their tokens.
+// Defines and validates the rules for which clients may use a node, and creates client tokens.
 
 import { hash, randomBytes } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, isLoopback, schema } from "@quorate/contracts/adapter-kit";
 
-/** All roles, the weakest first. */
+/** All roles, from least to most privileged. */
 export const roles = ["read", "write", "admin"] as const;
 
 /**
- * `read` may query and watch. `write` may also call commands. `admin` may also change the cluster.
+ * The `read` role can run queries and watches, `write` can also call commands, and `admin` can also
+ * manage the cluster.
  */
 export type Role = (typeof roles)[number];
 
 /**
- * The limits of one client at one node, for both ports together. Requests beyond a limit fail with
- * `QUORATE_RATE_LIMITED`. Default: no limits.
+ * Per-client limits, which each node enforces across both of its ports. Requests that exceed a
+ * limit fail with `QUORATE_RATE_LIMITED`. There are no limits by default.
  */
 export type AccessLimits = {
-  /** All requests of one second may arrive at once. */
+  /** The maximum request rate. A full second's worth of requests may arrive in a single burst. */
   readonly requestsPerSecond?: number;
   /**
-   * Bytes of requests and responses. A response that exceeds the limit is still sent completely,
-   * and the following requests are then rejected for longer.
+   * The maximum combined rate of request and response bytes. A response that exceeds the limit is
+   * still sent in full, but the client then has to wait longer before its requests are accepted
+   * again.
    */
   readonly bytesPerSecond?: number;
-  /** Open watches and event streams. */
+  /** The maximum number of open watches and event streams. */
   readonly maxWatches?: number;
 };
 
-/** A client and its role. Entries with the same name share their limits. */
+/** Grants a role to a client. Entries with the same name count against the same limits. */
 export type Grant = { readonly name: string; readonly role: Role; readonly limits?: AccessLimits };
 
-/** The clients that may use a node. All others are rejected. */
+/** Lists the clients that may use a node. Any other client is rejected. */
 export type AccessRules = {
-  /** `hash` is the result of `hashToken`. */
+  /** Clients that authenticate with a token. Use `hashToken` to compute `hash`. */
   readonly tokens?: readonly (Grant & { readonly hash: string })[];
   /**
-   * `name` is the common name in a certificate that an authority in `tls.ca` of the port has
-   * signed.
+   * Clients that authenticate with a certificate. `name` is the certificate's common name, and the
+   * certificate must be signed by a CA in the port's `tls.ca`.
    */
   readonly certificates?: readonly Grant[];
-  /** Defaults for the limits of each client. */
+  /** The default limits for each client. */
   readonly limits?: AccessLimits;
   /**
-   * Allows ports without TLS beyond loopback addresses, where tokens can be read on the network.
-   * Default false.
+   * Allows ports to listen on non-loopback addresses without TLS, which exposes tokens to anyone
+   * who can observe the network. Defaults to false.
    */
   readonly insecure?: boolean;
 };
 
-/** `"open"`: every client has the role `admin`. */
+/** Either a set of access rules, or `"open"` to give every client the `admin` role. */
 export type Access = "open" | AccessRules;
 
-/** Returns a new token with 256 random bits for a client, and its hash for the nodes. */
+/**
+ * Generates a random 256-bit token. Give `token` to the client, and add `hash` to each node's
+ * access rules.
+ */
 export function createToken(): { readonly token: string; readonly hash: string } {
   const token = `quorate_${randomBytes(32).toString("base64url")}`;
   return { token, hash: hashToken(token) };
 }
 
 /**
- * Returns `sha256:` and 64 hexadecimal digits. This fast hash is sufficient for random tokens, but
- * not for passwords.
+ * Hashes a token, returning `sha256:` followed by 64 hex digits. A fast hash is safe for random
+ * tokens, but don't use this for passwords.
  */
 export function hashToken(token: string): string {
   checkArgument(schema.string, "token", token);
@@ -85,8 +90,8 @@ const rules = only<AccessRules>({
 });
 
 /**
- * Returns the first mistake in a value for `access`. The message never quotes the value, which may
- * be a token in the wrong place.
+ * Validates the `access` option and returns the first error. The message never includes the invalid
+ * value, in case it's a token that was pasted in the wrong place.
  */
 export function accessMistake(
   value: unknown,
@@ -108,12 +113,12 @@ export function accessMistake(
   return undefined;
 }
 
-/** A port on which a node listens. */
+/** A port that the node listens on. */
 export type ExposedPort = { readonly host: string; readonly tls?: object | undefined };
 
 /**
- * Throws `QUORATE_OPTIONS_INVALID` if `access` is malformed, or does not protect a port that other
- * machines can reach.
+ * Throws `QUORATE_OPTIONS_INVALID` if `access` is malformed or leaves a port unprotected that other
+ * hosts can reach.
  */
 export function checkAccess(access: Access | undefined, ports: readonly ExposedPort[]): void {
   const mistake = access === undefined ? undefined : accessMistake(access);
@@ -136,7 +141,7 @@ export function invalidAccess(message: string, hint: string): QuorateError {
   return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }
 
-/** Rejects unknown properties, so that a misspelled limit is not ignored. */
+/** Rejects unknown properties so that a misspelled limit isn't silently ignored. */
 function only<T>(properties: Parameters<typeof object<T>>[0]): schema.Schema {
   const known = Object.keys(properties);
   return (value, path) => {

@@ -1,5 +1,5 @@
-// The client port without its sockets. It limits the number of connections, and holds the parts
-// that they share. Tests connect to it through channels in memory.
+// The socket-independent part of the client port. It enforces the connection limit and holds the
+// state that connections share. Tests connect to it over in-memory channels.
 
 import type { ByteChannel, ByteChannelEvents } from "@quorate/client";
 import { rejectionFrame } from "@quorate/connection";
@@ -13,7 +13,7 @@ type ClientPortParts = Pick<ConnectionParts, "limits" | "clock" | "access" | "on
   readonly addressOf: AddressOf;
 };
 
-/** The connections of clients to one node. */
+/** Manages a node's client connections. */
 export class ClientPort {
   readonly #shared: Omit<ConnectionParts, "remote" | "onEnd">;
   readonly #connections = new Set<ClientConnection>();
@@ -26,12 +26,11 @@ export class ClientPort {
     this.#shared = { ...parts, clusterName: node.cluster, nodeId: node.id, handler, unread };
   }
 
-  /** The number of open connections. */
   get connections(): number {
     return this.#connections.size;
   }
 
-  /** Accepts a connection, and returns the listener for the events of its channel. */
+  /** Accepts a connection and returns the handlers for its channel's events. */
   accept(channel: ByteChannel, remote: Remote = {}): ByteChannelEvents {
     const { maxConnections } = this.#shared.limits;
     if (this.#isClosing || (this.#connections.size >= maxConnections && !this.#makeRoom())) {
@@ -54,14 +53,14 @@ export class ClientPort {
     return connection;
   }
 
-  /** Disconnects clients whose tokens or certificates are no longer accepted. */
+  /** Disconnects any client whose token or certificate is no longer accepted. */
   checkClients(): void {
     for (const connection of this.#connections) connection.checkClient();
   }
 
   /**
-   * Stops accepting connections and requests, waits at most `graceMs` for the requests in flight,
-   * and then closes all connections.
+   * Stops accepting connections and requests, waits up to `graceMs` for in-flight requests to
+   * finish, and then closes all connections.
    */
   async close(graceMs: number): Promise<void> {
     this.#isClosing = true;
@@ -78,7 +77,7 @@ export class ClientPort {
     for (const connection of this.#connections) connection.destroy();
   }
 
-  /** Closes the connection that was idle for the longest time. Returns false if all are busy. */
+  /** Evicts the connection that has been idle the longest. Returns false if they're all busy. */
   #makeRoom(): boolean {
     const idle = [...this.#connections].filter(({ isIdle }) => isIdle);
     const [oldest] = idle.toSorted((a, b) => a.usedAtMs - b.usedAtMs);

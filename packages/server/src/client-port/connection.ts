@@ -1,10 +1,11 @@
-// One connection to the client port: its handshake, its requests and their responses.
+// Handles the handshake, requests and responses for a single client port connection.
 //
-// A write passes `onData`, `#processSlice` and `#onRequest`, which gives it to
-// `request-handler.ts`. Its response returns through `#onResponse`, `#send` and `#flush`.
+// A write goes through `onData`, `#processSlice` and `#onRequest`, which hands it to
+// `request-handler.ts`. The response comes back through `#onResponse`, `#send` and `#flush`.
 //
-// Requests are processed in slices, so that a large frame does not block the node. The socket is
-// paused while too many requests are in flight. Responses that are ready together share one frame.
+// Requests are processed in slices so that a large frame doesn't block the event loop, and the
+// socket is paused while too many are in flight. Responses that are ready at the same time are
+// batched into one frame.
 
 import type { ByteChannel } from "@quorate/client";
 import {
@@ -47,12 +48,12 @@ import type { UnreadResponses } from "./unread-responses.ts";
 import type { Watch } from "../node/watches.ts";
 
 /**
- * A client that was disconnected because its token or certificate is no longer accepted. `client`
- * is its address.
+ * Describes a client that was disconnected because its token or certificate is no longer accepted.
+ * `client` is the client's address.
  */
 export type DisconnectedClient = ClientRejection & { readonly client: string };
 
-/** The parts that a connection shares with its port, and the callbacks for its events. */
+/** A connection's callbacks and dependencies, most of which are shared across the port. */
 export type ConnectionParts = {
   readonly clusterName: string;
   readonly nodeId: string;
@@ -66,21 +67,23 @@ export type ConnectionParts = {
   readonly onEnd: () => void;
 };
 
-/** A request in flight. Its id does not identify it, because a client may use an id again. */
+/**
+ * An in-flight request. Clients can reuse IDs, so compare requests by identity rather than by ID.
+ */
 type OpenRequest = { readonly id: number; isCancelled: boolean };
 
 const beforeHello: FrameLimits = { hello: maxHandshakeBytes };
-/** How often a connection is checked for silence, unread responses and an expired certificate. */
+/** How often to check a connection for inactivity, unread responses and certificate expiry. */
 const CHECK_MS = 1000;
 /**
- * The work of one turn of the event loop. The client and the peers can already handle the first
- * slice of a frame while this node processes the next slice.
+ * The most work to do in one event loop iteration. Yielding lets the client and peers start on the
+ * first slice of a frame while this node processes the next.
  */
 const SLICE = { requests: 128, bytes: 256 * 1024 };
 
-/** A connection that a client has opened. */
+/** The server side of a client connection. */
 export class ClientConnection {
-  /** When the last request arrived, in ms of the clock. */
+  /** The clock time of the most recent request, in milliseconds. */
   usedAtMs: number;
   readonly #parts: ConnectionParts;
   readonly #channel: ByteChannel;
@@ -88,22 +91,22 @@ export class ClientConnection {
   readonly #liveness: Liveness;
   readonly #frames = new MessageWriter("responses");
   readonly #watches = new Map<number, Watch>();
-  /** The requests in flight that the client has not cancelled, by id. */
+  /** In-flight requests that the client hasn't cancelled, keyed by ID. */
   readonly #awaited = new RecentMap<OpenRequest>();
-  /** Frames with requests that are not processed yet. */
+  /** Frames that still contain unprocessed requests. */
   #unprocessed: MessageReader[] = [];
   #state: "greeting" | "open" | "ending" | "ended" = "greeting";
-  /** Undefined until the hello is accepted. */
+  /** Undefined until the client's hello has been accepted. */
   #caller: Caller | undefined;
-  /** The cluster that the client requires; undefined until the client has sent one. */
+  /** The ID of the cluster that the client expects to be talking to, if it has sent one. */
   #expectedClusterId: string | undefined;
   #sentClusterId: string | undefined;
   #inFlight = 0;
-  /** The number of requests in flight that the client has cancelled. */
+  /** How many of the in-flight requests the client has cancelled. */
   #cancelled = 0;
-  /** Settles when all commands so far are allowed or rejected. */
+  /** Settles once every command received so far has been authorized or denied. */
   #decided: Promise<unknown> = Promise.resolve();
-  /** True while the socket's buffer is full, because the client reads too slowly. */
+  /** True while the socket's write buffer is full because the client isn't reading fast enough. */
   #isFull = false;
   #isReading = true;
   #isSliceScheduled = false;
@@ -127,12 +130,14 @@ export class ClientConnection {
     });
   }
 
-  /** True if the connection has no request in flight and no watch. */
+  /** True if the connection has no pending requests or watches. */
   get isIdle(): boolean {
     return this.#inFlight === 0 && this.#watches.size === 0 && this.#unprocessed.length === 0;
   }
 
-  /** Takes bytes from the client. Invalid bytes close this connection, and have no other effect. */
+  /**
+   * Handles incoming bytes. Malformed data closes this connection but doesn't affect anything else.
+   */
   onData(bytes: Uint8Array): void {
     if (this.#state === "ended") return;
     try {
@@ -151,16 +156,16 @@ export class ClientConnection {
   }
 
   /**
-   * Called when the channel has closed. Queued commands are dropped. Other requests continue, but
-   * their responses are discarded.
+   * Called when the channel closes. Queued commands are dropped, while other requests run to
+   * completion and their responses are discarded.
    */
   onClose(): void {
     this.#stop();
   }
 
   /**
-   * Disconnects the client if it is no longer accepted, for example because its certificate has
-   * expired.
+   * Disconnects the client if its credentials are no longer valid, for example because its
+   * certificate has expired.
    */
   checkClient(): void {
     if (this.#state === "greeting" || this.#state === "ended") return;
@@ -170,8 +175,8 @@ export class ClientConnection {
   }
 
   /**
-   * Sends the reason to the client, and closes the connection. Only an identified client receives
-   * the names of the cluster and the node.
+   * Tells the client why it was rejected and closes the connection. The cluster name and node ID
+   * are only revealed to authenticated clients.
    */
   reject(rejection: ClientRejection): void {
     if (this.#state === "ended") return;
@@ -182,7 +187,7 @@ export class ClientConnection {
     this.#channel.end();
   }
 
-  /** Stops accepting requests, serves the requests in flight, and then closes the connection. */
+  /** Closes the connection gracefully, finishing in-flight requests but not accepting new ones. */
   end(): void {
     if (this.#state === "ended" || this.#state === "ending") return;
     this.#state = "ending";
@@ -194,15 +199,16 @@ export class ClientConnection {
     return this.#channel.bufferedBytes();
   }
 
-  /** Closes the connection at once. */
+  /** Closes the connection immediately, without waiting for in-flight requests. */
   destroy(): void {
     this.#stop();
     this.#channel.destroy();
   }
 
   /**
-   * Closes the connection if `authorize` no longer recognises its user. The client then reconnects
-   * with its newest token. On the old connection, all its requests would fail.
+   * Closes the connection if `authorize` no longer recognizes the user. Every request on this
+   * connection would fail from now on, so it's better to make the client reconnect with its latest
+   * token.
    */
   #checkUser(): void {
     this.#caller?.permissions
@@ -223,8 +229,8 @@ export class ClientConnection {
     if (type === "hello") {
       this.#onHello(payload);
     } else if (type === "ping") {
-      // A client that pings but never reads would fill the memory with replies. If bytes are
-      // already waiting, they show the client that this node is alive.
+      // Only reply if the write buffer is empty. Otherwise a client that pings but never reads
+      // could exhaust our memory, and the buffered bytes will show that this node is alive anyway.
       if (this.unreadBytes() === 0) this.#channel.write(encodeFrame("alive"));
     } else if (type === "requests" && this.#state === "open") {
       this.usedAtMs = this.#parts.clock.now();
@@ -250,7 +256,8 @@ export class ClientConnection {
       this.#welcome(caller);
       return;
     }
-    // Accept no frame until the decision. Each further hello would call `identify` again.
+    // Don't accept any frames until the user has been identified, because each additional hello
+    // would trigger another `identify` call.
     this.#reader.limits = {};
     caller.permissions.user().then(
       () => this.#welcome(caller),
@@ -278,7 +285,7 @@ export class ClientConnection {
     );
   }
 
-  /** Processes requests until the slice of this turn is used up, or `maxInFlight` is reached. */
+  /** Processes requests until the slice's budget runs out or `maxInFlight` is reached. */
   #processSlice(): void {
     let requests = 0;
     let bytes = 0;
@@ -307,10 +314,11 @@ export class ClientConnection {
   }
 
   /**
-   * Returns true if the next request must wait for a response.
+   * Returns true if the next request has to wait for an in-flight request to finish.
    *
-   * A client replaces a request that it has cancelled. If that one waited, the cancellations behind
-   * it would wait too, and their commands would run. So cancelled requests have their own room.
+   * Cancelled requests get a separate allowance, because a client may send a new request as soon as
+   * it cancels one. If the new request had to wait, it would block any cancellations queued behind
+   * it, and the commands they were meant to cancel would run.
    */
   #mustWait(nextKind: number | undefined): boolean {
     if (nextKind === undefined || nextKind === cancelKind) return false;
@@ -345,8 +353,8 @@ export class ClientConnection {
       return;
     }
     try {
-      // A bundle is not counted. If the client has a limit, `checkRole` rejects the bundle, and the
-      // client sends its calls one by one.
+      // Don't count bundles. If the client has a rate limit, `checkRole` rejects the bundle and the
+      // client resends the calls individually.
       if (request.type !== "write" || !isBundleRequest(request.request)) caller.countRequest();
       caller.countBytes(content.length);
       handler.checkCluster(request, this.#expectedClusterId);
@@ -379,7 +387,10 @@ export class ClientConnection {
     this.#cancelled += 1;
   }
 
-  /** Commands must run in the order of their arrival, even if an earlier decision takes longer. */
+  /**
+   * Authorizes a request. Commands stay in arrival order, even if an earlier one takes longer to
+   * authorize.
+   */
   #permit(permissions: Permissions, request: SingleRequest): Promise<SingleRequest> {
     const decision = permitted(permissions, request);
     if (request.type !== "write") return decision;
@@ -392,7 +403,8 @@ export class ClientConnection {
     const { id } = open;
     this.#inFlight -= 1;
     if (this.#awaited.get(id) === open) this.#awaited.delete(id);
-    // The outcome `none` of a dropped command would be false for a later command with its id.
+    // Don't respond to cancelled requests. The client may have reused the ID, and would wrongly
+    // apply the dropped command's `none` outcome to the new command.
     if (open.isCancelled) this.#cancelled -= 1;
     else this.#send(id, response);
     if (this.#unprocessed.length > 0) this.#scheduleSlice();
@@ -430,8 +442,8 @@ export class ClientConnection {
   }
 
   /**
-   * Sends the cluster id before the first response with data of that cluster. The id may be new
-   * since the welcome: the node may have been empty then.
+   * Sends the cluster ID ahead of the first response that contains the cluster's data. The welcome
+   * frame isn't enough, because the node may not have belonged to a cluster at that point.
    */
   #sendNewClusterId(): void {
     const { clusterId } = this.#parts.handler;
@@ -441,7 +453,10 @@ export class ClientConnection {
     this.#sentClusterId = clusterId;
   }
 
-  /** The responses of one commit leave together, before the leader runs its next calls. */
+  /**
+   * Flushes in a microtask, so that all the responses from one commit go out together before the
+   * leader runs its next calls.
+   */
   #scheduleFlush(): void {
     this.#isFlushScheduled = true;
     queueMicrotask(() => {
@@ -455,13 +470,14 @@ export class ClientConnection {
     if (this.#channel.write(this.#frames.take(this.unreadBytes() > 0))) return;
     this.#isFull = true;
     this.#updateReading();
-    // The requests in flight still get responses, so the unread responses need a limit.
+    // Pausing the socket doesn't stop in-flight requests from producing responses, so the amount of
+    // unread data still has to be limited.
     this.#parts.unread.add(this, this.#parts.clock.now());
   }
 
   /**
-   * Pauses the socket while the client does not read its responses, or while requests are
-   * unprocessed.
+   * Applies backpressure by pausing the socket while the client isn't reading its responses or
+   * there's a backlog of unprocessed requests.
    */
   #updateReading(): void {
     const isReading = !this.#isFull && this.#unprocessed.length === 0;
@@ -501,7 +517,10 @@ function rejectionOf(error: unknown): ClientRejection {
 
 function ignore(): void {}
 
-/** With open access, a port that has authorities requires a certificate of every client. */
+/**
+ * If access is open but the port has a CA configured, every client must present a valid
+ * certificate.
+ */
 function certificateRejection({ access, remote }: ConnectionParts): ClientRejection | undefined {
   const certificate = access.isOpen ? remote.certificate?.() : undefined;
   if (certificate === undefined || !("rejection" in certificate)) return undefined;

@@ -1,43 +1,53 @@
-// The limits of the client port.
+// Resource limits and timeouts for the client port.
 
 import { maxContentBytes } from "@quorate/client/protocol";
 import { type OptionTable, row } from "@quorate/contracts/internal";
 import { defaultsOf, limit } from "../sockets/limit-rows.ts";
 
-/** Limits of a client port. */
+/** Limits that protect the client port from slow or misbehaving clients. */
 export type ClientLimits = {
   /**
-   * Open connections. Beyond this limit, a new connection replaces the connection that has been
-   * idle longest. It is rejected if all are busy. Default 1024.
+   * The maximum number of open connections. At the limit, a new connection evicts the one that has
+   * been idle the longest, or is rejected if they're all busy. Defaults to 1024.
    */
   readonly maxConnections: number;
-  /** Requests in flight on one connection. Further requests are read later. Default 1024. */
+  /**
+   * The maximum number of in-flight requests per connection. Additional requests aren't read until
+   * earlier ones finish. Defaults to 1024.
+   */
   readonly maxInFlight: number;
-  /** Watches of one connection. Default 1024. */
+  /** The maximum number of watches per connection. Defaults to 1024. */
   readonly maxWatches: number;
-  /** The largest request in bytes. Default 1 MiB + 64 KiB, the largest command of a node. */
+  /**
+   * The maximum request size in bytes. Defaults to 1 MiB + 64 KiB, which matches the node's maximum
+   * command size.
+   */
   readonly maxRequestBytes: number;
   /**
-   * Bytes of responses that one client has not read. Beyond this limit, its connection is closed.
-   * Default 64 MiB.
+   * How many bytes of responses a client can leave unread before its connection is closed. Defaults
+   * to 64 MiB.
    */
   readonly maxUnreadBytes: number;
   /**
-   * Bytes of unread responses on all connections. Beyond this limit, the connections that have been
-   * behind longest are closed. Default 128 MiB.
+   * The maximum bytes of unread responses across all connections. When this is exceeded, the
+   * connections that fell behind first are closed. Defaults to 128 MiB.
    */
   readonly maxUnreadBytesTotal: number;
   /**
-   * Time in which a client must read some of the responses that wait for it, in ms. Default 30 000.
+   * How long a client can go without reading any of its pending responses before it's disconnected,
+   * in milliseconds. Defaults to 30,000.
    */
   readonly readingMs: number;
-  /** Time for the handshake in ms. Default 5000. */
+  /** The handshake timeout in milliseconds. Defaults to 5000. */
   readonly handshakeMs: number;
-  /** Time for a frame from its first byte to its last, in ms. Default 30 000. */
+  /**
+   * How long a frame can take to arrive, from its first byte to its last, in milliseconds. Defaults
+   * to 30,000.
+   */
   readonly frameMs: number;
   /**
-   * A connection without any byte for this long is closed, in ms. Clients send pings every 2 s.
-   * Default 30 000.
+   * How long a connection can be silent before it's closed, in milliseconds. Clients send a ping
+   * every 2 seconds. Defaults to 30,000.
    */
   readonly silenceMs: number;
 };
@@ -60,5 +70,5 @@ export const clientLimitOptions: OptionTable<keyof ClientLimits> = {
   silenceMs: limit(30_000, "timeout for silent connections"),
 };
 
-/** The default limits of a client port. */
+/** The client port's default limits. */
 export const defaultClientLimits: ClientLimits = defaultsOf(clientLimitOptions);

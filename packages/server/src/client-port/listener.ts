@@ -1,4 +1,4 @@
-// The sockets of the client port, TCP or TLS. Each socket becomes a `ClientConnection`.
+// Listens on the client port over TCP or TLS, and wraps each socket in a `ClientConnection`.
 
 import { once } from "node:events";
 import { createServer as createTcpServer, type Server, type Socket } from "node:net";
@@ -15,44 +15,47 @@ import { listenAt } from "../sockets/listen.ts";
 import { type ClientLimits, defaultClientLimits } from "./limits.ts";
 import type { ServedNode } from "../node/request-handler.ts";
 
-/** The port for `@quorate/client`. With port 0, the system chooses a free port. */
+/**
+ * Options for the port that `@quorate/client` connects to. Use port 0 to let the OS pick a free
+ * port.
+ */
 export type ClientPortOptions = HostPort & {
   /**
-   * PEM strings. `ca` has the authorities of client certificates. With `ca` and open access, every
-   * client needs a certificate. Default: plain TCP.
+   * PEM-encoded TLS settings. `ca` holds the CAs used to verify client certificates. If `ca` is set
+   * and access is open, every client must present a certificate. Defaults to plain TCP.
    */
   readonly tls?: CertificateSet;
   readonly limits?: Partial<ClientLimits>;
   /**
-   * The option that errors name if the port cannot be opened. Default: `client`.
+   * The option name to mention in errors if the port can't be opened. Defaults to `client`.
    *
    * @internal
    */
   readonly option?: string;
   /**
-   * Called after a client was disconnected because its token or certificate is no longer accepted.
-   * Must not throw.
+   * Called after a client has been disconnected because its token or certificate is no longer
+   * accepted. Must not throw.
    */
   readonly onDisconnected?: (client: DisconnectedClient) => void;
 };
 
-/** A client port that listens. */
+/** A handle to an open client port. */
 export type ClientListener = {
   readonly address: HostPort;
   /** See `RunningService.setClientTls`. */
   setTls(tls: CertificateSet): void;
-  /** Disconnects clients that the current rules of access do not accept. */
+  /** Disconnects any clients that the current access rules don't allow. */
   checkClients(): void;
   /**
-   * Stops accepting requests, waits at most `graceMs` for the requests in flight, and then closes
-   * all connections. Idempotent.
+   * Stops accepting requests, waits up to `graceMs` for in-flight requests to finish, and then
+   * closes all connections. Safe to call more than once.
    */
   close(graceMs: number): Promise<void>;
 };
 
 /**
- * Opens the client port. `wallClock` returns milliseconds since 1970, for the validity of
- * certificates.
+ * Opens the client port. `wallClock` returns the Unix time in milliseconds and is used to check
+ * whether certificates are still valid.
  */
 export async function listenClients(
   node: ServedNode,
@@ -85,12 +88,12 @@ export async function listenClients(
     const events = clients.accept(channelOf(socket), remote);
     socket.on("data", (bytes: Buffer) => events.onData(bytes));
     socket.on("drain", () => events.onDrain());
-    // An error is always followed by "close", which is handled.
+    // Socket errors can be ignored because they're always followed by a "close" event.
     socket.on("error", () => {});
     socket.once("close", () => events.onClose("closed"));
   });
-  // Leaves room for connections in the TLS handshake, and for connections that are being closed in
-  // favour of new ones.
+  // Leave headroom for connections that are still in the TLS handshake or are being evicted to make
+  // room for new ones.
   server.maxConnections = 3 * maxConnections;
   let closing: Promise<unknown> | undefined;
   return {

@@ -1,4 +1,5 @@
-// Applies the option `authorize` to the requests of `@quorate/client`, on both ports.
+// Applies the `authorize` option to requests from `@quorate/client`, whether they arrive over HTTP
+// or the client port.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
 import {
@@ -26,7 +27,10 @@ import {
   queryActions,
 } from "../access/authorization.ts";
 
-/** Resolves with the request that the node may serve. Rejects like `Permissions.require`. */
+/**
+ * Authorizes a request and resolves with the version that the node should serve. Rejects with the
+ * same errors as `Permissions.require`.
+ */
 export async function permitted(
   permissions: Permissions,
   request: SingleRequest,
@@ -46,8 +50,8 @@ export async function permitted(
 }
 
 /**
- * Starts a watch that counts against the limits of its caller, and that ends when it is no longer
- * allowed. The watcher is never called before this function returns.
+ * Starts a watch that counts against the caller's limits and ends if the caller loses permission.
+ * The watcher is never called synchronously.
  *
  * Throws `QUORATE_RATE_LIMITED` or `QUORATE_INPUT_INVALID/malformedBytes`.
  */
@@ -89,8 +93,8 @@ export function watchAs(
 }
 
 /**
- * Authorizes the calls of a write, and binds its idempotency key to the user. A session needs no
- * such binding, because its secret protects its results.
+ * Authorizes each call in a write and scopes the idempotency key to the user. Sessions don't need
+ * scoping, because their results are protected by the session secret.
  */
 async function permittedWrite(permissions: Permissions, bytes: Uint8Array): Promise<Uint8Array> {
   const request = decodeRequest(bytes);
@@ -103,7 +107,10 @@ async function permittedWrite(permissions: Permissions, bytes: Uint8Array): Prom
   return encodeRequest({ ...request, key: keyOfUser(user, request.key) });
 }
 
-/** The error is retryable, because the client may have a newer token or cookie by now. */
+/**
+ * This error is retryable because the client may have obtained a new token or cookie since the
+ * watch started.
+ */
 function expired(cause: unknown): QuorateError {
   const message = `the permission of the watch has expired: ${messageOf(cause)}`;
   return new QuorateError({

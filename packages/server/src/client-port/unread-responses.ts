@@ -1,14 +1,14 @@
-// Limits the responses that clients have not read yet, over all connections of a port. A client
-// that does not read loses its connection before the node runs out of memory.
+// Limits how much unread response data a port buffers across all of its connections, so that
+// clients that stop reading are disconnected before the node runs out of memory.
 
 import type { ClientLimits } from "./limits.ts";
 
-/** A connection whose client reads more slowly than the node responds. */
+/** A connection whose client isn't keeping up with the node's responses. */
 export type SlowReader = { unreadBytes(): number; destroy(): void };
 
 type Progress = { readonly unreadBytes: number; readonly atMs: number };
 
-/** The slow readers of one port, in the order in which they fell behind. */
+/** Tracks a port's slow readers in the order that they fell behind. */
 export class UnreadResponses {
   readonly #limits: ClientLimits;
   readonly #readers = new Map<SlowReader, Progress>();
@@ -18,7 +18,8 @@ export class UnreadResponses {
   }
 
   /**
-   * Records that a connection has unread responses, and closes connections if a limit is exceeded.
+   * Records that a connection has unread responses, and closes connections as needed to stay within
+   * the limits.
    */
   add(reader: SlowReader, nowMs: number): void {
     if (!this.#readers.has(reader)) {
@@ -34,12 +35,12 @@ export class UnreadResponses {
     }
   }
 
-  /** Forgets a connection that has ended, or whose client has read everything. */
+  /** Stops tracking a connection once it has closed or its client has caught up. */
   remove(reader: SlowReader): void {
     this.#readers.delete(reader);
   }
 
-  /** Ends the connection if its client has read nothing for too long. */
+  /** Closes the connection if the client hasn't read anything for `readingMs`. */
   check(reader: SlowReader, nowMs: number): void {
     const progress = this.#readers.get(reader);
     if (progress === undefined) return;

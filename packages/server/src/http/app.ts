@@ -1,5 +1,5 @@
-// The Hono app of a node. A request passes the middleware in the order in which it is listed here,
-// and then the first route that matches.
+// Builds a node's Hono app. Each request goes through the middleware in the order listed here, and
+// then to the first matching route.
 
 import { clientPath } from "@quorate/client/protocol";
 import { continueTrace, isTracing } from "@quorate/state/internal";
@@ -28,25 +28,28 @@ import type { Service } from "./service.ts";
 import { strictRoutes } from "./strict-routes.ts";
 
 export type HttpOptions = {
-  /** The title of the OpenAPI document. */
+  /** Used as the title of the OpenAPI document. */
   readonly name?: string | undefined;
-  /** The routes of the application. They take precedence over the built-in routes. */
+  /** The application's own routes, which take precedence over the built-in ones. */
   readonly routes?: Routes | undefined;
-  /** The middleware of the application that runs before authentication. */
+  /** Application middleware to run before authentication. */
   readonly beforeAuthentication?: readonly MiddlewareHandler[] | undefined;
-  /** The built-in routes that need more of the node than `Service` has. */
+  /** Built-in routes that need more access to the node than `Service` provides. */
   readonly nodeRoutes?: readonly Hono[];
   readonly limits?: Partial<HttpLimits>;
-  /** Default: any host name is accepted, and only pages of the members may change the state. */
+  /**
+   * By default, any host name is accepted, but only web pages served by cluster members can modify
+   * the state.
+   */
   readonly hostRules?: HostRules;
-  /** Default: open access. */
+  /** Defaults to open access. */
   readonly access?: AccessControl;
-  /** Called for each request that is rejected because of the origin of its page. */
+  /** Called whenever a browser request is rejected because of its origin. */
   readonly onOriginRejected?: (origin: string) => void;
 };
 
 export type HttpApp = {
-  /** Serves one request, and never rejects. Only the node's own listener passes `bindings`. */
+  /** Serves a request and never rejects. `bindings` is only passed by the node's own listener. */
   readonly handle: (
     request: Request,
     bindings?: ServiceEnv["Bindings"],
@@ -76,7 +79,8 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
   ].map((group) => (isApi(group) ? strictRoutes(group) : group));
   const routes: readonly ListedRoute[] = listRoutes([ownRoutes, ...builtInRoutes]);
 
-  // A separate app, so that no route of the application receives a request without credentials.
+  // Keep the public routes in a separate app, so that unauthenticated requests can never reach the
+  // application's routes.
   const publicApp = appWithProblems(service);
   for (const group of publicRoutes) publicApp.route("/", group);
 
@@ -87,7 +91,7 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
   app.use(admission(service, { access, siteRules, routes, publicApp }));
   app.route("/", ownRoutes as Hono); // `route` accepts any type arguments
   for (const group of builtInRoutes) app.route("/", group);
-  // It comes last, so it runs only for requests that no route has handled.
+  // Register this last so that it only runs when no route has handled the request.
   app.use(
     methodNotAllowed({
       app,
@@ -102,7 +106,10 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
   return { handle, routes };
 }
 
-/** The other routes ignore unknown parameters, which probes, scrapers and browsers may add. */
+/**
+ * Only API routes are strict. The rest ignore unknown parameters, since health checkers, scrapers
+ * and browsers may add their own.
+ */
 function isApi(group: Hono): boolean {
   return group.routes.some(({ path }) => path.startsWith("/v1/"));
 }
@@ -114,8 +121,8 @@ function appWithProblems(service: Service): Hono {
 }
 
 /**
- * Hono's router matches the segments `:name` and `*` of a request twice: literally, and as a
- * pattern. Every middleware of the route would run twice, so these characters are escaped.
+ * Escapes `:name` and `*` segments in the request path. Otherwise Hono's router would match them
+ * twice, once literally and once as a pattern, and run all of the route's middleware twice.
  */
 function routedPath(request: Request): string {
   const path = getPath(request);

@@ -1,4 +1,4 @@
-// The values that the service keeps in Hono's context during a request.
+// Per-request state that the service stores in the Hono context.
 
 import type { HttpBindings } from "@hono/node-server";
 import { type EntryId, QuorateError } from "@quorate/contracts";
@@ -11,59 +11,73 @@ import type { Action } from "../access/authorization.ts";
 import { RequestWrites, writesOf } from "./request-writes.ts";
 import type { Service } from "./service.ts";
 
-/** The type argument of a Hono app whose handlers read `c.env` or `c.var.caller`. */
+/** Use this as your Hono app's type argument if its handlers read `c.env` or `c.var.caller`. */
 export type ServiceEnv = {
-  /** The fields are absent if the request came through `handle`. */
+  /** These fields aren't set if the request was passed directly to `handle`. */
   Bindings: Partial<HttpBindings> & {
     /** @internal */
     readonly remote?: Remote;
     /**
-     * The request as it arrived. A middleware may have replaced `c.req.raw`.
+     * The original request, since middleware may have replaced `c.req.raw`.
      *
      * @internal
      */
     readonly request?: Request;
     /**
-     * The latest response that was made from a string, which the listener can write faster.
+     * The most recent response built from a string. The listener writes the string directly, which
+     * is faster than streaming the body.
      *
      * @internal
      */
     latestText?: { readonly response: Response; readonly text: string };
   };
   Variables: {
-    /** The authenticated client. `name` is that of its token or certificate, or `anonymous`. */
+    /** The authenticated client. `name` is the name of its token or certificate, or `anonymous`. */
     caller: { readonly name: string };
   };
 };
 
-/** The details in the headers of a successful response. */
+/** Metadata that's sent in the headers of a successful response. */
 export type ResponseDetails = {
-  /** The cluster whose log has this position. Undefined while the node belongs to no cluster. */
+  /**
+   * The cluster whose log `position` refers to. Undefined if the node isn't part of a cluster yet.
+   */
   readonly clusterId: string | undefined;
   readonly position: EntryId;
   readonly consistency: Consistency;
-  /** Only for stale reads: the time since the node last had contact with a leader. */
+  /** How long ago the node last heard from a leader. Only set for stale reads. */
   readonly ageMs?: number | undefined;
 };
 
-/** The state of one authenticated request. */
+/** State that lasts for the duration of one authenticated request. */
 export type RequestScope = {
   readonly service: Service;
   readonly caller: Caller;
-  /** The watches and feeds of the response. They are authorized again while it is open. */
+  /**
+   * The watches and change feeds that the response streams, which are periodically reauthorized
+   * while it's open.
+   */
   readonly streamedActions: Action[];
-  /** The details of the latest call or query. */
+  /** Response metadata from the most recent call or query. */
   details: ResponseDetails | undefined;
-  /** True once the route has required the role `admin`, and so writes its own audit record. */
+  /**
+   * True once the route has required the `admin` role, which means it writes its own audit record.
+   */
   isAdminRoute: boolean;
-  /** When the request arrived, if it has an idempotency key. Its body or handler may be slow. */
+  /**
+   * When the request arrived, if it has an idempotency key. This is recorded up front because the
+   * body or the handler may be slow.
+   */
   readonly start: CallStart | undefined;
-  /** Set by a strict route. Throws if the parsed body has a field that belongs elsewhere. */
+  /**
+   * Set by strict routes. Throws if the parsed body contains a field that belongs elsewhere in the
+   * request.
+   */
   checkBody: ((body: unknown) => void) | undefined;
   readonly writes: RequestWrites;
-  /** True once the handler and all middleware have returned the response. */
+  /** True once the handler and all middleware have returned. */
   hasResponded: boolean;
-  /** The latest error, if its response reports that the request has had no effect. */
+  /** The most recent error, if its response tells the client that the request had no effect. */
   errorWithoutEffect: QuorateError | undefined;
 };
 
@@ -88,12 +102,15 @@ export function openScope(c: Context, service: Service, caller: Caller): void {
   c.set("caller", caller);
 }
 
-/** Returns undefined until the request is authenticated. */
+/** Returns the request's scope, or undefined if the request hasn't been authenticated. */
 export function findScope(c: Context | undefined): RequestScope | undefined {
   return typeof c?.get === "function" ? c.get(SCOPE_KEY) : undefined;
 }
 
-/** Throws `QUORATE_ARGUMENT_INVALID` unless `c` is the context of an authenticated request. */
+/**
+ * Returns the request's scope. Throws `QUORATE_ARGUMENT_INVALID` if `c` isn't the context of an
+ * authenticated request.
+ */
 export function scopeOf(c: Context | undefined): RequestScope {
   const scope = findScope(c);
   if (scope !== undefined) return scope;
@@ -106,20 +123,23 @@ export function scopeOf(c: Context | undefined): RequestScope {
   });
 }
 
-/** Returns true if the client has left before the response. */
+/** Returns true if the client disconnected before it got a response. */
 export function hasClientLeft(c: Context): boolean {
-  // A complete response looks like a lost client. But that client may have been promised the work.
+  // A finished response looks the same as a disconnect, but it may have promised the client that
+  // the work will be done.
   if (findScope(c)?.hasResponded === true) return false;
   const { outgoing }: ServiceEnv["Bindings"] = c.env ?? {};
-  // The listener creates the signal of a request on demand, which is slow.
+  // Avoid the request's abort signal if possible, because the listener creates it lazily and that's
+  // slow.
   return outgoing?.destroyed ?? c.req.raw.signal.aborted;
 }
 
 /**
- * Throws `QUORATE_ABORTED` if the client has left. Call it after a wait that precedes the handler.
- * A handler that begins without its client would queue a command that no caller awaits.
+ * Throws `QUORATE_ABORTED` if the client has disconnected. Call this after any wait that comes
+ * before the handler, so that the handler doesn't queue a command that nobody is waiting for.
  *
- * A request that has already written continues. Otherwise a client could cut a series in half.
+ * A request that has already written is allowed to continue. Otherwise a client could interrupt a
+ * sequence of writes halfway through.
  */
 export function rejectIfClientLeft(c: Context): void {
   const hasWritten = findScope(c)?.writes.mayHaveEffect === true;

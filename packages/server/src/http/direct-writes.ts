@@ -1,8 +1,10 @@
-// Finds the writes that a handler makes without its context `c`: with `node.call`, a lock or SQL.
-// If they did not count, a later error would report the outcome `none`, or redirect the request.
+// Detects writes that a handler makes without passing its context `c`, such as through `node.call`,
+// a lock or SQL. If we missed them, a later error could wrongly report a `none` outcome or redirect
+// the request.
 //
-// An `AsyncLocalStorage` finds the request of such a write, but slows every request down. So it is
-// used only from the first direct write on. That write counts for all requests in flight.
+// Attributing these writes to a request takes an `AsyncLocalStorage`, which slows down every
+// request, so we only enable it after seeing the first direct write. That first write is attributed
+// to every request in flight.
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { ServiceNode } from "../node/service-node.ts";
@@ -16,7 +18,7 @@ export class DirectWrites {
     node.addWriteObserver((writing) => this.#observe(writing));
   }
 
-  /** Runs the handlers of a request, and adds their direct writes to `writes`. */
+  /** Runs a request's handlers and records any direct writes they make in `writes`. */
   during(writes: RequestWrites, handle: () => Promise<void>): Promise<void> {
     if (this.hasSeenAny) return this.#current.run(writes, handle);
     writes.unattributed = this;
@@ -28,7 +30,8 @@ export class DirectWrites {
     const writes = this.#current.getStore();
     if (writes === undefined) return writing;
     writes.add(writing);
-    // `add` handles a rejection. A new promise still reports one that the caller overlooks.
+    // `add` marks the promise as handled. Return a new one so that an error the caller ignores is
+    // still reported as an unhandled rejection.
     return writing.then((result) => result);
   }
 }

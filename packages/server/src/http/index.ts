@@ -1,4 +1,4 @@
-// Helpers for the Hono routes of an application, and the types of the built-in responses.
+// Helpers for writing an application's Hono routes, along with the types of the built-in responses.
 
 export { Hono } from "hono";
 

@@ -1,5 +1,5 @@
-// Helpers for the routes of other Quorate packages. They do not check their arguments and follow
-// semantic versioning.
+// Route helpers for use by other Quorate packages. They don't validate their arguments and aren't
+// covered by semantic versioning.
 
 export { isDeeperThan } from "../json/json-value.ts";
 export { scopeOf } from "./context.ts";

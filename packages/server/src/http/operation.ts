@@ -1,5 +1,5 @@
-// The middleware that describes a route for the OpenAPI document, and that applies the rules which
-// all routes of its kind share.
+// Middleware that describes a route in the OpenAPI document and applies the behaviour common to
+// that kind of route.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { MiddlewareHandler } from "hono";
@@ -10,23 +10,25 @@ import { checkSchemas } from "./requests/schemas.ts";
 import { rejectHeaders } from "./requests/validators.ts";
 import { type Declaration, declaring, type Fields, type Responses } from "./route-list.ts";
 
-/** The description of a route. */
+/** Describes a route for the OpenAPI document. */
 export type Operation = {
   readonly summary: string;
   /**
-   * Adds the parameters that all routes of this kind have. A `read` also compares `If-Match` and
-   * `If-None-Match` with its `ETag`, and a `write` rejects these headers. The handler of a `write`
-   * does not run if its client has already left.
+   * Adds the standard parameters for this kind of route. A `read` also checks `If-Match` and
+   * `If-None-Match` against the response's `ETag`. A `write` rejects those headers, and skips the
+   * handler if the client has already disconnected.
    */
   readonly kind?: "read" | "write" | "watch" | "changes";
-  /** The handler evaluates `If-Match` and `If-None-Match` itself, with `conditionsOf`. */
+  /**
+   * Set this if the handler evaluates `If-Match` and `If-None-Match` itself using `conditionsOf`.
+   */
   readonly evaluatesConditions?: boolean;
   /**
-   * Describes a body that the handler reads without `validateJson`, and does not check it: the
-   * media type, or a schema for each field of a JSON object.
+   * Documents a body that the handler reads without `validateJson`. Pass either a media type or a
+   * schema for each field of a JSON object. The body isn't validated.
    */
   readonly body?: string | Fields;
-  /** For the kinds `watch` and `changes`, a schema describes each event. */
+  /** For `watch` and `changes` routes, the schema describes a single event. */
   readonly responses: Responses;
 };
 
@@ -42,7 +44,7 @@ const operationSchema = schema.exactObject<Operation>({
 
 const conditionNames = ["if-match", "if-none-match"];
 
-/** Returns the middleware that describes its route in `/openapi.json`. */
+/** Returns middleware that documents a route in `/openapi.json`. */
 export function operation(description: Operation): MiddlewareHandler {
   checkArgument(operationSchema, "description", description);
   if (typeof description.body === "object") checkSchemas(description.body);

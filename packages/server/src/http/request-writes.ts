@@ -1,31 +1,38 @@
-// Records whether an HTTP request may have changed the cluster.
+// Tracks whether an HTTP request may have changed the cluster.
 //
-// The outcome `none` promises that a request has had no effect and will have none, so a client may
-// retry it. The error that ends a request cannot prove that. A handler may have caught the failure
-// of an earlier write, a write may still be in flight, and a handler continues after a timeout.
+// A `none` outcome promises that the request had no effect and never will, so the client can safely
+// retry it. The request's final error isn't enough to establish this: the handler may have caught
+// an earlier write's failure, a write may still be in flight, or the handler may keep running after
+// a timeout.
 
 import type { ServerResponse } from "node:http";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 
-/** The writes of one request: commands, and administrative changes of the cluster. */
+/**
+ * Tracks the writes that a request makes, including both commands and administrative changes to the
+ * cluster.
+ */
 export class RequestWrites {
-  /** Writes that may belong to this request, or to any other. See direct-writes.ts. */
+  /**
+   * Set if there may be writes that can't be attributed to a specific request. See
+   * direct-writes.ts.
+   */
   unattributed: { readonly hasSeenAny: boolean } | undefined;
-  /** The writes that have begun, without those that are known to have had no effect. */
+  /** The number of writes started, excluding those known to have had no effect. */
   #count = 0;
   #isClosed = false;
 
-  /** True if a write has taken effect, is in flight, or has failed with an unknown outcome. */
+  /** True if any write has taken effect, is still in flight, or failed with an unknown outcome. */
   get mayHaveEffect(): boolean {
     return this.#count > 0 || this.unattributed?.hasSeenAny === true;
   }
 
-  /** True if more than one write may have an effect. */
+  /** True if more than one write may have taken effect. */
   get areSeveral(): boolean {
     return this.#count > 1 || this.unattributed?.hasSeenAny === true;
   }
 
-  /** Begins a write, and returns its promise. Throws `QUORATE_ABORTED` after `close`. */
+  /** Starts and tracks a write. Throws `QUORATE_ABORTED` if `close` has been called. */
   track<Result>(write: () => Promise<Result>): Promise<Result> {
     if (this.#isClosed) throw tooLate();
     const writing = write();
@@ -33,7 +40,10 @@ export class RequestWrites {
     return writing;
   }
 
-  /** Counts a write that has begun, unless it fails with the outcome `none`. */
+  /**
+   * Tracks a write that has already started. The write stops counting if it fails with a `none`
+   * outcome.
+   */
   add(writing: Promise<unknown>): void {
     this.#count += 1;
     writing.catch((error: unknown) => {
@@ -42,12 +52,17 @@ export class RequestWrites {
     });
   }
 
-  /** Records that a tracked write has resolved with a rejection, which has no effect. */
+  /**
+   * Records that a tracked write's promise resolved but the command was rejected, so it had no
+   * effect.
+   */
   onRejected(): void {
     this.#count -= 1;
   }
 
-  /** Rejects all later writes. Call it before a response reports that the request had no effect. */
+  /**
+   * Blocks any further writes. Call this before telling the client that the request had no effect.
+   */
   close(): void {
     this.#isClosed = true;
   }
@@ -55,7 +70,10 @@ export class RequestWrites {
 
 const writesKey: unique symbol = Symbol("request writes");
 
-/** Returns the writes of the request with this response. The listener and the routes share them. */
+/**
+ * Returns the write tracker for a request. It's stored on the response so that the listener and the
+ * routes can share it.
+ */
 export function writesOf(
   outgoing: ServerResponse & { [writesKey]?: RequestWrites },
 ): RequestWrites {

@@ -1,54 +1,54 @@
-// Lists the routes of Hono apps with everything that their middleware declares: role, parameters,
-// body and responses. The default roles, the checks of `strictRoutes` and the OpenAPI document
-// derive from this list.
+// Lists the routes in Hono apps, along with the role, parameters, body and responses that their
+// middleware declares. This list drives the default role checks, `strictRoutes` and the OpenAPI
+// document.
 
 import type { StandardSchema } from "@quorate/state";
 import type { Hono } from "hono";
 import { findTargetHandler } from "hono/utils/handler";
 import type { Role } from "../access/rules.ts";
 
-/** A Hono app, whatever its type arguments are. */
+/** Any Hono app, regardless of its type arguments. */
 export type Routes = Pick<Hono, "routes">;
 
 /**
- * Synchronous schemas by name, of valibot or any other Standard Schema library. A field is
- * optional if its schema accepts undefined.
+ * Maps field names to synchronous schemas from Valibot or any other Standard Schema library. A
+ * field is optional if its schema accepts undefined.
  */
 export type Fields = Readonly<Record<string, StandardSchema>>;
 
 /**
- * The successes of a route by status. Each is the schema of a JSON body, the media type of another
- * body, or null for a response without a body.
+ * A route's successful responses, keyed by status. Each value is a schema for a JSON body, a media
+ * type for any other body, or null if there's no body.
  */
 export type Responses = Readonly<Record<number, StandardSchema | string | null>>;
 
-/** The facts that one middleware contributes to the description of its route. */
+/** The part of a route's description that one middleware contributes. */
 export type Declaration = {
   readonly summary?: string;
   readonly role?: Role;
   readonly query?: Fields;
   readonly headers?: Fields;
-  /** The fields of a JSON object, or the media type of a body that the handler reads itself. */
+  /** The fields of a JSON body, or a media type if the handler reads the body itself. */
   readonly body?: Fields | string;
   readonly responses?: Responses;
-  /** The schemas in `responses` describe server-sent events. */
+  /** True if the schemas in `responses` describe server-sent events. */
   readonly sendsEvents?: boolean;
-  /** The route responds with 304 if the caller's copy is current. */
+  /** True if the route responds with a 304 when the client's copy is up to date. */
   readonly isConditionalRead?: boolean;
 };
 
-/** A route of the application, or a built-in route. */
+/** An application route or a built-in route. */
 export type ListedRoute = {
   readonly method: string;
   readonly path: string;
-  /** The role that a client needs. */
+  /** The minimum role required to use the route. */
   readonly role: Role;
   readonly declared: Declaration;
 };
 
 const declarations = new WeakMap<object, Declaration>();
 
-/** Records the facts that a middleware contributes, and returns the middleware. */
+/** Attaches a declaration to a middleware function and returns the function. */
 export function declaring<Middleware extends object>(
   declaration: Declaration,
   middleware: Middleware,
@@ -58,15 +58,19 @@ export function declaring<Middleware extends object>(
 }
 
 export function declarationOf(handler: Routes["routes"][number]["handler"]): Declaration {
-  // Hono wraps the handlers of a nested app that has its own `onError`.
+  // Unwrap the handler first, because Hono wraps the handlers of any nested app that has its own
+  // `onError`.
   return declarations.get(findTargetHandler(handler)) ?? {};
 }
 
-/** Lists each method and path once. If several apps have the same route, the first app counts. */
+/**
+ * Returns one entry per method and path. If several apps define the same route, the first one wins.
+ */
 export function listRoutes(apps: readonly Routes[]): readonly ListedRoute[] {
   const listed = new Map<string, ListedRoute>();
   for (const app of apps) {
-    // Hono has one entry for each handler of a route, and the method ALL for `app.use`.
+    // Hono lists each of a route's handlers separately, and lists `app.use` middleware under the
+    // ALL method.
     const entries = app.routes.filter(({ method }) => method !== "ALL");
     for (const [key, ofRoute] of Map.groupBy(entries, ({ method, path }) => `${method} ${path}`)) {
       const [first] = ofRoute;

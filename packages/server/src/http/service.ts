@@ -1,25 +1,30 @@
-// Everything that the routes and the middleware of one node share.
+// The state shared by a node's routes and middleware.
 
 import type { DiagnosisLine } from "@quorate/raft";
 import type { ServiceNode } from "../node/service-node.ts";
 import type { ChangeStreams } from "./streams/change-streams.ts";
 import type { EventStreams } from "./streams/event-streams.ts";
 
-/** One node, and the parts that `serve` adds to it. */
+/** A node together with the components that `serve` adds to it. */
 export type Service = {
   readonly node: ServiceNode;
-  /** The version of the program. */
+  /** The application's version. */
   readonly version: string | undefined;
-  /** The open watches that are sent as server-sent events. */
+  /** Open watches that are streamed as server-sent events. */
   readonly events: EventStreams;
-  /** The open change feeds. */
   readonly changes: ChangeStreams;
-  /** Returns why this node is not a member or has no leader, or undefined if all is well. */
+  /**
+   * Explains why this node isn't a member or doesn't have a leader. Returns undefined if neither
+   * applies.
+   */
   diagnose(): readonly DiagnosisLine[] | undefined;
-  /** Explains the rejection of a command to people. Returns undefined for an unknown code. */
+  /**
+   * Returns a human-readable message for a rejected command, or undefined if the code isn't
+   * recognized.
+   */
   describeRejection(code: string, details: unknown): string | undefined;
-  /** Returns true once the node has begun to shut down. */
+  /** Returns true once the node has started shutting down. */
   isDraining(): boolean;
-  /** Reports an error that is a defect of the service. */
+  /** Reports an unexpected error, which indicates a bug in the service. */
   onDefect(error: unknown): void;
 };

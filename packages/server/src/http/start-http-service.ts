@@ -1,5 +1,5 @@
-// Creates the Hono app of a running node, together with the parts that live as long as the app:
-// watches, feeds, and the monitor of the node's membership.
+// Creates the Hono app for a running node, along with the components that share its lifetime:
+// watches, feeds and the membership monitor.
 
 import { systemClock as clock } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
@@ -33,7 +33,7 @@ export type HttpServiceOptions = Omit<HttpOptions, "nodeRoutes" | "onOriginRejec
 export type HttpService = HttpApp & {
   /** See `RunningService.drain`. */
   readonly drain: () => Promise<void>;
-  /** Ends the streams and timers of this service. The node keeps running. */
+  /** Closes the service's streams and cancels its timers, but leaves the node running. */
   readonly close: () => void;
 };
 
@@ -51,7 +51,8 @@ export function startHttpService<S extends State>(
   const maxStreams = options.limits?.maxWatches ?? defaultHttpLimits.maxWatches;
   const events = new EventStreams({ node: raft, machine, clock, maxStreams, onDefect });
   const feed = new EventFeed({ node, monitor: node.monitor, clock });
-  // A client that uses HTTP needs the leader's HTTP address, not that of its client port.
+  // Clients that connect over HTTP must be redirected to the leader's HTTP address rather than its
+  // client port.
   const addressOf = (member: string) => withoutScheme(addresses.of(member)?.http);
   const clients = new RequestHandler(node, addressOf, clock);
 

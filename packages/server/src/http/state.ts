@@ -1,5 +1,5 @@
-// The functions with which a Hono handler calls the replicated state and sends the result. They
-// take the idempotency key, the consistency level and the user from the context of the request.
+// Helpers that Hono handlers use to call the replicated state and send the result. They take the
+// idempotency key, consistency level and user from the request context.
 
 import { codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -43,7 +43,10 @@ import { type ChangesView, problemEvent } from "./streams/change-streams.ts";
 import { endingWithRequest } from "./streams/observed-bodies.ts";
 import { formatEvents } from "./streams/server-sent-events.ts";
 
-/** The commands and queries of a state. Each takes its input, and then the context of a request. */
+/**
+ * A state's commands and queries as functions. Each one takes its input followed by the request
+ * context.
+ */
 export type StateCallers<S extends State> = {
   readonly call: { readonly [Name in keyof S]: RouteCallers<S[Name]["commands"]> };
   readonly read: { readonly [Name in keyof S]: RouteCallers<S[Name]["queries"]> };
@@ -56,7 +59,10 @@ type RouteCallers<Functions> = {
   >;
 };
 
-/** The context is always required. The input may be omitted if it can be undefined. */
+/**
+ * The context argument is always required, but the input can be omitted if its type allows
+ * undefined.
+ */
 type RouteCaller<Input, Result> = undefined extends Input
   ? ((c: Context) => Result) & ((input: Input, c: Context) => Result)
   : (input: Input, c: Context) => Result;
@@ -65,8 +71,8 @@ const bodySchema = schema.object({});
 const batchOptionNames = schema.onlyKeys("atomic");
 
 /**
- * Returns the commands and queries of a state as typed functions for Hono handlers. Throws
- * `QUORATE_STATE_INVALID` unless `state` is an object of definitions.
+ * Returns a state's commands and queries as typed functions for use in Hono handlers. Throws
+ * `QUORATE_STATE_INVALID` if `state` isn't an object containing state definitions.
  *
  * @example
  * const { call } = callersOf({ counters });
@@ -79,21 +85,24 @@ export function callersOf<S extends State>(state: S): StateCallers<S> {
     call: callers(state, "call", withContextLast(callCommand)),
     read: callers(state, "read", withContextLast(readQuery)),
   };
-  return functions as StateCallers<S>; // the same names, with a context in place of options
+  return functions as StateCallers<S>; // same names, but taking a context instead of options
 }
 
-/** Runs a command once for each `Idempotency-Key`. Rejects if the command rejects or fails. */
+/**
+ * Runs a command, exactly once per `Idempotency-Key`. Rejects if the command is rejected or fails.
+ */
 export async function callCommand(c: Context, call: Call): Promise<unknown> {
   const run = traced(scopeOf(c).service.node, runRequest);
   return await run(call, c);
 }
 
 /**
- * Runs 1 to 1,000 commands in order, once for each `Idempotency-Key`. Each command has its own
- * result, so a rejected command does not undo the others. Rejects if the batch as a whole fails.
+ * Runs a batch of 1 to 1,000 commands in order, exactly once per `Idempotency-Key`. Each command
+ * gets its own result, so one rejected command doesn't roll back the others. The promise only
+ * rejects if the batch as a whole fails.
  *
- * With `atomic`, a rejected command undoes the others. The batch then rejects with the error of
- * that command, and `details.step` is its index.
+ * If `atomic` is set, a rejected command rolls back the whole batch. The promise then rejects with
+ * that command's error, and `details.step` gives its index.
  */
 export async function callBatch(
   c: Context,
@@ -104,7 +113,7 @@ export async function callBatch(
   checkArgument(batchOptionNames, "options", options);
   const run = traced(service.node, runRequest);
   const submit = batchCaller<object, unknown>({}, (checked) => run(checked, c));
-  // The types of the commands are unknown here.
+  // The cast is needed because the commands' types aren't known here.
   const results: readonly PromiseSettledResult<unknown>[] = await submit(
     () => calls as [],
     options,
@@ -116,7 +125,10 @@ export async function callBatch(
   );
 }
 
-/** Runs a query at the consistency level of the request. Rejects like `RaftNode.query`. */
+/**
+ * Runs a query at the consistency level the request asks for. Rejects with the same errors as
+ * `RaftNode.query`.
+ */
 export async function readQuery(c: Context, call: Call): Promise<unknown> {
   const scope = scopeOf(c);
   const { raft } = scope.service.node;
@@ -124,7 +136,8 @@ export async function readQuery(c: Context, call: Call): Promise<unknown> {
   const { permissions } = scope.caller;
   if (permissions !== undefined) await permissions.require(queryActions(call));
   const query = traced(scope.service.node, () => countedQuery(raft, call, options));
-  // Without a valid lease, the node serves a lease read as linearizable and returns that level.
+  // If the node doesn't hold a valid lease, a lease read falls back to a linearizable read, so
+  // report the level that was actually used.
   const { result, index, term, consistency } = await query(call, options);
   const ageMs = needsLeader[consistency] ? undefined : raft.currentStatus().stateAgeMs;
   scope.details = { clusterId: raft.clusterId, position: { index, term }, consistency, ageMs };
@@ -132,8 +145,8 @@ export async function readQuery(c: Context, call: Call): Promise<unknown> {
 }
 
 /**
- * Responds like `c.json`, and adds the index and term of the latest call or query: to the body,
- * and as the headers `Raft-Index` and `Raft-Term`.
+ * Like `c.json`, but adds the index and term of the most recent call or query to the body, and to
+ * the `Raft-Index` and `Raft-Term` headers.
  */
 export function respond(
   c: Context,
@@ -147,17 +160,21 @@ export function respond(
   return jsonResponse(c, { ...body, index, term }, { details, status, headers });
 }
 
-/** Responds with 204 and the headers `Raft-Index` and `Raft-Term` of the latest call or query. */
+/**
+ * Sends a 204 response with `Raft-Index` and `Raft-Term` headers from the most recent call or
+ * query.
+ */
 export function respondEmpty(c: Context): Response {
   const headers = headersOf(latestDetails(c));
   return c.body(null, 204, headers);
 }
 
 /**
- * Responds with server-sent events: the result of a query now, and whenever it changes.
- * `membersOf` turns a result into the JSON object of an event, to which the index is added.
+ * Streams a query's result as server-sent events, starting with the current result and sending
+ * another event whenever it changes. `membersOf` converts a result to the event's JSON object, and
+ * the log index is added to that object.
  *
- * Rejects with `QUORATE_CLUSTER_CHANGED` if `Last-Event-ID` is an event of another cluster.
+ * Rejects with `QUORATE_CLUSTER_CHANGED` if `Last-Event-ID` came from a different cluster.
  */
 export async function streamWatch(
   c: Context,
@@ -175,8 +192,9 @@ export async function streamWatch(
 }
 
 /**
- * Responds with the change feed of a table, such as `shop.orders`, as server-sent events.
- * `Last-Event-ID` takes precedence over `view.after`. Rejects with the errors of a feed.
+ * Streams the change feed for a table, such as `shop.orders`, as server-sent events. The
+ * `Last-Event-ID` header takes precedence over `view.after`. Rejects with the same errors as any
+ * other change feed.
  */
 export async function streamChanges(
   c: Context,
@@ -188,7 +206,8 @@ export async function streamChanges(
   const lastEventId = c.req.header("last-event-id") || undefined;
   const after = lastEventId ?? view.after;
   const body = await changes.open(table, { ...view, after }).catch((error: unknown) => {
-    // A browser never reconnects after an error response, so a temporary error becomes an event.
+    // Browsers never reconnect after an error response, so report retryable errors as an event
+    // instead.
     const isTemporary = isQuorateError(error) && error.retryable;
     if (lastEventId !== undefined && isTemporary) return formatEvents([problemEvent(error)]);
     throw error;
@@ -199,11 +218,14 @@ export async function streamChanges(
   });
 }
 
-/** Takes the context from the last argument of a caller: `buy(input, c)` or `total(c)`. */
+/**
+ * Adapts `run` so that the context can be passed as the last argument, whether or not there's an
+ * input: `buy(input, c)` or `total(c)`.
+ */
 function withContextLast(run: (c: Context, call: Call) => Promise<unknown>) {
   return (call: Call, c: Context | undefined): Promise<unknown> => {
     if (c !== undefined) return run(c, call);
-    // `scopeOf` rejects any value that is not a context.
+    // The cast is safe because `scopeOf` throws if the value isn't a context.
     return run(call.input as Context, { path: call.path, input: undefined });
   };
 }
@@ -214,8 +236,9 @@ async function runRequest(
   traceparent: string | undefined,
 ): Promise<unknown> {
   const scope = scopeOf(c);
-  // A queued command is dropped when its client leaves. But a client must not be able to cut a
-  // series of writes in half, or to keep a handler that continues alone from recording its work.
+  // A queued command is normally dropped if its client disconnects. There are two exceptions: a
+  // disconnect must not interrupt a series of writes halfway, and a handler that carries on after
+  // its client has gone must still be able to record its work.
   const hadClient = !hasClientLeft(c);
   const hasLeft = () => hadClient && !scope.writes.areSeveral && hasClientLeft(c);
   const { node } = scope.service;
@@ -232,7 +255,7 @@ async function runRequest(
       if (name.key !== undefined) name = { ...name, key: keyOfUser(user, name.key) };
     }
     stage = "permitted";
-    // A middleware may have added the key.
+    // `scope.start` may be unset if the idempotency key was added by middleware.
     const start =
       name.key === undefined ? undefined : (scope.start ?? node.machine.layer.noteStart());
     do {
@@ -267,7 +290,7 @@ function latestDetails(c: Context): ResponseDetails {
   );
 }
 
-/** Turns the details of a command's rejection into fields of the problem. */
+/** Flattens a rejected command's details so that they become fields of the problem response. */
 function explainRejection(service: Service, error: QuorateError): QuorateError {
   if (!("rejection" in error.details)) return error;
   const { rejection: given, ...ofBatch } = error.details;
@@ -276,7 +299,7 @@ function explainRejection(service: Service, error: QuorateError): QuorateError {
   if (described !== undefined) {
     return copyError(error, { message: described, hint: "", details });
   }
-  // The original hint names a function, which a caller over HTTP does not have.
+  // Replace the original hint, because it mentions a function that HTTP clients don't have.
   const hint = "Nothing was changed.";
   return copyError(error, { hint, details });
 }

@@ -1,5 +1,5 @@
-// Rejects the inputs that a route does not declare. An ignored input looks like success:
-// `PUT …?ifAbsent=true` would replace the value that it was meant to protect.
+// Rejects any input that a route doesn't declare. Silently ignoring one would look like success:
+// for example, `PUT …?ifAbsent=true` would overwrite the value it was meant to protect.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
@@ -20,26 +20,30 @@ import {
 const MAX_NAME_LENGTH = 64;
 
 /**
- * Returns a copy of an app in which each route with an `operation` takes only the parameters and
- * the body that it declares. Other requests get `QUORATE_REQUEST_INVALID`, which names the place
- * where the input belongs.
+ * Returns a copy of a Hono app in which every route with an `operation` only accepts the parameters
+ * and body that it declares. Other requests fail with `QUORATE_REQUEST_INVALID` and a message
+ * saying where the input belongs.
  */
 export function strictRoutes(routes: Routes): Hono {
   checkArgument(schema.port("Hono app", "basePath"), "routes", routes);
-  // Unlike a new app, this copy keeps the `onError` of the original.
-  const copy = (routes as Hono).basePath("/"); // it works with any type arguments
+  // Copy the app with `basePath`, because creating a new one would lose the original's `onError`
+  // handler.
+  const copy = (routes as Hono).basePath("/"); // works whatever the app's type arguments are
   copy.routes = routes.routes.map((entry) => ({ ...entry }));
   for (const { method, path, declared } of listRoutes([routes])) {
     const hasOperation = declared.summary !== undefined;
     const entries = copy.routes.filter((entry) => entry.method === method && entry.path === path);
-    // The checks follow `requireRole`, so that a forbidden request is still audited.
+    // Run the checks after `requireRole` so that forbidden requests are still audited.
     const first = entries.find(({ handler }) => declarationOf(handler).role === undefined);
     if (hasOperation && first !== undefined) first.handler = withChecks(first.handler, declared);
   }
   return new Hono().route("/", copy);
 }
 
-/** The checks are not a separate middleware, because each layer slows a write down. */
+/**
+ * Wraps the existing handler instead of adding a middleware, because every extra layer adds to
+ * write latency.
+ */
 function withChecks(handler: MiddlewareHandler, declared: Declaration): MiddlewareHandler {
   const checkBody = (body: unknown): void => rejectMisplacedFields(body, declared);
   return declaring<MiddlewareHandler>(declarationOf(handler), (c, next) => {
@@ -57,7 +61,8 @@ function rejectUnknownParameters(c: Context, declared: Declaration): void {
   for (const name of Object.keys(c.req.queries())) {
     if (!Object.hasOwn(query, name)) throw unknownInput("parameter", name, declared);
   }
-  // Only a follower reads this parameter, so the leader would accept a misspelled value.
+  // Validate `redirect` here because only followers read it, so the leader would otherwise accept a
+  // misspelled value.
   if (query["redirect"] === redirectQuery.redirect) checkQuery(c, redirectQuery);
 }
 
@@ -68,8 +73,9 @@ async function rejectBody(c: Context, declared: Declaration): Promise<void> {
 }
 
 /**
- * Rejects a field that belongs in the URL or in a header. The schema of the body rejects all other
- * unknown fields, so that a command reports them in the same way to routes and to clients.
+ * Rejects body fields that belong in the URL or a header. Other unknown fields are left to the
+ * body's schema, so that a command reports them the same way whether it's called through a route or
+ * by a client.
  */
 function rejectMisplacedFields(body: unknown, declared: Declaration): void {
   if (typeof declared.body !== "object") return;

@@ -1,21 +1,25 @@
-// Finds integers in JSON that JavaScript would round. The owner of a lock, for example, is often a
-// 64-bit number, and two rounded owners could be equal.
+// Detects JSON integers that JavaScript would round. For example, lock owners are often 64-bit
+// numbers, and rounding could make two different owners compare equal.
 
 type InexactInteger = {
-  /** In UTF-16 code units, from 0. */
+  /** The zero-based offset, in UTF-16 code units. */
   readonly position: number;
-  /** Names the integer, its rounded value and the remedy. */
+  /** An error message that gives the integer, its rounded value and the fix. */
   readonly message: string;
 };
 
-/** Shorter integers are exact. */
+/** Integers with fewer than 16 digits can always be represented exactly. */
 const longInteger = /\d{16}/;
-/** Strings are matched only to skip them. The digits of a fraction or an exponent do not match. */
+/**
+ * Matches long integers, but not the digits of a fraction or exponent. It also matches strings, so
+ * that digits inside them can be skipped.
+ */
 const stringOrLongInteger = /"(?:[^"\\]+|\\.)*"|(?<![\w.+-])-?\d{16,}(?![\d.eE])/g;
 
 /**
- * Returns the first integer in valid JSON that would not be returned as it is written. Numbers with
- * a fraction or an exponent are written as floating-point numbers, so they are always accepted.
+ * Returns the first integer in a valid JSON document that wouldn't survive a round trip unchanged.
+ * Numbers with a fraction or exponent are clearly meant as floating point, so they're always
+ * accepted.
  */
 export function findInexactInteger(json: string): InexactInteger | undefined {
   if (!longInteger.test(json)) return undefined;

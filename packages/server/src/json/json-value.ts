@@ -1,6 +1,6 @@
-// Converts the data of a state to JSON, and finds JSON values that the state cannot store.
+// Converts state data to JSON, and detects JSON values that can't be stored in the state.
 
-/** Any value that JSON can express. */
+/** Any value that can be represented in JSON. */
 export type JsonValue =
   | null
   | boolean
@@ -9,12 +9,12 @@ export type JsonValue =
   | readonly JsonValue[]
   | { readonly [key: string]: JsonValue };
 
-/** Levels of arrays and objects that a value may have. */
+/** The maximum nesting depth of arrays and objects in a value. */
 export const maxNesting = 100;
 
 /**
- * Converts plain data to JSON. Bigints become decimal strings, bytes become base64, and `NaN` and
- * `Infinity` become null. Undefined stays undefined.
+ * Converts plain data to a JSON value. Bigints become decimal strings, byte arrays become base64,
+ * and `NaN` and `Infinity` become null. Undefined is returned unchanged.
  */
 export function plainJson(data: unknown): JsonValue | undefined {
   switch (typeof data) {
@@ -41,8 +41,8 @@ function plainMember([name, value]: [string, unknown]): [string, JsonValue][] {
 }
 
 /**
- * Returns why a value cannot be stored: a number is too large, such as `1e999`, or a string is not
- * Unicode, such as `"\ud800"`.
+ * Returns the reason a value can't be stored, or undefined if it can. JSON allows numbers that
+ * overflow, such as `1e999`, and strings that aren't valid Unicode, such as `"\ud800"`.
  */
 export function whyUnstorable(value: JsonValue): string | undefined {
   if (typeof value === "number" && !Number.isFinite(value)) {
@@ -50,7 +50,7 @@ export function whyUnstorable(value: JsonValue): string | undefined {
   }
   if (typeof value === "string" && !value.isWellFormed()) return "a text has half a surrogate pair";
   if (typeof value !== "object" || value === null) return undefined;
-  // An entry is an array of name and value, so names are checked too.
+  // Each object entry is a `[name, value]` array, so the recursion checks property names too.
   for (const part of Array.isArray(value) ? value : Object.entries(value)) {
     const reason = whyUnstorable(part);
     if (reason !== undefined) return reason;
@@ -59,8 +59,9 @@ export function whyUnstorable(value: JsonValue): string | undefined {
 }
 
 /**
- * Returns true if JSON has more than `levels` levels of arrays and objects. It scans the string,
- * because parsing deep JSON takes many times longer than parsing flat JSON of the same size.
+ * Returns true if a JSON document nests arrays and objects more than `levels` deep. This scans the
+ * text instead of parsing it, because deeply nested JSON takes many times longer to parse than flat
+ * JSON of the same size.
  */
 export function isDeeperThan(levels: number, text: string): boolean {
   if (text.length <= levels) return false;
@@ -74,7 +75,7 @@ export function isDeeperThan(levels: number, text: string): boolean {
   return level > levels;
 }
 
-/** Returns the position of the next quote that is not escaped. */
+/** Returns the position of the next unescaped quote after `start`. */
 function endOfString(text: string, start: number): number {
   for (let end = text.indexOf('"', start + 1); end !== -1; end = text.indexOf('"', end + 1)) {
     let backslashes = 0;

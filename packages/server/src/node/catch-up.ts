@@ -1,10 +1,14 @@
-// A read without a query, for routes that respond from the status or the snapshot of the node.
+// Performs an empty read, for routes that respond with the node's status or snapshot instead of a
+// query result.
 
 import type { Queried, QueryOptions } from "@quorate/raft";
 import { emptyQuery } from "@quorate/state/protocol";
 import type { ServiceNode } from "./service-node.ts";
 
-/** Resolves when the node is as recent as a read with these options requires. It does not retry. */
+/**
+ * Resolves once the node is up to date enough to serve a read with the given options. Failures
+ * aren't retried.
+ */
 export function catchUp(
   raft: Pick<ServiceNode["raft"], "query">,
   options: QueryOptions,

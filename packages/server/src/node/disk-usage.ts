@@ -1,31 +1,32 @@
-// Measures the data directory of a node, and the file system that contains it.
+// Measures the size of a node's data directory and the file system it's on.
 
 import { lstat, readdir, statfs } from "node:fs/promises";
 import { join } from "node:path";
 
 export type DiskUsage = {
-  /** The space that the files of the node occupy, including the space that they reserve. */
+  /** Disk space used by the node's files, including space they've preallocated. */
   readonly dataBytes: number;
-  /** The space that the process may still use on the file system. */
+  /** File system space that's still available to this process. */
   readonly freeBytes: number;
   readonly totalBytes: number;
 };
 
-/** The unit of `blocks` in the result of `stat`. */
+/** `stat` reports `blocks` in units of this size. */
 const BLOCK_BYTES = 512;
 
-/** Rejects if the directory cannot be read. */
+/** Measures a directory's disk usage. Rejects if the directory can't be read. */
 export async function measureDisk(directory: string): Promise<DiskUsage> {
   const { bavail, blocks, bsize } = await statfs(directory);
   const dataBytes = await sizeOfFolder(directory);
   return { dataBytes, freeBytes: bavail * bsize, totalBytes: blocks * bsize };
 }
 
-/** Makes one call at a time, because the writes of the log need the same pool of threads. */
+/** Stats files one at a time to avoid tying up the thread pool, which log writes also depend on. */
 async function sizeOfFolder(folder: string): Promise<number> {
   let sizeBytes = 0;
   for (const name of await readdir(folder)) {
-    // Compaction may remove a file meanwhile, and only root can read the folder `lost+found`.
+    // Ignore errors, because compaction may have just deleted the file and `lost+found` is only
+    // readable by root.
     sizeBytes += await sizeOfEntry(join(folder, name)).catch(() => 0);
   }
   return sizeBytes;

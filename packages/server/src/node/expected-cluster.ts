@@ -1,7 +1,8 @@
-// Rejects the requests of a caller that began with another cluster, before they have an effect.
+// Rejects requests from a client that was previously talking to a different cluster, before they
+// can take effect.
 //
-// A restored or newly bootstrapped cluster repeats the sessions, indexes and revisions of the old
-// cluster. Without this check, the caller would use values that now belong to other callers.
+// A restored or newly bootstrapped cluster reuses the old cluster's sessions, indexes and
+// revisions. Without this check, a client could keep using values that now belong to someone else.
 
 import { clusterChanged, clusterIdHeader } from "@quorate/client/protocol";
 import { QuorateError } from "@quorate/contracts";
@@ -9,16 +10,17 @@ import type { ServiceNode } from "./service-node.ts";
 
 type Raft = Pick<ServiceNode["raft"], "clusterId" | "currentStatus">;
 
-/** Limits the part of a caller's header that an error quotes. */
+/** The client-supplied cluster ID is truncated to this length before it's included in an error. */
 const MAX_ID_LENGTH = 128;
 
 /**
- * Throws if the caller expects a cluster to which the node does not belong. A node never changes
- * its cluster, so one check at the start of a request is enough.
+ * Throws if the node doesn't belong to the cluster that the client expects. Nodes never change
+ * cluster, so it's enough to check once at the start of each request.
  *
- * Only a node with a leader throws `QUORATE_CLUSTER_CHANGED`, which ends a client. Other nodes
- * throw `QUORATE_NO_LEADER`, so that the caller tries the next node: one node with an empty or a
- * foreign disk must not end all clients of a cluster that works.
+ * `QUORATE_CLUSTER_CHANGED` is fatal for a client, so it's only thrown by a node that has a leader.
+ * Other nodes throw `QUORATE_NO_LEADER`, which makes the client try the next node. Otherwise one
+ * node with an empty data directory, or one from another cluster, could shut down every client of a
+ * healthy cluster.
  */
 export function checkCluster(raft: Raft, expectedId: string | undefined): void {
   if (expectedId === undefined || expectedId === raft.clusterId) return;
@@ -32,12 +34,14 @@ export function checkCluster(raft: Raft, expectedId: string | undefined): void {
   throw new QuorateError({ code: "QUORATE_NO_LEADER", message });
 }
 
-/** Returns the id in the header `Raft-Cluster-Id` of a request. */
+/** Returns the cluster ID from a request's `Raft-Cluster-Id` header, if there is one. */
 export function expectedClusterOf({ headers }: Request): string | undefined {
   return headers.get(clusterIdHeader) ?? undefined;
 }
 
-/** Returns the header `Raft-Cluster-Id` of a response, or none for a node without a cluster. */
+/**
+ * Returns the `Raft-Cluster-Id` response header, or no headers if the node hasn't joined a cluster.
+ */
 export function clusterHeaderOf({ clusterId }: Pick<Raft, "clusterId">): Record<string, string> {
   return clusterId === undefined ? {} : { [clusterIdHeader]: clusterId };
 }

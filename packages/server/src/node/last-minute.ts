@@ -1,11 +1,12 @@
-// Records the last minute of a node, so that a cluster page can show it as soon as it opens.
+// Records the last minute of a node's status so that the dashboard can show recent history as soon
+// as it opens.
 
 import type { Clock } from "@quorate/contracts";
 import { healthOf, type MemberHealth, type MonitoredNode } from "@quorate/raft";
 
-/** The view of one node at one moment. */
+/** A node's view of the cluster at one point in time. */
 export type Sample = {
-  /** Milliseconds since 1970 on the clock of this node. */
+  /** Milliseconds since the Unix epoch, according to this node's clock. */
   readonly timeMs: number;
   readonly role: string;
   readonly term: number;
@@ -16,15 +17,21 @@ export type Sample = {
 
 const WINDOW_MS = 60_000;
 const INTERVAL_MS = 1000;
-/** Events bring a sample forward. This spacing limits a flood of events to 600 samples a minute. */
+/**
+ * The minimum gap between samples. Events trigger an early sample, so this caps a flood of events
+ * at 600 samples a minute.
+ */
 const SPACING_MS = 100;
 
-/** Takes a sample every second, and after each event of the node. */
+/** Samples the node's status once a second and after each node event. */
 export class LastMinute {
   readonly #node: MonitoredNode;
   readonly #clock: Clock;
   readonly #unsubscribe: () => void;
-  /** The times are monotonic, because a wall clock that is set would distort the past. */
+  /**
+   * Timestamps come from the monotonic clock so that adjusting the wall clock doesn't distort the
+   * history.
+   */
   #samples: { readonly atMs: number; readonly view: Omit<Sample, "timeMs"> }[] = [];
   #cancelTimer = (): void => {};
 
@@ -35,7 +42,7 @@ export class LastMinute {
     this.#takeSample();
   }
 
-  /** Returns the samples, oldest first. */
+  /** Returns the recorded samples, oldest first. */
   samples(): readonly Sample[] {
     const offsetMs = this.#node.monitor.wallClock() - this.#clock.now();
     return this.#samples.map(({ atMs, view }) => ({
@@ -58,7 +65,8 @@ export class LastMinute {
   #takeSample(): void {
     const status = this.#node.raft.currentStatus();
     const { role, term, leaderId, commitIndex } = status;
-    // A timer would keep the process of a stopped node alive.
+    // Stop sampling once the node has stopped, because a pending timer would keep the process
+    // alive.
     if (status.state !== "running") return;
     const nowMs = this.#clock.now();
     const members = healthOf(this.#node).members.map(({ id, state }) => ({ id, state }));

@@ -1,5 +1,5 @@
-// Sends events about the membership of this node: it waits to be added, it has joined, or it was
-// removed.
+// Emits an event when this node's membership changes: when it's waiting to be added, when it joins
+// and when it's removed.
 
 import type { Clock } from "@quorate/contracts";
 import type {
@@ -20,14 +20,19 @@ export type MonitorParts = {
   readonly onEvent: (event: ServerEvent) => void;
 };
 
-/** A node that may not campaign emits no events, so its status is polled while it has no leader. */
+/**
+ * How often to poll the status while there's no leader. Polling is needed because a node that isn't
+ * allowed to campaign doesn't emit any events.
+ */
 const REVIEW_MS = 250;
 const REVIEWED_EVENTS = new Set(["leaderChanged", "configurationChanged", "removed"]);
 
-/** Derives events from the status of one node. */
+/** Derives membership events from a node's status. */
 export class MembershipMonitor {
   readonly #parts: MonitorParts;
-  /** The last event about the membership; undefined for a node that started as a member. */
+  /**
+   * The last membership event emitted. Undefined if the node has been a member since it started.
+   */
   #place: "joining" | "joined" | "removed" | undefined;
   #cancelTimer: (() => void) | undefined;
   #isClosed = false;
@@ -37,7 +42,10 @@ export class MembershipMonitor {
     this.#review();
   }
 
-  /** Returns why this node is not a member or has no leader, or undefined if all is well. */
+  /**
+   * Explains why this node isn't a member or doesn't have a leader. Returns undefined if neither
+   * applies.
+   */
   diagnose(): readonly DiagnosisLine[] | undefined {
     const { node } = this.#parts;
     const status = node.currentStatus();
@@ -46,7 +54,7 @@ export class MembershipMonitor {
     return status.leaderId === undefined ? node.diagnose() : undefined;
   }
 
-  /** Follows the events of the node as long as it runs. */
+  /** Rechecks the node's membership after each relevant event, until the node stops. */
   async follow(events: AsyncIterable<NodeEvent>): Promise<void> {
     for await (const event of events) {
       if (REVIEWED_EVENTS.has(event.type)) this.#review();
@@ -116,7 +124,10 @@ export class MembershipMonitor {
   }
 }
 
-/** The command requires `--http`, so it has a placeholder if the options name no such address. */
+/**
+ * Builds the flags for `quorate members add`. The command requires `--http`, so a placeholder is
+ * used if no HTTP address is configured.
+ */
 function flagsFor({ peer, http = "HOST:PORT", client }: MemberAddress): string {
   const known = { peer, http: http.replace(/^http:\/\//, ""), client };
   return Object.entries(known)
@@ -125,8 +136,8 @@ function flagsFor({ peer, http = "HOST:PORT", client }: MemberAddress): string {
 }
 
 /**
- * Returns true if a configuration in the log lists this node. The initial configuration of an empty
- * node does not count, because it always lists the node.
+ * Returns true if this node appears in a configuration that came from the log. An empty node's
+ * initial configuration doesn't count, because it always includes the node itself.
  */
 function isInLog({ id, configuration, configurationIndex }: NodeStatus): boolean {
   const isListed = configuration.voters.includes(id) || configuration.learners.includes(id);

@@ -1,6 +1,6 @@
-// Passes the decoded requests of `@quorate/client` to the node, and encodes the results. The client
-// port and the HTTP port both use it. Every request gets exactly one response, except that a watch
-// gets any number.
+// Passes decoded `@quorate/client` requests to the node and encodes the results. It's shared by the
+// client port and the HTTP port. Every request gets exactly one response, except for watches, which
+// can get any number.
 
 import type { ClientRequest } from "@quorate/client/protocol";
 import { type Clock, codeOf, type EntryId, isQuorateError, QuorateError } from "@quorate/contracts";
@@ -27,42 +27,44 @@ import { statusReport } from "./status-report.ts";
 import { countedQuery } from "./waiting-inputs.ts";
 import { type WatchCallbacks, OpenWatches, type Watch } from "./watches.ts";
 
-/** The parts of a `StateNode` that serve clients. */
+/** The subset of `StateNode` needed to serve clients. */
 export type ServedNode = Pick<
   StateNode<State>,
   "id" | "cluster" | "addresses" | "runRequest" | "raft" | "machine" | "monitor"
 >;
 
-/** Requests with one response. */
+/** A request that gets exactly one response. */
 export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" | "cluster" }>;
 
 export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex">;
 
 type HandleOptions = {
   readonly audit?: Audit | undefined;
-  /** Returns true once the client no longer waits. Its queued command is dropped then. */
+  /**
+   * Returns true once the client has stopped waiting, in which case its queued command is dropped.
+   */
   readonly hasLeft?: (() => boolean) | undefined;
 };
 
-/** The client's end of a watch, where responses and failures are bytes. */
+/** The client side of a watch, which receives results and failures as encoded bytes. */
 export type Watcher = Pick<WatchCallbacks, "isReady"> &
   Record<"onResult" | "onEnd", (bytes: Uint8Array) => void>;
 
 /**
- * Returns the address at which clients reach a node: `HOST:PORT` and, over HTTP, a path.
- * Undefined if the node has no such address.
+ * Returns the address clients should use to reach a member, or undefined if it doesn't have one.
+ * The format is `HOST:PORT`, followed by any path prefix for HTTP.
  */
 export type AddressOf = (memberId: string) => string | undefined;
 
-/** The index and term of responses that do not come from the log. */
+/** A placeholder index and term for responses that don't correspond to a log entry. */
 const noEntry: EntryId = { index: 0, term: 0 };
-/** The longest time that a query may wait. */
+/** The upper limit on a query's timeout, whatever the client asks for. */
 const MAX_WAIT_MS = 60_000;
 
 /**
- * Throws `QUORATE_FORBIDDEN` unless the caller has the role that the request needs. For an
- * administrative request, returns the function that audits its result. Also throws
- * `QUORATE_INPUT_INVALID/malformedBytes`.
+ * Throws `QUORATE_FORBIDDEN` if the caller doesn't have the role that the request requires, or
+ * `QUORATE_INPUT_INVALID/malformedBytes` if the request can't be decoded. For admin requests,
+ * returns a function that records the outcome in the audit log.
  */
 export function checkRole(caller: Caller, request: ClientRequest): Audit | undefined {
   switch (request.type) {
@@ -70,7 +72,8 @@ export function checkRole(caller: Caller, request: ClientRequest): Audit | undef
       return caller.requireAdmin({ action: "transfer leadership", input: request.to ?? "" });
     case "write":
       if (isBundleRequest(request.request)) caller.checkBundle();
-      // Without an administrative command, only the role `write` is required.
+      // A request that doesn't contain any admin commands only needs the `write` role, so skip
+      // decoding it.
       if (!mayCall(request.request, caller.control.adminCommands)) {
         return caller.requireCommands([]);
       }
@@ -86,8 +89,9 @@ export function checkRole(caller: Caller, request: ClientRequest): Audit | undef
 }
 
 /**
- * Returns false if a request certainly calls none of these commands. A request contains the paths
- * of its commands as UTF-8, and searching its bytes is cheaper than decoding them.
+ * Returns false if the request definitely doesn't call any of the given commands. Command paths are
+ * encoded as plain UTF-8, so searching the raw bytes works and is cheaper than decoding the
+ * request.
  */
 function mayCall(request: Uint8Array, paths: ReadonlySet<string>): boolean {
   const bytes = Buffer.from(request.buffer, request.byteOffset, request.length);
@@ -95,7 +99,7 @@ function mayCall(request: Uint8Array, paths: ReadonlySet<string>): boolean {
   return false;
 }
 
-/** Serves requests with one node. */
+/** Handles client requests on behalf of a node. */
 export class RequestHandler {
   readonly watches: OpenWatches;
   readonly #node: ServedNode;
@@ -107,7 +111,7 @@ export class RequestHandler {
     this.#addressOf = addressOf;
   }
 
-  /** The id of the node's cluster; undefined while it belongs to none. */
+  /** The node's cluster ID, or undefined if it hasn't joined a cluster yet. */
   get clusterId(): string | undefined {
     return this.#node.raft.clusterId;
   }
@@ -117,15 +121,16 @@ export class RequestHandler {
   }
 
   /**
-   * Throws unless the node may respond to a client of this cluster. Any client may read the status.
+   * Throws if the client expects a different cluster from this node's. Status requests are always
+   * allowed.
    */
   checkCluster({ type }: Pick<ClientRequest, "type">, expectedId: string | undefined): void {
     if (type !== "status") checkCluster(this.#node.raft, expectedId);
   }
 
   /**
-   * Resolves with the encoded result or failure, and never rejects. `asked` is a promise if the
-   * request still waits for the option `authorize`.
+   * Handles a request and resolves to the encoded result or failure. Never rejects. `asked` is a
+   * promise if the request is still waiting for a decision from the `authorize` option.
    */
   async handle(
     asked: SingleRequest | Promise<SingleRequest>,
@@ -158,7 +163,7 @@ export class RequestHandler {
     }
   }
 
-  /** Starts a watch. The watcher is never called before this method returns. */
+  /** Starts a watch. The watcher's callbacks are never invoked before this method returns. */
   watch(request: WatchRequest, { isReady, onResult, onEnd }: Watcher): Watch {
     const { call, minIndex } = request;
     const { raft, id } = this.#node;
@@ -175,7 +180,8 @@ export class RequestHandler {
       },
       onError,
     };
-    // A client does not wait for this node to find a leader: it asks the next node.
+    // Fail immediately if there's no leader, since the client can try the next node instead of
+    // waiting.
     const watch = this.watches.follow(call, callbacks, { startMs: 0 });
     return watch;
   }
@@ -186,7 +192,7 @@ export class RequestHandler {
     return callSpan(call, this.#node, call.traceparent).around(query);
   }
 
-  /** Encodes an error, with the details that a client needs to continue at another node. */
+  /** Encodes an error, adding the details a client needs to retry on another node. */
   #failure(thrown: unknown): Uint8Array {
     const { names } = this.#node.monitor;
     const error = names.inError(withRemoval(thrown, this.#node.raft));
@@ -221,12 +227,15 @@ export function tooLarge(
   });
 }
 
-/** Returns the result of a request that does not enter the log. `value` must be plain data. */
+/** Builds the result for a request that isn't written to the log. `value` must be plain data. */
 function okResult({ index, term }: EntryId, value: unknown): CallResult {
   return { type: "ok", index, term, replayed: false, value: value as Data | undefined };
 }
 
-/** The error is retryable, because another node may respond, whatever stopped this node. */
+/**
+ * This error is always retryable, because another node may be able to respond regardless of why
+ * this one stopped.
+ */
 function stopped(id: string, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_CLOSED",
@@ -237,7 +246,10 @@ function stopped(id: string, cause: unknown): QuorateError {
   });
 }
 
-/** A watch must not go back to a state that is older than a response that its client has. */
+/**
+ * The error for a watch whose result would be older than one the client has already seen.
+ * Delivering that result would make the state appear to go backwards.
+ */
 function behindClient(
   id: string,
   details: { minIndex: number; lastApplied: number },

@@ -1,4 +1,5 @@
-// The part of a node that the server uses. Tests replace it, to run without sockets and Raft.
+// The subset of a node that the server depends on. Tests substitute a fake so that they can run
+// without sockets or Raft.
 
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";

@@ -1,4 +1,4 @@
-// The status that `client.status()` returns. `GET /v1/status` extends it.
+// Builds the report returned by `client.status()`. `GET /v1/status` returns a superset of it.
 
 import type { StatusReport } from "@quorate/client";
 import { decodeAddress } from "@quorate/raft/internal";
@@ -39,7 +39,7 @@ export function statusReport({
   };
 }
 
-/** Returns the id of the member with a display name. An id or an unknown name stays as it is. */
+/** Resolves a member's display name to its ID. IDs and unknown names are returned unchanged. */
 export function memberIdOf({ raft, monitor }: ServiceNode, name: string): string {
   const { voters, learners } = raft.currentStatus().configuration;
   return [...voters, ...learners].find((id) => monitor.names.of(id) === name) ?? name;

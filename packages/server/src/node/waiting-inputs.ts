@@ -1,22 +1,25 @@
-// Limits the memory of the inputs that a node keeps for watches and waiting queries.
+// Limits the memory used by the inputs of watches and pending queries.
 //
-// Limiting their number is not sufficient. A request of 250 kB can decode to 16 MiB of heap, so a
-// single reader could exhaust the memory of the process.
+// Limiting the number of requests isn't enough, because a 250 kB request can decode to 16 MiB of
+// heap. A single reader could then make the process run out of memory.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state";
 import { heapBytesOf } from "@quorate/state/internal";
 
-/** Smaller inputs do not count, so a client with large inputs cannot block the usual reads. */
+/**
+ * Inputs up to this size are exempt from the limit, so that a client sending large inputs can't
+ * block ordinary reads.
+ */
 const SMALL_BYTES = 2048;
 const MAX_BYTES = 16 * 1024 * 1024;
 
-/** The usage of each node. All ports of a node share one limit. */
+/** Memory usage is tracked per node, so all of a node's ports share the same limit. */
 const usages = new WeakMap<object, { sizeBytes: number }>();
 
 /**
- * Counts the input of a call against the limit of `raft`, and returns the idempotent function that
- * releases it. Throws `QUORATE_BUSY` or `QUORATE_INPUT_INVALID/notPlainData`.
+ * Charges a call's input against the memory limit for `raft`, and returns an idempotent function
+ * that releases it. Throws `QUORATE_BUSY` or `QUORATE_INPUT_INVALID/notPlainData`.
  */
 export function countInput(raft: object, { path, input }: Call): () => void {
   let sizeBytes = path.length + heapBytesOf(input);
@@ -31,7 +34,10 @@ export function countInput(raft: object, { path, input }: Call): () => void {
   };
 }
 
-/** Runs a query, and counts its input until it has ended. Throws like `countInput`. */
+/**
+ * Runs a query, charging its input against the memory limit until it finishes. Throws the same
+ * errors as `countInput`.
+ */
 export function countedQuery<Options, Result>(
   raft: { query(call: Call, options: Options): Promise<Result> },
   call: Call,

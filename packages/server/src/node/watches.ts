@@ -1,6 +1,6 @@
-// The watches of clients on the state of one node, for every protocol. If a client reads slowly,
-// only the latest result of each watch waits for it. The node decides when a watch can begin and
-// when it must end.
+// Manages client watches on a node's state, independently of the protocol. If a client reads
+// slowly, only the latest result of each watch is buffered. The node decides when a watch can start
+// and when it has to end.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { CurrentWatches, type WatchPatience } from "@quorate/node/internal";
@@ -15,23 +15,23 @@ export type WatchParts = {
   readonly clock: Clock;
 };
 
-/** The client's end of a watch. */
+/** The client side of a watch. */
 export type WatchCallbacks = {
-  /** Returns false while the client has not read earlier results. */
+  /** Returns false until the client has read the previous results. */
   readonly isReady: () => boolean;
   readonly onResult: (result: unknown, index: number) => void;
-  /** Called if the node ends the watch. */
+  /** Called when the watch is ended by the node rather than the client. */
   readonly onError: (error: unknown) => void;
 };
 
 export type Watch = {
-  /** Call this when the client has read the earlier results. */
+  /** Call this when the client has read the previous results and is ready for more. */
   resume(): void;
   /** Call this when the client stops watching. */
   end(): void;
 };
 
-/** The open watches of one protocol. */
+/** Tracks the open watches for one protocol. */
 export class OpenWatches {
   readonly #watches: CurrentWatches;
   readonly #node: WatchParts["node"];
@@ -48,7 +48,7 @@ export class OpenWatches {
     return this.#watches.size;
   }
 
-  /** Watches a query. The callbacks are never called before this method returns. */
+  /** Starts watching a query. The callbacks are never invoked before this method returns. */
   follow(query: Call | Uint8Array, callbacks: WatchCallbacks, options: WatchPatience): Watch {
     let latest: { readonly result: unknown; readonly index: number } | undefined;
     const resume = (): void => {
@@ -84,7 +84,7 @@ export class OpenWatches {
     return { resume, end };
   }
 
-  /** Ends all watches and rejects new watches, so that their clients continue at another node. */
+  /** Fails all open watches and rejects new ones, so that clients move to another node. */
   close(): void {
     this.#isClosed = true;
     this.#watches.failAll(serverClosing());

@@ -1,12 +1,12 @@
-// Parses, checks and formats addresses, without network access.
+// Parses, validates and formats addresses. Nothing here touches the network.
 
 import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/adapter-kit";
 
-/** The address of an HTTP interface. */
+/** The address of a node's HTTP API. */
 export type HttpAddress = HostPort & {
-  /** The node, or a proxy in front of it, serves HTTPS. */
+  /** True if the node, or a proxy in front of it, serves HTTPS. */
   readonly isTls?: boolean;
-  /** The prefix that a proxy removes, such as `/quorate`. Without a final slash. */
+  /** The path prefix that a proxy strips, such as `/quorate`, without a trailing slash. */
   readonly path?: string;
 };
 
@@ -14,8 +14,8 @@ const httpAddressParts =
   /^(?:(?<scheme>https?):\/\/)?(?<rest>[^/]*)(?<path>(?:\/(?!\.+(?:\/|$))[\w.~%@:+-]+)*)\/?$/;
 
 /**
- * Parses an HTTP address: `HOST:PORT`, `http://HOST:PORT` or `https://HOST:PORT`, each with an
- * optional path. Returns undefined if it is invalid.
+ * Parses an address of the form `HOST:PORT`, `http://HOST:PORT` or `https://HOST:PORT`, optionally
+ * followed by a path. Returns undefined if the address is invalid.
  */
 export function parseHttpAddress(text: string): HttpAddress | undefined {
   const { scheme, rest = "", path = "" } = httpAddressParts.exec(text)?.groups ?? {};
@@ -28,7 +28,8 @@ export function parseHttpAddress(text: string): HttpAddress | undefined {
 }
 
 /**
- * Returns the base URL of an HTTP interface, in the normal form in which addresses are compared.
+ * Returns the base URL for an HTTP address, normalized so that addresses can be compared as
+ * strings.
  */
 export function urlOf(httpAddress: HttpAddress): string {
   const { isTls, path = "", ...address } = httpAddress;
@@ -37,8 +38,8 @@ export function urlOf(httpAddress: HttpAddress): string {
 }
 
 /**
- * Returns the host and the normal form of an address of a member, or undefined if it is invalid.
- * The address `http` is a URL, and the other two are `HOST:PORT`.
+ * Normalizes a member's address and returns it along with its host, or undefined if it's invalid.
+ * `http` addresses are URLs, while `peer` and `client` addresses are `HOST:PORT`.
  */
 export function normalAddress(
   purpose: "peer" | "http" | "client",

@@ -1,4 +1,5 @@
-// The limits of both ports are declared as rows: a whole number with a default and a line of help.
+// Helpers for declaring the limits on both ports. Each limit is a row in an option table: an
+// integer with a default value and a line of help text.
 
 import type { schema } from "@quorate/contracts/adapter-kit";
 import { type OptionRow, type OptionTable, row } from "@quorate/contracts/internal";

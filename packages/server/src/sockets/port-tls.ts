@@ -1,8 +1,8 @@
-// TLS for either port: the node's certificate, a limit on unfinished handshakes, and the
-// certificates of clients.
+// TLS support for both ports. This module manages the node's certificate, limits pending handshakes
+// and verifies client certificates.
 //
-// A client's certificate is checked after the handshake, so that a rejected client receives the
-// reason. It is checked again while the connection is open.
+// Client certificates are verified after the handshake rather than during it, so that a rejected
+// client can be told why. They're also rechecked while the connection is open.
 
 import type { Socket } from "node:net";
 import { type Server, type TlsOptions, TLSSocket } from "node:tls";
@@ -17,30 +17,36 @@ import type { Remote } from "../access/access-control.ts";
 
 const { object, optional, text } = schema;
 
-/** Checks the option `tls` of a port. */
+/** Validates a port's `tls` option. */
 export const tlsSchema: schema.Schema = optional(
   object<CertificateSet>({ ca: optional(text), cert: text, key: text }),
 );
 
 type PortTlsParts<S> = {
   readonly createServer: (options: TlsOptions) => S;
-  /** The limit of unfinished handshakes. Beyond it, the oldest handshake is closed. */
+  /** The maximum number of pending handshakes. When it's exceeded, the oldest one is closed. */
   readonly maxHandshakes: number;
   readonly handshakeMs: number;
-  /** Returns the milliseconds since 1970, for the validity of certificates. */
+  /**
+   * Returns the time in milliseconds since the Unix epoch. Used to check certificate validity
+   * periods.
+   */
   readonly wallClock?: (() => number) | undefined;
 };
 
-/** A TLS server whose certificates can be replaced. */
+/** A TLS server whose certificates can be replaced while it's running. */
 export class PortTls<S extends Server> {
   readonly server: S;
   readonly #trust: PeerTrust | undefined;
   readonly #wallClock: () => number;
   #inUse: { readonly tls: CertificateSet; readonly credentials: Credentials };
-  /** The sockets in the handshake, by address. The oldest comes first. */
+  /**
+   * Sockets that haven't finished their handshake, keyed by remote address and ordered oldest
+   * first.
+   */
   readonly #handshakes = new Map<string, Socket>();
 
-  /** Throws `QUORATE_TLS_FAILED/unusable`. */
+  /** Throws `QUORATE_TLS_FAILED/unusable` if the certificates can't be used. */
   constructor(tls: CertificateSet, parts: PortTlsParts<S>) {
     const {
       createServer,
@@ -60,12 +66,14 @@ export class PortTls<S extends Server> {
       rejectUnauthorized: false,
       handshakeTimeout,
     });
-    // Node reports a handshake that has timed out, but leaves its socket open.
+    // Node.js reports a handshake timeout but leaves the socket open, so we have to destroy it
+    // ourselves.
     this.server.prependListener("tlsClientError", (_error, socket) => socket.destroy());
     this.server.prependListener("secureConnection", (socket) =>
       this.#handshakes.delete(addressOf(socket)),
     );
-    // This must run before the listener of `node:tls`, which begins the handshake.
+    // Prepend this listener so that the certificates are refreshed before `node:tls` starts the
+    // handshake.
     this.server.prependListener("connection", () => this.#refresh());
     this.server.on("connection", (socket: Socket) => {
       const address = addressOf(socket);
@@ -75,7 +83,10 @@ export class PortTls<S extends Server> {
     });
   }
 
-  /** Throws `QUORATE_TLS_FAILED/unusable`, and then changes nothing. */
+  /**
+   * Replaces the certificates. Throws `QUORATE_TLS_FAILED/unusable` and keeps the old ones if the
+   * new ones can't be used.
+   */
   replace(tls: CertificateSet): void {
     const credentials = credentialsOf(tls, this.#wallClock());
     this.#inUse = { tls, credentials };
@@ -83,20 +94,21 @@ export class PortTls<S extends Server> {
     this.server.setSecureContext(credentials.tlsOptions);
   }
 
-  /** Selects the certificates from their bundles again, if one has expired or become valid. */
+  /**
+   * Reselects certificates from their bundles if any has expired or become valid since they were
+   * loaded.
+   */
   #refresh(): void {
     const { tls, credentials } = this.#inUse;
     if (!credentials.isOutdated(this.#wallClock())) return;
     try {
       this.replace(tls);
     } catch {
-      // The renewed certificate is unusable, so the previous certificate stays in use.
+      // The renewed certificate is unusable, so keep serving the previous one.
     }
   }
 
-  /**
-   * Closes the oldest connections that have not finished their handshake, until `keep` are left.
-   */
+  /** Closes pending handshakes, oldest first, until at most `keep` remain. */
   closeHandshakes(keep = 0): void {
     for (const [address, socket] of this.#handshakes) {
       if (this.#handshakes.size <= keep) return;
@@ -113,8 +125,8 @@ export class PortTls<S extends Server> {
       const rejection = trust.rejectionOf(socket);
       const presented = trust.certificateOf(socket);
       if (rejection !== undefined || presented === undefined) return { rejection: rejection ?? "" };
-      // Node escapes line breaks within the values of a subject, so a value cannot forge a line.
-      // Contrary to its type, the subject may be missing.
+      // Splitting on newlines is safe because Node.js escapes them in subject values, so a value
+      // can't forge a `CN=` line. Despite its declared type, `subject` can be undefined.
       const names = (presented.subject ?? "").split("\n").filter((line) => line.startsWith("CN="));
       return { name: names.length === 1 ? names.join("").slice("CN=".length) : "" };
     };
@@ -122,7 +134,7 @@ export class PortTls<S extends Server> {
   }
 }
 
-/** Returns the address of the other end. */
+/** Returns a socket's remote address and port. */
 export function addressOf(socket: Socket): string {
   return `${socket.remoteAddress}:${socket.remotePort}`;
 }

@@ -1,5 +1,5 @@
-// Starts the user's program in each process of a simulated cluster. A program crashes, pauses and
-// restarts together with its process.
+// Runs the user's application in each process of a simulated cluster. The application crashes,
+// pauses and restarts along with its process.
 
 import type { RaftNodeOptions } from "@quorate/raft";
 import type { State } from "@quorate/state";
@@ -15,7 +15,7 @@ import { type ApplicationFaults, FaultInjector } from "./faults.ts";
 import type { AnyApplication, NodeContext } from "./options.ts";
 import { startApplicationNode } from "./start-node.ts";
 
-/** One call of `main`. */
+/** A single invocation of the application's `main` function. */
 export type Program = { readonly context: NodeContext<State>; hasReturned: boolean };
 
 type ApplicationParts = {
@@ -28,9 +28,12 @@ export class Application {
   readonly options: AnyApplication;
   readonly cluster: Cluster;
   readonly faults: FaultInjector;
-  /** Aborted when the programs must return. */
+  /** Aborted to tell every running `main` function to return. */
   readonly ending: AbortController = new AbortController();
-  /** True at the end of the run. No call commits afterwards, so programs may fail. */
+  /**
+   * Set at the end of the run. Calls no longer commit after that, so errors from `main` are
+   * ignored.
+   */
   isClosed = false;
   readonly #random: SeededRandom;
   readonly #jumps: ClockJumps;
@@ -47,12 +50,12 @@ export class Application {
     cluster.world.settleAfterEveryEvent();
   }
 
-  /** Returns undefined while the machine is down, or its node is starting. */
+  /** Returns undefined if the host is down or its node is still starting. */
   programOf({ running }: Machine): Program | undefined {
     return running && this.#programs.get(running.process);
   }
 
-  /** Starts the node of a process, and then its program. Returns the Raft node. */
+  /** Starts the process's node, then calls `main`. Returns the underlying Raft node. */
   async start(
     { state, release }: { readonly state: State; readonly release: number },
     ports: RaftNodeOptions<unknown, unknown, unknown>,
@@ -95,7 +98,10 @@ export class Application {
     program.hasReturned = true;
   }
 
-  /** Returns a signal of the process's own, because listeners of a crashed program must not run. */
+  /**
+   * Gives each process its own abort signal, so that listeners registered by a crashed process
+   * never run.
+   */
   #signalOf(process: Process): AbortSignal {
     const { signal } = this.ending;
     if (signal.aborted) return signal;

@@ -1,34 +1,36 @@
-// Checks two properties of an application's committed effect batches: `elapsedMs` follows the true
-// time, and revisions are unique.
+// Checks two properties of an application's committed effect batches: that `elapsedMs` is
+// consistent with true time, and that revisions are unique.
 
 import type { CommittedCommand } from "@quorate/contracts";
 import type { ReplicatedState } from "@quorate/node/internal";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 
-/** The state of a node before or after an entry. */
+/** A summary of a node's state, captured before and after applying an entry. */
 type Progress = ReplicatedState["layer"]["progress"] & { readonly hash: string };
 
-/** A value of `elapsedMs`, and the earliest true time at which a leader can have read it. */
+/**
+ * An `elapsedMs` value, paired with the earliest true time at which a leader could have read it.
+ */
 type Reading = { readonly elapsedMs: number; readonly trueMs: number };
 
-/** The latest batch of one cluster id, and the readings that limit the time of the next batch. */
+/** A cluster's latest batch, along with the readings that bound the next batch's timestamp. */
 type Timeline = {
   readonly index: number;
   readonly term: number;
-  /** The time of the batch, when the first node applied it. */
+  /** The batch's `elapsedMs`, paired with the true time at which a node first applied it. */
   readonly applied: Reading;
   readonly limit: Reading;
 };
 
-/** The tolerance for `elapsedMs`, which is rounded to a whole number. */
+/** Allows for `elapsedMs` being rounded to a whole millisecond. */
 const ROUNDING_MS = 1.001;
 
 export class BatchChecker {
   readonly #cluster: Cluster;
   readonly #fastestRate: number;
   readonly #timelines = new Map<string, Timeline>();
-  /** The cluster id and term of each leader that has applied an entry of its own term. */
+  /** The cluster ID and term of every leader that has applied an entry from its own term. */
   readonly #leaderships = new Set<string>();
 
   constructor(cluster: Cluster) {
@@ -36,7 +38,7 @@ export class BatchChecker {
     this.#fastestRate = 1 + cluster.settings.faults.clockDrift;
   }
 
-  /** Applies the entries one at a time, and checks the state after each entry. */
+  /** Applies the entries one at a time so that the state can be checked after each one. */
   apply(
     member: { readonly machine: Machine; readonly state: ReplicatedState },
     entries: readonly CommittedCommand[],
@@ -47,7 +49,7 @@ export class BatchChecker {
         this.#leaderships.add(`${machine.clusterId} ${entry.term}`);
       }
       const before = progressOf(state);
-      // The engine for tables applies entries synchronously.
+      // There's nothing to await, because the table engine applies entries synchronously.
       void state.apply([entry]);
       const after = progressOf(state);
       this.#checkOrder(`index ${entry.index} at ${machine.id}`, before, after);
@@ -71,8 +73,8 @@ export class BatchChecker {
   }
 
   /**
-   * Checks that `elapsedMs` does not run faster than the fastest clock. If it did, a lock could
-   * expire while its holder still relies on it.
+   * Checks that `elapsedMs` doesn't advance faster than the fastest clock in the cluster. If it
+   * did, a lock could expire while its holder was still relying on it.
    */
   #checkRate(
     { machine, state }: { readonly machine: Machine; readonly state: ReplicatedState },
@@ -82,10 +84,11 @@ export class BatchChecker {
     const last = this.#timelines.get(machine.clusterId);
     if (last !== undefined && index <= last.index) return;
     const applied = { elapsedMs: state.layer.progress.elapsedMs, trueMs: world.nowMs };
-    // A new leader begins to count after it has applied the last batch of its predecessor.
+    // A new leader only starts counting time once it has applied its predecessor's last batch.
     let limit = last?.term === term ? last.limit : last?.applied;
     limit ??= { elapsedMs: 0, trueMs: 0 };
-    // A recovered cluster applies all batches of the lost cluster at once, so their times jump.
+    // A recovered cluster replays all of the lost cluster's batches at once, so `elapsedMs` is
+    // expected to jump for those.
     const isInherited = !this.#leaderships.has(`${machine.clusterId} ${term}`);
     if (!isInherited && this.#leadMs(applied) > this.#leadMs(limit) + ROUNDING_MS) {
       const countedMs = applied.elapsedMs - limit.elapsedMs;
@@ -99,7 +102,7 @@ export class BatchChecker {
     this.#timelines.set(machine.clusterId, { index, term, applied, limit });
   }
 
-  /** Returns by how much a reading is ahead of the fastest clock. */
+  /** Returns how far a reading is ahead of the fastest clock. */
   #leadMs({ elapsedMs, trueMs }: Reading): number {
     return elapsedMs - this.#fastestRate * trueMs;
   }

@@ -1,4 +1,4 @@
-// Sets the wall clocks of single machines forwards or back, and corrects them soon afterwards.
+// Makes a host's wall clock jump forwards or backwards, then corrects it a little later.
 
 import type { NodeId } from "@quorate/contracts";
 import type { Cluster } from "../cluster/cluster.ts";
@@ -7,14 +7,17 @@ import type { FaultInjector } from "./faults.ts";
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
-/** Each jump has one of these bounds, so that small errors are as frequent as large ones. */
+/**
+ * Each jump picks one of these upper bounds at random, so that small errors are as common as large
+ * ones.
+ */
 const MAX_ERRORS_MS = [1000, MINUTE_MS, DAY_MS, 3650 * DAY_MS];
 
 export class ClockJumps {
   readonly #cluster: Cluster;
   readonly #faults: FaultInjector;
   readonly #random: SeededRandom;
-  /** The latest jump of each machine. A jump outlasts a restart of the process. */
+  /** The latest jump on each host. Restarting the process doesn't undo a jump. */
   readonly #jumps = new Map<NodeId, { readonly byMs: number; readonly untilMs: number }>();
 
   constructor(cluster: Cluster, faults: FaultInjector, random: SeededRandom) {
@@ -24,7 +27,7 @@ export class ClockJumps {
     this.#planNext();
   }
 
-  /** Returns the current error of a machine's wall clock, in ms. */
+  /** Returns how far off a host's wall clock currently is, in milliseconds. */
   errorMs(id: NodeId): number {
     const jump = this.#jumps.get(id);
     if (jump === undefined || this.#faults.strengths.clockJump === 0) return 0;

@@ -1,20 +1,27 @@
-// The faults that only `simulateApplication` injects: jumps of wall clocks, and failures between a
-// node's call layer and Raft.
+// Faults that only `simulateApplication` injects: wall clock jumps, and failures between a node's
+// call layer and Raft.
 
 import type { FaultChoice, FaultOptions } from "../faults/fault-options.ts";
 import { checkOption } from "../options/invalid-option.ts";
 import type { SeededRandom } from "../world/random.ts";
 
 const kinds = {
-  /** Times a minute: the wall clock of one node is wrong for a short time, by up to ten years. */
+  /** How many times per minute a node's wall clock briefly jumps, by up to ten years. */
   clockJump: { usual: 15, max: 600 },
-  /** Probability that Raft rejects an entry of the leader, while later entries may commit. */
+  /**
+   * Probability that Raft rejects one of the leader's proposals. Later proposals may still commit.
+   */
   rejectedProposal: { usual: 0.02, max: 0.5 },
-  /** Probability that the proposal of an entry times out. The entry may still commit. */
+  /** Probability that a proposal times out. Its entry may still commit. */
   timedOutProposal: { usual: 0.01, max: 0.5 },
-  /** Probability that an entry waits up to 2 s on its way to Raft. Later entries wait behind it. */
+  /**
+   * Probability that a proposal stalls for up to 2 s before reaching Raft, holding up the proposals
+   * behind it.
+   */
   stalledProposal: { usual: 0.02, max: 1 },
-  /** Probability that a command exceeds its time limit when it runs again after a leader change. */
+  /**
+   * Probability that a command exceeds its time limit when it's re-executed after a leader change.
+   */
   timedOutCommand: { usual: 0.05, max: 1 },
   /** Probability that a command blocks its process for up to 20 ms. */
   slowCommand: { usual: 0.05, max: 1 },
@@ -22,10 +29,13 @@ const kinds = {
 
 export type ApplicationFaultKind = keyof typeof kinds;
 
-/** The strength of each fault that only an application has. 0 switches a fault off. */
+/** The strength of each application-level fault. Use 0 to disable a fault. */
 export type ApplicationFaults = { readonly [Kind in keyof typeof kinds]: number };
 
-/** A preset, or the strengths of some kinds of faults. Kinds that are not listed are off. */
+/**
+ * Either a preset, or a strength for each kind of fault you want. Any kind that isn't listed is
+ * disabled.
+ */
 export type ApplicationFaultChoice =
   | Extract<FaultChoice, string>
   | Partial<FaultOptions & ApplicationFaults>;
@@ -34,14 +44,14 @@ const names = Object.keys(kinds) as ApplicationFaultKind[];
 
 export const noApplicationFaults: ApplicationFaults = strengths(() => 0);
 
-/** Separates the faults of the application from those of its cluster. */
+/** Splits a fault selection into application-level faults and cluster-level faults. */
 export function splitFaults(
   choice: ApplicationFaultChoice,
   random: SeededRandom,
 ): { readonly own: ApplicationFaults; readonly ofCluster: FaultChoice } {
   if (choice === "all") return { own: strengths((kind) => kinds[kind].usual), ofCluster: choice };
   if (choice === "swarm") return { own: drawSwarm(random), ofCluster: choice };
-  // `expandFaults` rejects the invalid choice later.
+  // The choice is invalid, but pass it through so that `expandFaults` can report the error.
   if (typeof choice !== "object") return { own: noApplicationFaults, ofCluster: choice };
   for (const kind of names) {
     checkOption(`faults.${kind}`, choice[kind] ?? 0, [0, kinds[kind].max]);
@@ -62,17 +72,20 @@ function strengths(choose: (kind: ApplicationFaultKind) => number): ApplicationF
   return Object.fromEntries(names.map((kind) => [kind, choose(kind)])) as ApplicationFaults;
 }
 
-/** Decides when the faults of an application occur, and counts them. */
+/** Decides when to inject application-level faults, and counts them. */
 export class FaultInjector {
   readonly injected: Record<ApplicationFaultKind, number> = { ...noApplicationFaults };
-  /** The current strengths. All are 0 after the last fault. */
+  /** The current strength of each fault. These are all set to 0 when fault injection ends. */
   strengths: ApplicationFaults;
 
   constructor(initial: ApplicationFaults) {
     this.strengths = initial;
   }
 
-  /** Returns true, and counts the fault, with the probability that is set for this kind. */
+  /**
+   * Randomly decides whether to inject a fault, using its configured probability, and counts the
+   * fault if so.
+   */
   strikes(kind: ApplicationFaultKind, random: SeededRandom): boolean {
     const isHit = random.chance(this.strengths[kind]);
     if (isHit) this.injected[kind] += 1;

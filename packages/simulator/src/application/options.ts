@@ -1,4 +1,4 @@
-// The options of `simulateApplication`, and the values that a program receives.
+// Defines the options for `simulateApplication` and the context that's passed to the application.
 
 import type { Clock, Random } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
@@ -10,33 +10,38 @@ import { checkOption, invalidOption } from "../options/invalid-option.ts";
 import type { SimulationOptions } from "../options/options.ts";
 import type { ApplicationFaultChoice } from "./faults.ts";
 
-/** One process of a simulated application. */
+/** The context for one process of a simulated application. */
 export type NodeContext<S extends State, Release extends number = number> = {
   readonly node: StateNode<S>;
   /**
-   * The position of this process's state in `releases`. Comparing it narrows the type of `node`.
+   * The index in `releases` of the state that this process runs. Checking it narrows the type of
+   * `node`.
    */
   readonly release: Release;
-  /** The only source of time that the program may use outside of commands and queries. */
+  /**
+   * Outside commands and queries, the application must use this clock as its only source of time.
+   */
   readonly clock: Clock;
-  /** The only source of random numbers that the program may use outside of commands and queries. */
+  /**
+   * Outside commands and queries, the application must use this as its only source of randomness.
+   */
   readonly random: Random;
-  /** Waits for `ms` milliseconds on the clock of the process. */
+  /** Waits for `ms` milliseconds, as measured by this process's clock. */
   readonly sleep: (ms: number) => Promise<void>;
-  /** Aborted when a run with `settle` requires the program to return. */
+  /** Aborted when it's time for `main` to return. This only happens in runs that use `settle`. */
   readonly signal: AbortSignal;
-  /** For checks: false while the process is paused, and after its crash. */
+  /** Returns false if the process is paused or has crashed. Intended for use in checks. */
   readonly isRunning: () => boolean;
-  /** For checks: the true time since the start of the run, in ms. */
+  /** Returns the true time since the run started, in milliseconds. Intended for use in checks. */
   readonly trueMs: () => number;
-  /** Ends the run with a `SimulationFailure`. */
+  /** Fails the run with a `SimulationFailure`. */
   readonly report: (property: string, message: string) => void;
 };
 
-/** The states of an application, oldest first. */
+/** The state definition for each release of an application, oldest first. */
 export type Releases = readonly [State, ...State[]];
 
-/** A process that runs any of the releases. */
+/** The context for a process that could be running any of the releases. */
 export type NodeContextOf<R extends Releases> = {
   [At in keyof R]: NodeContext<
     R[At],
@@ -44,26 +49,39 @@ export type NodeContextOf<R extends Releases> = {
   >;
 }[number];
 
-/** The position of the last release. */
+/** The index of the latest release. */
 export type Latest<R extends Releases> = R extends readonly [State, ...infer Later]
   ? Later["length"]
   : never;
 
-/** How a run ends: the faults stop, all nodes run one release, and the programs return. */
+/**
+ * Configures the end of a run, when faults stop, every node moves to the same release, and `main`
+ * is asked to return.
+ */
 export type Settling<S extends State, Release extends number = number> = {
   /**
-   * The release with which the run ends. Nodes with another release restart. Default: the last.
+   * The release to finish on. Nodes running any other release are restarted. Defaults to the latest
+   * release.
    */
   readonly release?: Release;
-  /** How long the programs run without faults until their `signal` is aborted, in ms. Default 0. */
+  /**
+   * How long to let the application run without faults before aborting its `signal`, in
+   * milliseconds. Defaults to 0.
+   */
   readonly calmMs?: number;
-  /** The time for the programs to return, and again for `check`, in ms. Default 60 000. */
+  /**
+   * How long to wait for `main` to return, and then again for `check`, in milliseconds. Defaults to
+   * 60,000.
+   */
   readonly timeoutMs?: number;
-  /** Runs on one node after all programs have returned. The run fails if it throws or rejects. */
+  /**
+   * Runs on one node after `main` has returned on all of them. The run fails if this throws or
+   * rejects.
+   */
   readonly check: (context: NodeContext<S, Release>) => unknown;
 };
 
-/** The options that both forms of `simulateApplication` have. */
+/** Options shared by both overloads of `simulateApplication`. */
 type CommonOptions = Omit<
   SimulationOptions<never, unknown, unknown>,
   | "stateMachine"
@@ -75,45 +93,54 @@ type CommonOptions = Omit<
   | "faults"
   | "witness"
 > & {
-  /** As in `simulate`, with the additional kinds of `ApplicationFaults`. */
+  /** The same as in `simulate`, but also accepts the kinds listed in `ApplicationFaults`. */
   readonly faults?: ApplicationFaultChoice;
   /**
-   * Keeps all wall clocks within this many ms of each other, and removes `clockJump` from the
-   * presets of `faults`. By default, the wall clocks differ by minutes and drift.
+   * Keeps all wall clocks within this many milliseconds of each other, and removes `clockJump` from
+   * the `faults` presets. By default, wall clocks drift and can be minutes apart.
    */
   readonly wallClockErrorMs?: number;
-  /** As in `startNode`. The defaults are those of a machine with unlimited memory. */
+  /** The same as in `startNode`. The defaults assume that the host has unlimited memory. */
   readonly stateLimits?: Partial<StateLimits>;
-  /** As in `startNode`. */
+  /** The same as the `limits` option of `startNode`. */
   readonly limits?: NodeLimits;
-  /** Called with the error that a command threw. Default: the run fails. */
+  /** Called when a command throws. By default, the run fails. */
   readonly onCommandFailed?: (failure: CommandFailure) => void;
 };
 
-/** The options for an application with one release. */
+/** Options for an application with a single release. */
 export type ApplicationOptions<S extends State> = CommonOptions & {
   readonly state: S;
-  /** Called at every start of a process. The run fails if it rejects while its node runs. */
+  /**
+   * Called every time a process starts. The run fails if this rejects while the node is still
+   * running.
+   */
   readonly main: (context: NodeContext<S>) => Promise<unknown>;
   readonly settle?: Settling<S>;
 };
 
-/** The options for an application with several releases. */
+/** Options for an application with several releases. */
 export type ReleasesOptions<
   R extends Releases,
   Final extends number = Latest<R>,
 > = CommonOptions & {
   /**
-   * The states, oldest first. All nodes start with the first release. The fault `upgrade`
-   * restarts a node with another release.
+   * The state definition for each release, oldest first. Every node starts on the first release,
+   * and the `upgrade` fault restarts a node on a different one.
    */
   readonly releases: R;
-  /** Called at every start of a process. The run fails if it rejects while its node runs. */
+  /**
+   * Called every time a process starts. The run fails if this rejects while the node is still
+   * running.
+   */
   readonly main: (context: NodeContextOf<R>) => Promise<unknown>;
   readonly settle?: Settling<R[Final], Final>;
 };
 
-/** The options of either form, with `releases` always set and without the types of the states. */
+/**
+ * The normalized options from either overload, with `releases` always set and the state types
+ * erased.
+ */
 export type AnyApplication = CommonOptions & {
   readonly releases: Releases;
   readonly main: (context: NodeContext<State>) => Promise<unknown>;
@@ -137,13 +164,14 @@ const optionsSchema = schema.object({
 });
 
 /**
- * Validates the options, and converts `state` to `releases`. Throws `QUORATE_OPTIONS_INVALID` or
- * `QUORATE_STATE_INVALID`.
+ * Validates the options and converts `state` to `releases`. Throws `QUORATE_OPTIONS_INVALID` or
+ * `QUORATE_STATE_INVALID` if validation fails.
  */
 export function checkApplication(options: unknown): AnyApplication {
   const hint = "pass { seed, state, main } or { seed, releases, main }";
   check(optionsSchema, { name: "", value: options, hint });
-  // `check` has verified these fields. `expandOptions` validates the others.
+  // The cast is safe because `check` has validated these fields. `expandOptions` validates the
+  // rest.
   const { state, ...given } = options as Omit<AnyApplication, "releases"> & {
     readonly state?: State;
     readonly releases?: readonly State[];

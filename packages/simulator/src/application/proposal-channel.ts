@@ -1,5 +1,5 @@
-// Carries the leader's entries from the call layer to Raft, and injects faults there. The
-// channel may stall, reject an entry or report a timeout, but it never reorders entries.
+// Passes the leader's proposals from the call layer to Raft, injecting faults along the way. The
+// channel can stall, reject a proposal or report a timeout, but it never reorders proposals.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Process } from "../ports/process.ts";
@@ -10,20 +10,26 @@ type ChannelParts = {
   readonly process: Process;
   readonly faults: FaultInjector;
   readonly random: SeededRandom;
-  /** Returns true at the end of a run. Entries are then dropped, so that the nodes converge. */
+  /**
+   * Returns true once the run is ending. From then on, proposals are dropped so that the nodes can
+   * converge.
+   */
   readonly isClosed: () => boolean;
 };
 
 export class ProposalChannel {
   readonly #parts: ChannelParts;
-  /** The waiting proposals, oldest first. Undefined unless the channel is stalled. */
+  /** Proposals queued behind a stall, oldest first. Undefined when the channel isn't stalled. */
   #stalled: (() => void)[] | undefined;
 
   constructor(parts: ChannelParts) {
     this.#parts = parts;
   }
 
-  /** Calls `propose` now, later or never. */
+  /**
+   * Calls `propose` immediately, after a stall, or not at all, depending on which faults are
+   * injected.
+   */
   send<Result>(propose: () => Promise<Result>): Promise<Result> {
     const { process, faults, random, isClosed } = this.#parts;
     const { promise, resolve, reject } = Promise.withResolvers<Result>();

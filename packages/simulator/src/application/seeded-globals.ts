@@ -1,5 +1,5 @@
-// Replaces the global sources of time and random numbers while a command or a query runs. Otherwise
-// a seed would not repeat its run.
+// Replaces the global clock and random number generators while a command or query is running.
+// Otherwise a run couldn't be reproduced from its seed.
 
 import type { Random } from "@quorate/contracts";
 
@@ -7,7 +7,7 @@ type Sources = { readonly wallTime: () => number; readonly random: Random };
 type Replacement = readonly [owner: object, name: string, value: unknown];
 
 /**
- * Returns a function that runs synchronous code with seeded globals, and restores them after it.
+ * Returns a wrapper that runs synchronous code with seeded globals and then restores the originals.
  */
 export function withSeededGlobals(sources: Sources): <T>(run: () => T) => T {
   const replacements = replacementsFor(sources);
@@ -38,18 +38,19 @@ function replacementsFor({ wallTime, random }: Sources): readonly Replacement[] 
   ];
 }
 
-/** Returns the function that undoes the replacement. */
+/** Replaces a property and returns a function that restores it. */
 function replace([owner, name, value]: Replacement): () => void {
   const original = Object.getOwnPropertyDescriptor(owner, name);
   Object.defineProperty(owner, name, { value, configurable: true, writable: true });
   return () => {
-    // The methods of `crypto` belong to its prototype.
+    // The `crypto` methods are inherited from its prototype, so deleting the override restores
+    // them.
     if (original === undefined) Reflect.deleteProperty(owner, name);
     else Object.defineProperty(owner, name, original);
   };
 }
 
-/** Returns a UUID of version 4. */
+/** Returns a version 4 UUID. */
 function randomUuid(random: Random): string {
   return "xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx".replaceAll(/[xy]/g, (placeholder) => {
     const digit = Math.floor(random() * 16);

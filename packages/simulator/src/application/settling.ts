@@ -1,5 +1,6 @@
-// The end of an application's run, after the last fault: every node must serve calls again. With
-// `settle`, the nodes then run one release, the programs return, and the user's check runs.
+// Finishes an application run once the faults have stopped, by checking that every node can serve
+// calls again. If `settle` is set, it then moves all nodes to the same release, waits for `main` to
+// return, and runs the user's check.
 
 import { messageOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
@@ -14,7 +15,7 @@ const DEFAULT_TIMEOUT_MS = 60_000;
 export async function endApplication(application: Application, until: RunUntil): Promise<void> {
   const { settle } = application.options;
   application.faults.strengths = noApplicationFaults;
-  // Check this before the deploy, because a restart would hide a node that hangs.
+  // Check this before deploying the final release, because the restart would hide a hung node.
   await untilServing(application, until);
   await serveDuringOutage(application.cluster, until, (victims) => {
     const unserved = probeMembers(application);
@@ -30,7 +31,7 @@ export async function endApplication(application: Application, until: RunUntil):
   application.isClosed = true;
 }
 
-/** Returns the name of a release in scripts and failures. */
+/** Returns the name used for a release in fault scripts and failure reports. */
 export function nameOfRelease(release: number): string {
   return `release ${release}`;
 }
@@ -44,7 +45,10 @@ function deploy({ cluster, options }: Application, settle: Settling<State>): voi
   }
 }
 
-/** Returns a function that lists the members whose `ready()`, which needs a commit, is pending. */
+/**
+ * Probes each member with `ready()`, which requires a commit. Returns a function that lists the
+ * members that aren't ready yet.
+ */
 function probeMembers(application: Application): () => readonly Machine[] {
   const probes = new Map<Program, "waiting" | "served">();
   const isServed = (machine: Machine): boolean => {
@@ -87,7 +91,8 @@ async function endPrograms(application: Application, settle: Settling<State>, un
       `main has not returned on ${idsOf(busy())} within ${timeoutMs} ms: ` +
       "let it return when its signal is aborted, or raise settle.timeoutMs",
   });
-  // The program of a removed node may wait for ever. It must not write during the check.
+  // On a node that was removed from the cluster, `main` may never return. Crash those nodes so that
+  // they can't write during the check.
   for (const machine of cluster.machines.filter(isBusy)) {
     machine.isRetired = true;
     machine.crash();

@@ -1,5 +1,5 @@
-// `simulateApplication`: runs a program in every process of a simulated cluster, on a real
-// `startNode`.
+// Implements `simulateApplication`, which runs an application on top of the real `startNode` in
+// every process of a simulated cluster.
 
 import { ReplicatedState } from "@quorate/node/internal";
 import type { State } from "@quorate/state";
@@ -23,20 +23,21 @@ import {
 } from "./options.ts";
 import { endApplication, nameOfRelease } from "./settling.ts";
 
-/** A run of an application in which every property held. */
+/** The result of an application run in which every property held. */
 export type ApplicationResult = SimulationResult & { readonly faults: ApplicationFaults };
 
 /**
- * Runs an application under faults, in virtual time. Checks the properties of `simulate`, the
- * properties of `elapsedMs` and revisions, and `settle.check`.
+ * Runs an application in virtual time while injecting faults. Checks the same properties as
+ * `simulate`, plus the guarantees for `elapsedMs` and revisions, and finally runs `settle.check`.
  *
- * The same options give the same run. Rejects with a `SimulationFailure` if a property is violated,
- * and with `QUORATE_OPTIONS_INVALID` on invalid options. A failed run is not shrunk.
+ * The same options always produce the same run. Rejects with a `SimulationFailure` if a property is
+ * violated, or with `QUORATE_OPTIONS_INVALID` if the options are invalid. Failing runs aren't
+ * shrunk.
  */
 export function simulateApplication<const R extends Releases, Final extends number = Latest<R>>(
   options: ReleasesOptions<R, Final>,
 ): Promise<ApplicationResult>;
-/** The short form for an application with one release. */
+/** Shorthand for an application with a single release. */
 export function simulateApplication<S extends State>(
   options: ApplicationOptions<S>,
 ): Promise<ApplicationResult>;
@@ -44,17 +45,19 @@ export async function simulateApplication(given: unknown): Promise<ApplicationRe
   const options = checkApplication(given);
   const random = new SeededRandom(options.seed);
   const { own, ofCluster } = chooseFaults(options, random.fork());
-  // The checks of a program usually assume that the cluster keeps its data.
+  // Default `mayLoseCluster` to false, because an application's checks usually assume that the
+  // cluster keeps its data.
   const ofRun = { mayLoseCluster: false, ...options, faults: ofCluster, clients: 0 };
   const builds = options.releases.map(
     (state, release): Build => ({
       name: nameOfRelease(release),
-      // A run only passes queries and results on, so their types do not matter.
+      // The simulator only passes queries and results through, so their types don't matter here.
       start: (ports, host) => application.start({ state, release }, ports, host) as never,
     }),
   );
   const code = { builds, stateMachine: () => emptyState(options) };
-  // Throw here for an invalid state or limit. Later, the error would look like a failed node.
+  // Validate the states and limits up front. If they were rejected during startup instead, the
+  // error would look like a node failure.
   for (const state of options.releases) emptyState(options, state);
   const cluster = new Cluster(expandOptions(ofRun, random), code, random);
   const application = new Application(options, { cluster, faults: own, random: random.fork() });
@@ -74,7 +77,10 @@ function chooseFaults(options: AnyApplication, random: SeededRandom) {
   return { own: keepsClocks ? { ...own, clockJump: 0 } : own, ofCluster };
 }
 
-/** Returns a state that can load and write snapshots. It never leads, so it needs no real ports. */
+/**
+ * Returns a state that's only used to load and write snapshots. It's never the leader, so its
+ * dependencies can be stubs.
+ */
 function emptyState(options: AnyApplication, state = options.releases[0]): ReplicatedState {
   const ignore = (): void => {};
   return new ReplicatedState(state, {

@@ -1,4 +1,4 @@
-// Starts the node of one process of an application: a real `startNode` on simulated ports.
+// Starts the node for one application process, using the real `startNode` with simulated adapters.
 
 import type { Clock } from "@quorate/contracts";
 import { startNode, type StateNode } from "@quorate/node";
@@ -49,8 +49,8 @@ export function startApplicationNode(
     stateLimits: resolveLimits(options.stateLimits),
     clock: {
       ...coarseClock(parts),
-      // The checkers inspect a node after each turn of its Raft loop. Returning false tells the
-      // process that this work is not such a turn.
+      // The checkers inspect a node after every turn of its Raft loop. Return false to tell the
+      // process that this work wasn't a Raft turn.
       defer: (work) =>
         process.postTurn(() => {
           work();
@@ -86,7 +86,8 @@ async function startRaft({ machine: state, ...setup }: RaftSetup, parts: Applica
     snapshot: () => state.snapshot(),
     restore: (chunks, last) => state.restore(chunks, last),
   });
-  // Like `startNode`, this passes a durable machine, which has no first snapshot or comparison.
+  // Match `startNode` by passing a durable state machine, which doesn't get an initial snapshot or
+  // a state comparison.
   const { store, ...tuning } = ports.snapshots ?? {};
   const clock = coarseClock(parts);
   const raft = await RaftNode.start<Call, unknown, undefined>({
@@ -105,7 +106,10 @@ async function startRaft({ machine: state, ...setup }: RaftSetup, parts: Applica
   return raft;
 }
 
-/** If commands took no time, no deadline, abort or close could fall between two of them. */
+/**
+ * Makes some commands take time. If they were all instantaneous, a deadline, abort or close could
+ * never land between two commands.
+ */
 function slowDownCommands({ tables }: RaftSetup["machine"], parts: ApplicationNodeParts): void {
   const { faults, random, host } = parts;
   const run = tables.run.bind(tables);
@@ -124,8 +128,8 @@ function onEvent(event: NodeEvent, { ports, host }: ApplicationNodeParts): void 
 }
 
 /**
- * Returns a clock whose timers fire late in proportion to `stretch`. Otherwise the fixed intervals
- * of a node, such as its retries, would make up most events of a stretched run.
+ * Returns a clock whose minimum timer delay grows with `stretch`. Otherwise a node's fixed-interval
+ * timers, such as retries, would account for most of the events in a stretched run.
  */
 function coarseClock({ options, host }: ApplicationNodeParts): Clock {
   const { clock } = host;

@@ -1,5 +1,5 @@
-// A build is a version of the code that nodes can run. The fault `upgrade` moves nodes between
-// builds during a run.
+// A build is a version of the code that a node can run. The `upgrade` fault moves nodes from one
+// build to another during a run.
 
 import type { Codec, Random, StateMachine } from "@quorate/contracts";
 import { RaftNode, type RaftNodeOptions } from "@quorate/raft";
@@ -8,7 +8,10 @@ import type { ProcessClock } from "../ports/clock.ts";
 import type { Process } from "../ports/process.ts";
 import type { World } from "../world/world.ts";
 
-/** The simulated process, for the simulator's own builds that run more than a node. */
+/**
+ * Exposes the simulated process to the simulator's internal builds, which run more than just a
+ * node.
+ */
 export type Host = {
   /** @internal */
   readonly world: World;
@@ -19,7 +22,7 @@ export type Host = {
   /** @internal */
   readonly random: Random;
   /**
-   * Replaces the state machine that the checkers observe. Pass the result to the node.
+   * Tells the checkers to observe a different state machine. Pass the returned wrapper to the node.
    *
    * @internal
    */
@@ -28,34 +31,38 @@ export type Host = {
   readonly report: (property: string, message: string) => void;
 };
 
-/** The methods of a running node that the simulator calls. Every build must have them. */
+/** The node methods that the simulator calls. Every build must implement them. */
 export type SimulatedNode<Query, QueryResult, Result> = Pick<
   RaftNode<Query, QueryResult, Result>,
   "propose" | "query" | "changeMembership" | "transferLeadership" | "currentStatus" | "explain"
 >;
 
-/** One version of the code. */
+/** A version of the code that nodes can run. */
 export type Build = {
-  /** The name of the build in scripts and failures. */
+  /** Identifies the build in fault scripts and failure reports. */
   readonly name: string;
-  /** `RaftNode.start` of this version. */
+  /** This version's `RaftNode.start`. */
   readonly start: <Query, QueryResult, Result>(
     options: RaftNodeOptions<Query, QueryResult, Result>,
     host: Host,
   ) => Promise<SimulatedNode<Query, QueryResult, Result>>;
   /**
-   * The wire format of this version. The sender's codec encodes a message, and the receiver's codec
-   * decodes it. Set it on all builds or on none. Without codecs, messages are passed as objects.
+   * This version's wire format. Each message is encoded with the sender's codec and decoded with
+   * the receiver's. Set this on every build or on none of them. Without codecs, messages are passed
+   * as objects.
    */
   readonly codec?: Codec;
-  /** False if a node that has run this version must not return to an earlier one. Default true. */
+  /**
+   * Set to false if a node can't be rolled back to an earlier build once it has run this one.
+   * Defaults to true.
+   */
   readonly goesBack?: boolean;
 };
 
-/** The version that this package depends on. */
+/** The version of the library that this package depends on. */
 export const presentBuild: Build = { name: "present", start: (options) => RaftNode.start(options) };
 
-/** Throws `QUORATE_OPTIONS_INVALID` if the builds cannot run in one cluster. */
+/** Throws `QUORATE_OPTIONS_INVALID` if the builds can't be used together in one cluster. */
 export function checkBuilds(builds: readonly Build[]): void {
   if (builds.length === 0) {
     throw invalidOption("builds is empty: give at least one, or leave it out");

@@ -1,5 +1,5 @@
-// Records which node runs which build, and counts the elections and commits that need nodes of two
-// builds.
+// Tracks which build each node is running, and counts the elections and commits that required nodes
+// on different builds to cooperate.
 
 import type { NodeId } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/raft";
@@ -9,10 +9,10 @@ import type { SeededRandom } from "../world/random.ts";
 import type { ReachedCounters } from "../world/reached.ts";
 import type { Build } from "./build.ts";
 
-/** The probability that a node moves to a later build instead of an earlier one. */
+/** The probability that a node is upgraded rather than rolled back. */
 const FORWARD_SHARE = 0.65;
 
-/** The builds of a cluster, oldest first. All nodes begin with the oldest. */
+/** Holds a cluster's builds, oldest first. Every node starts on the oldest one. */
 export class Rollout {
   readonly #builds: readonly [Build, ...Build[]];
   readonly #counters: ReachedCounters;
@@ -28,16 +28,17 @@ export class Rollout {
     return this.#builds.map(({ name }) => name);
   }
 
-  /** Returns the build that a node runs, or will run at its next start. */
+  /** Returns the build that a node is running, or will run the next time it starts. */
   buildOf(id: NodeId): Build {
     return this.#running.get(id) ?? this.#builds[0];
   }
 
-  /** Chooses another build for a node. Returns undefined if no other build is allowed. */
+  /** Picks a different build for a node, or returns undefined if there's none it can move to. */
   draw(id: NodeId, random: SeededRandom): string | undefined {
     const place = this.#builds.indexOf(this.buildOf(id));
     const later = this.#builds.slice(place + 1);
-    // The node may have run every build up to its current one, so any of them can forbid a return.
+    // The node could have run any build up to its current one, so any of those builds can rule out
+    // a rollback.
     const noReturn = this.#builds.findLastIndex(
       ({ goesBack }, at) => at <= place && goesBack === false,
     );
@@ -49,14 +50,17 @@ export class Rollout {
     return possible.length === 0 ? undefined : random.pick(possible).name;
   }
 
-  /** Sets the build for the next start of a node. */
+  /** Sets the build that a node will run the next time it starts. */
   assign(id: NodeId, name: string): void {
     const place = this.names.indexOf(name);
     if (place < this.#builds.indexOf(this.buildOf(id))) this.#counters.rollbacks += 1;
     this.#running.set(id, this.#builds[place] ?? this.buildOf(id));
   }
 
-  /** Counts the elections and commits in which the leader's build has no quorum by itself. */
+  /**
+   * Counts elections and commits where the nodes on the leader's build don't form a quorum by
+   * themselves.
+   */
   readonly onTurn = (node: ObservedNode, status: NodeStatus): void => {
     if (this.#builds.length === 1 || status.role !== "leader") return;
     const hasLeadersBuild = (voter: NodeId) => this.buildOf(voter) === this.buildOf(node.id);

@@ -1,5 +1,5 @@
-// The interface between the simulated nodes and the checkers. Each checker verifies one property.
-// It observes every turn of every node from outside, and does not rely on the node's own
+// The interface between simulated nodes and checkers. Each checker verifies one property by
+// observing every turn of every node from the outside, without relying on the node's own
 // assertions.
 
 import type {
@@ -16,120 +16,145 @@ import type { NodeSettings } from "../options/node-settings.ts";
 import type { LogImage, SnapshotImage } from "../ports/log-image.ts";
 import type { Retryable } from "../workload/operation.ts";
 
-/** A node as the checkers see it. */
+/** The view of a node that's available to checkers. */
 export type ObservedNode = {
   readonly id: NodeId;
   /**
-   * The cluster id of the node's data. For an empty store, the id that its first entry would have.
+   * The cluster ID that the node's data belongs to. If the store is empty, this is the ID that its
+   * first entry would have.
    */
   readonly clusterId: string;
-  /** The log as the process sees it, including writes that are not durable yet. */
+  /** The log as the process sees it, including writes that aren't durable yet. */
   readonly log: LogImage;
-  /** True if the disk rejects every write. The node receives the error a moment later. */
+  /** True if the disk is rejecting all writes. The node only sees the error a moment later. */
   readonly hasDiskFailed: boolean;
-  /** The durable content of the disk. */
+  /** The data that has been durably written to disk. */
   readonly durable: LogImage;
-  /** The durable content of the current disk, followed by that of the node's earlier disks. */
+  /** The durable contents of the node's current disk, followed by those of its previous disks. */
   readonly stores: readonly LogImage[];
-  /** The status after the latest turn. Undefined before the first turn of a process. */
+  /** The node's status after its latest turn, or undefined if the process hasn't had a turn yet. */
   readonly status: NodeStatus | undefined;
-  /** The newest configuration in this node's log. */
+  /** The latest configuration in this node's log. */
   readonly configuration: Configuration;
-  /** The configuration after the previous turn. A turn may have used either configuration. */
+  /**
+   * The configuration at the end of the previous turn. The latest turn could have acted on either
+   * this one or `configuration`.
+   */
   readonly configurationBefore: Configuration;
-  /** The id of the store, which changes with an empty disk. Undefined before the first start. */
+  /**
+   * The store's ID, which changes when the node gets an empty disk. Undefined until the node first
+   * starts.
+   */
   readonly incarnation: string | undefined;
-  /** The settings of the latest process; undefined before the first start. */
+  /** The settings that the node last started with, or undefined if it has never started. */
   readonly settings: NodeSettings | undefined;
-  /** True if the bucket has shown that the current process has won the configuration's ticket. */
+  /**
+   * Returns true if the bucket has confirmed that the current process won this configuration's
+   * ticket.
+   */
   hasWon(configuration: Configuration): boolean;
 };
 
-/** A committed entry, and the lowest term in which a node reported it as committed. */
+/** A committed entry, along with the lowest term in which any node reported it as committed. */
 export type CommittedEntry = { readonly entry: Entry; readonly inTerm: number };
 
-/** One attempt of a client to change the state. */
+/** A single attempt by a client to modify the state. */
 export type ClientCommand = {
-  /** The cluster id of the node that received the command. */
+  /** The cluster ID of the node that received the command. */
   readonly clusterId: string;
   readonly operation: number;
   readonly client: number;
   readonly data: Uint8Array;
-  /** Set only if the client may retry the operation. */
+  /** Only set if the client is allowed to retry the operation. */
   readonly retryable?: Retryable<unknown> | undefined;
-  /** Returns true once the client has received a result or has given up. */
+  /** Returns true once the client has either received a result or given up. */
   readonly isOver: () => boolean;
 };
 
-/** A lease for reads. `untilMs` is the virtual time at which its holder stops using it. */
+/** A read lease. `untilMs` is the virtual time at which the holder stops using it. */
 export type ObservedLease = { readonly index: number; readonly untilMs: number };
 
-/** A linearizable read or a lease read that was served. */
+/** A linearizable read or lease read that a node has served. */
 export type ClientRead = {
   readonly client: number;
-  /** The consistency that the node actually used. */
+  /** The consistency level that the node actually used. */
   readonly consistency: Consistency;
   /** True if the node was allowed to forward the read to its leader. */
   readonly isForwarded: boolean;
   /** The virtual time at which the read reached the node, in ms. */
   readonly arrivedMs: number;
-  /** The last applied index of the state that served the read. */
+  /** The state machine's last applied index when it served the read. */
   readonly index: number;
-  /** The highest index that any client had seen when the read began. */
+  /** The highest index that any client had seen when the read started. */
   readonly seenBefore: number;
 };
 
-/** A snapshot as it is stored, and the last index that its state contains. */
+/** A stored snapshot, along with the last index that's reflected in its state. */
 export type SnapshotSeen = SnapshotImage & { readonly appliedIndex: number };
 
-/** The facts about the run that a checker may read. */
+/** Information about the run that's available to checkers. */
 export type CheckerContext = {
   readonly nodes: readonly ObservedNode[];
-  /** The initial configuration of the cluster. */
+  /** The cluster's initial configuration. */
   readonly initialVoters: Configuration;
-  /** The committed entries of one cluster id, by index. */
+  /** The entries committed under one cluster ID, keyed by index. */
   readonly committed: ReadonlyMap<number, CommittedEntry>;
-  /** Virtual time in ms. */
+  /** Returns the current virtual time, in milliseconds. */
   readonly nowMs: () => number;
-  /** The rate of the fastest clock, in its ms per ms of virtual time. */
+  /** How many milliseconds the fastest clock advances per millisecond of virtual time. */
   readonly fastestClockRate: number;
   /** Reports a violation of the checker's property. */
   readonly report: (message: string) => void;
 };
 
-/** The events that a checker can observe. Every hook is called synchronously. */
+/** The events that a checker can observe. All hooks are called synchronously. */
 export type Hooks = {
-  /** A process of the node starts. */
+  /** Called when the node's process starts. */
   onStart: (node: ObservedNode) => void;
-  /** A process of the node has ended. */
+  /** Called after the node's process has exited. */
   onCrash: (node: ObservedNode) => void;
-  /** The node's disk was replaced. Its votes and acknowledged entries are lost. */
+  /**
+   * Called after the node's disk is replaced, which loses its votes and the entries it had
+   * acknowledged.
+   */
   onWipe: (node: ObservedNode) => void;
-  /** An earlier process of the node runs again, with its memory and its disk. Follows `onWipe`. */
+  /**
+   * Called when the node is reverted to an earlier process, including that process's memory and
+   * disk. Always preceded by `onWipe`.
+   */
   onRevert: (node: ObservedNode) => void;
-  /** A message arrives at a node. The node may handle it later. */
+  /** Called when a message arrives at the node, which may not handle it until later. */
   onReceive: (node: ObservedNode, message: Message) => void;
   onSend: (node: ObservedNode, message: Message) => void;
-  /** The node passes a write to its disk. `node.log` does not contain the write yet. */
+  /** Called when the node submits a write to its disk, before the write appears in `node.log`. */
   onWrite: (node: ObservedNode, write: LogWrite) => void;
-  /** The node is about to discard its log up to `base`. */
+  /** Called just before the node discards its log up to `base`. */
   onCompact: (node: ObservedNode, base: EntryId) => void;
-  /** The node is about to replace its latest snapshot. */
+  /** Called just before the node replaces its latest snapshot. */
   onSnapshot: (node: ObservedNode, snapshot: SnapshotSeen) => void;
-  /** The state machine was replaced by a snapshot that contains everything up to `appliedIndex`. */
+  /**
+   * Called after the state machine is restored from a snapshot that covers everything up to
+   * `appliedIndex`.
+   */
   onRestore: (node: ObservedNode, appliedIndex: number) => void;
-  /** The node's commit index has reached `entry`. */
+  /** Called when the node's commit index reaches `entry`. */
   onCommit: (node: ObservedNode, entry: Entry, status: NodeStatus) => void;
-  /** A turn has ended with `status`. `node.status` is still the status of the previous turn. */
+  /**
+   * Called at the end of a turn with the node's new status. `node.status` still holds the status
+   * from the previous turn.
+   */
   onTurn: (node: ObservedNode, status: NodeStatus) => void;
   onApply: (node: ObservedNode, command: CommittedCommand, result: unknown) => void;
-  /** The node has this lease from now on. Precedes the messages and commits of the same turn. */
+  /**
+   * Reports the lease that the node now holds. Called before the hooks for any messages or commits
+   * in the same turn.
+   */
   onLease: (node: ObservedNode, lease: ObservedLease | undefined) => void;
   onRead: (node: ObservedNode, read: ClientRead) => void;
-  /** The command of a client arrives at a node. */
+  /** Called when a client's command arrives at a node. */
   onAttempt: (command: ClientCommand) => void;
   onAcknowledged: (command: ClientCommand, position: EntryId) => void;
-  /** A client's command was rejected with the guarantee that it has no effect. */
+  /** Called when a client's command is rejected with a guarantee that it had no effect. */
   onRejected: (command: ClientCommand) => void;
 };
 
@@ -137,23 +162,27 @@ export type Observer = {
   readonly [Name in keyof Hooks]?: (...details: Parameters<Hooks[Name]>) => void;
 };
 
-/** Maps the name of each property to a function that creates its checker for one run. */
+/** Maps each property name to a factory that creates a checker for one run. */
 export type Checkers = Readonly<Record<string, (context: CheckerContext) => Observer>>;
 
-/** Returns true if the node has become the leader of a term in this turn. */
+/** Returns true if the node was elected leader during this turn. */
 export function isElected({ status: before }: ObservedNode, { role, term }: NodeStatus): boolean {
   return role === "leader" && (before?.role !== "leader" || before.term !== term);
 }
 
 /**
- * Returns the candidate for which a message votes. A request for votes is a vote for its sender.
+ * Returns the candidate that a message votes for, if any. A vote request counts as a vote for its
+ * sender.
  */
 export function candidateOf(sender: NodeId, message: Message): NodeId | undefined {
   if (message.type === "voteRequest") return sender;
   return message.type === "voteResponse" && message.granted ? message.to : undefined;
 }
 
-/** Returns for how long after a heartbeat the node's settings forbid a vote, in ms of its clock. */
+/**
+ * Returns how long the node is configured to refuse votes after a heartbeat, in milliseconds on its
+ * own clock.
+ */
 export function leaderLeaseMsOf({ settings }: ObservedNode): number {
   const { leaderLease = true, electionTimeoutMs = [150, 300] } = settings?.raft ?? {};
   return leaderLease ? electionTimeoutMs[0] : 0;

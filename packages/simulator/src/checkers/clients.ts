@@ -1,4 +1,4 @@
-// The properties that clients rely on: the results of their writes and reads.
+// Checks the guarantees that clients rely on for their reads and writes.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
 import { getOrInsert } from "../world/get-or-insert.ts";
@@ -10,14 +10,15 @@ import { ReadRequests } from "./read-requests.ts";
 const REMEMBERED_CONFIGURATIONS = 10;
 
 /**
- * The time of a server's latest response, by incarnation. A read may wait long for its state
- * machine, and the responses of a new disk must not hide those that have confirmed it.
+ * When a server last responded, keyed by incarnation. A read can wait a long time for the state
+ * machine, and in the meantime responses from a replacement disk mustn't overwrite the ones that
+ * confirmed the read.
  */
 type Responses = Map<string | undefined, number>;
 
 export const clientCheckers: Checkers = {
-  // An acknowledged write is committed exactly once, at the acknowledged position. A rejected write
-  // is never committed.
+  // An acknowledged write is committed exactly once, at the position reported to the client. A
+  // rejected write is never committed.
   "acknowledged writes": ({ committed, report }) => {
     const committedAt = new Map<Uint8Array, number>();
     const rejected = new Map<Uint8Array, ClientCommand>();
@@ -51,12 +52,15 @@ export const clientCheckers: Checkers = {
     };
   },
 
-  // A retried operation takes effect once. Every retry gets the same result on every server,
-  // until the client has received the result or its session expires. Thesis 6.3.
+  // A retried operation takes effect only once. Until the client receives the result or its session
+  // expires, every retry returns the same result on every server (thesis 6.3).
   "exactly once": ({ report }) => {
     const attempts = new Map<Uint8Array, ClientCommand>();
     const firstTexts = new Map<number, string>();
-    /** The log index at which an operation was rejected because its session had expired. */
+    /**
+     * For each operation that was rejected because its session had expired, the log index at which
+     * that happened.
+     */
     const expiredAt = new Map<number, number>();
     return {
       onAttempt: (command) => {
@@ -93,22 +97,25 @@ export const clientCheckers: Checkers = {
     };
   },
 
-  // A linearizable read sees every write that was acknowledged, and every state that was read,
-  // before the read began. A majority must also respond to the leader after the read arrived,
-  // because only that proves that the leader was not deposed. Thesis 6.4. The only exception is in
-  // read-requests.ts.
+  // A linearizable read reflects every write that was acknowledged, and every state that was read,
+  // before it started. A majority must also respond to the leader after the read arrives, since
+  // that's the only proof that the leader hasn't been deposed (thesis 6.4). See read-requests.ts
+  // for the one exception.
   "fresh reads": ({ nodes, nowMs, report }) => {
-    /** The responses of each follower, by receiver and then by sender. */
+    /** Follower responses, keyed by receiver and then by sender. */
     const responses = new Map(nodes.map(({ id }) => [id, new Map<NodeId, Responses>()]));
-    /** The recent configurations of each node, with the time at which each was replaced. */
+    /** Each node's recent configurations, and when each one was replaced. */
     const used = new Map<NodeId, { readonly configuration: Configuration; untilMs: number }[]>();
-    /** The latest heartbeat round of each term. */
+    /** The latest heartbeat round in each term. */
     const rounds = new Map<number, number>();
     const requests = new ReadRequests();
-    /** Returns true if a majority, counting the leader, has responded to it since `sinceMs`. */
+    /**
+     * Returns true if a majority has responded to the leader since `sinceMs`. The leader counts
+     * towards that majority.
+     */
     const isConfirmed = (leader: ObservedNode, sinceMs: number): boolean => {
-      // Earlier configurations count too. The read may have been confirmed under one of them, and
-      // then have waited for the state machine to catch up.
+      // Check earlier configurations too, because the read could have been confirmed under one of
+      // them and then had to wait for the state machine to catch up.
       const inUse = (used.get(leader.id) ?? []).filter(({ untilMs }) => untilMs >= sinceMs);
       return [leader, ...inUse].some(({ configuration }) =>
         isQuorum(configuration, (voter) => {
@@ -156,7 +163,7 @@ export const clientCheckers: Checkers = {
               `but a client had already seen index ${seenBefore}`,
           );
         }
-        // A lease read needs no messages. leases.ts checks its lease.
+        // Lease reads don't require any messages, so they're checked in leases.ts instead.
         if (consistency !== "linearizable") return;
         if (requests.confirms(node, arrivedMs)) return;
         if ((isForwarded ? nodes : [node]).some((leader) => isConfirmed(leader, arrivedMs))) return;
@@ -168,8 +175,9 @@ export const clientCheckers: Checkers = {
     };
   },
 
-  // Every server computes the same result for the same command. A state machine violates this if it
-  // depends on anything but its state and the command, such as a clock or a random number.
+  // Every server computes the same result for a given command. A state machine breaks this property
+  // if it depends on anything other than its state and the command, such as a clock or a random
+  // number.
   "same results": ({ report }) => {
     const results = new Map<number, { readonly text: string; readonly id: NodeId }>();
     return {

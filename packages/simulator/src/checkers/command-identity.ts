@@ -1,13 +1,17 @@
-// The checkers identify a command by the array that its client has proposed, because two commands
-// may have the same bytes. The entry of a forwarded command has another array: a view of the
-// request that carried the command to the leader.
+// Two commands can contain the same bytes, so the checkers identify a command by the array object
+// that its client proposed. Forwarding breaks that identity, because the entry's data becomes a
+// view into the request sent to the leader. This module maps those views back to the original
+// arrays.
 
 import { isSameBytes } from "./checker.ts";
 
-/** The proposed arrays by the buffer of their request, and by their offset in it. */
+/**
+ * The original arrays, keyed by the buffer of the request that forwarded them and then by their
+ * offset in that buffer.
+ */
 const proposedByRequest = new WeakMap<ArrayBufferLike, Map<number, Uint8Array>>();
 
-/** `sent` is the view of the request that has the command. */
+/** Records that `sent`, a view into a forwarding request, is a copy of the `proposed` command. */
 export function recordForwarding({
   proposed,
   sent,
@@ -17,7 +21,7 @@ export function recordForwarding({
   proposedByRequest.set(sent.buffer, byOffset);
 }
 
-/** Returns the array that a client has proposed, for the data of an entry. */
+/** Given an entry's data, returns the array that the client originally proposed. */
 export function asProposed(data: Uint8Array): Uint8Array {
   if (data.byteOffset === 0) return data;
   const proposed = proposedByRequest.get(data.buffer)?.get(data.byteOffset);

@@ -1,11 +1,11 @@
-// Members and quorums of a configuration (thesis chapter 4). The core has similar functions. They
-// are written again here, because a checker must not rely on the code that it checks.
+// Membership and quorum calculations (thesis chapter 4). These deliberately duplicate similar
+// functions in the core, because a checker mustn't depend on the code it's checking.
 
 import type { Configuration, Entry, NodeId } from "@quorate/contracts";
 
 const decoded = new WeakMap<Uint8Array, Configuration>();
 
-/** Decodes a configuration entry. The core encodes configurations as JSON. */
+/** Decodes a configuration entry, which the core encodes as JSON. */
 export function configurationOf({ data }: Entry): Configuration {
   const configuration =
     decoded.get(data) ?? (JSON.parse(new TextDecoder().decode(data)) as Configuration);
@@ -13,21 +13,21 @@ export function configurationOf({ data }: Entry): Configuration {
   return configuration;
 }
 
-/** Returns the servers that receive the log. */
+/** Returns every server that the log is replicated to. */
 export function membersIn({ voters, learners, outgoing = [] }: Configuration): readonly NodeId[] {
   return [...voters, ...learners, ...outgoing];
 }
 
-/** True if the server receives the log. */
+/** Returns true if the log is replicated to the given server. */
 export function isMember(configuration: Configuration, id: NodeId): boolean {
   return membersIn(configuration).includes(id);
 }
 
 /**
- * Returns true if the servers that `agree` are a majority of the voters. A joint configuration
- * needs a majority of the old voters and a majority of the new voters. Thesis 4.3.
+ * Returns true if the servers that satisfy `agree` form a majority of the voters. A joint
+ * configuration requires separate majorities of the old and new voters (thesis 4.3).
  *
- * The `winner` of the configuration's ticket is a quorum alone.
+ * The `winner` of the configuration's ticket counts as a quorum by itself.
  */
 export function isQuorum(
   configuration: Configuration,
@@ -41,7 +41,7 @@ export function isQuorum(
   return isMajority(voters) && (outgoing === undefined || isMajority(outgoing));
 }
 
-/** In a joint configuration, only a voter of both halves may use the ticket. */
+/** In a joint configuration, a server can only use the ticket if it's a voter in both halves. */
 export function mayUseTicket(
   { ticket, voters, outgoing = voters }: Configuration,
   id: NodeId,
@@ -49,12 +49,14 @@ export function mayUseTicket(
   return ticket !== undefined && voters.includes(id) && outgoing.includes(id);
 }
 
-/** Returns the incarnation that a configuration records for a server. */
+/** Returns the incarnation recorded for a server in the given configuration. */
 export function incarnationIn({ records }: Configuration, id: NodeId): string | undefined {
   return records?.find((record) => record.id === id)?.incarnation;
 }
 
-/** True if responses from this incarnation count for the server. */
+/**
+ * Returns true if the configuration accepts this incarnation's responses as coming from the server.
+ */
 export function isCurrent(
   configuration: Configuration,
   id: NodeId,
@@ -63,18 +65,23 @@ export function isCurrent(
   return (incarnationIn(configuration, id) ?? incarnation) === incarnation;
 }
 
-/** Returns true if every quorum of `before` shares a server with every quorum of `after`. */
+/**
+ * Returns true if every quorum of `before` has at least one server in common with every quorum of
+ * `after`.
+ */
 export function quorumsOverlap(before: Configuration, after: Configuration): boolean {
   const a = withStores(before, after);
   const b = withStores(after, before);
   const voters = [
     ...new Set([...a.voters, ...(a.outgoing ?? []), ...b.voters, ...(b.outgoing ?? [])]),
   ];
-  // Any voter may win a ticket, but one ticket has one winner.
+  // Any voter could win a ticket, but if both configurations have the same ticket, they must have
+  // the same winner.
   const winners = voters.flatMap((ofA) =>
     (a.ticket === b.ticket ? [ofA] : voters).map((ofB) => ({ ofA, ofB })),
   );
-  // Try every way to split the voters into two groups. Look for two groups that are both quorums.
+  // Try every way of splitting the voters into two groups, looking for a split where both groups
+  // are quorums.
   for (let split = 0; split < 2 ** voters.length; split++) {
     const isLeft = (voter: NodeId): boolean =>
       Math.floor(split / 2 ** voters.indexOf(voter)) % 2 === 1;
@@ -87,8 +94,8 @@ export function quorumsOverlap(before: Configuration, after: Configuration): boo
 }
 
 /**
- * Renames each voter that has another incarnation in `other`, because two incarnations count as two
- * servers.
+ * Renames any voter that has a different incarnation in `other`, so that the two incarnations are
+ * treated as separate servers.
  */
 function withStores(configuration: Configuration, other: Configuration): Configuration {
   const named = (id: NodeId): NodeId => {
@@ -111,8 +118,8 @@ export function isSameConfiguration(a: Configuration, b: Configuration): boolean
 }
 
 /**
- * Formats a configuration as `n1 n2 n3`, followed by `+ n4` for learners and by `(leaving n1 n5)`
- * for the old voters of a joint configuration. A ticket comes last.
+ * Formats a configuration as a list of voters such as `n1 n2 n3`, followed by any learners (`+
+ * n4`), the old voters if it's a joint configuration (`(leaving n1 n5)`), and finally the ticket.
  */
 export function describeConfiguration(configuration: Configuration): string {
   const { voters, learners, outgoing, ticket } = configuration;

@@ -1,12 +1,12 @@
-// Observers that count rare situations in the nodes' events. They use the hooks of the checkers,
-// but never report a violation.
+// Observers that count how often a run reaches rare situations. They use the same hooks as the
+// checkers, but never report violations.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
 import type { ReachedCounters } from "../world/reached.ts";
 import { isElected, leaderLeaseMsOf, type Observer, type CheckerContext } from "./checker.ts";
 import { isMember } from "./configurations.ts";
 
-/** Counts elections, and the rare situations of leaders. */
+/** Counts elections and leadership edge cases. */
 export function countLeaderships(reached: ReachedCounters): Observer {
   const leaders = new Set<NodeId>();
   const termsWithLeader = new Set<number>();
@@ -36,14 +36,14 @@ export function countLeaderships(reached: ReachedCounters): Observer {
   };
 }
 
-/** Counts truncations, snapshots, and the rare situations of membership changes. */
+/** Counts log truncations, snapshots and membership change edge cases. */
 export function countLogChanges(reached: ReachedCounters): Observer {
   /** Leaders with an uncommitted membership change. */
   const changing = new Set<NodeId>();
   /** Learners that have received a snapshot. */
   const learnersWithSnapshot = new Set<NodeId>();
   let highestTerm = 0;
-  /** The configuration of the leader of the highest term. */
+  /** The configuration held by the leader with the highest term. */
   let newest: Configuration | undefined;
   return {
     onCrash: ({ id }) => changing.delete(id),
@@ -88,7 +88,7 @@ export function countLogChanges(reached: ReachedCounters): Observer {
   };
 }
 
-/** Counts the restarts with other settings. */
+/** Counts how often nodes restart with different settings. */
 export function countSettings(reached: ReachedCounters): Observer {
   const latest = new Map<NodeId, string>();
   return {
@@ -100,7 +100,7 @@ export function countSettings(reached: ReachedCounters): Observer {
   };
 }
 
-/** Counts reads, and the term changes that happen during a leader lease. */
+/** Counts reads, as well as term changes that happen during a leader lease. */
 export function countReads(
   reached: ReachedCounters,
   { nowMs }: Pick<CheckerContext, "nowMs">,

@@ -1,4 +1,4 @@
-// The properties of elections: who may vote for whom, and who may lead.
+// Checks the election properties, which govern how servers vote and who can become leader.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
 import type { HeartbeatResponse } from "@quorate/core";
@@ -6,12 +6,10 @@ import { getOrInsert } from "../world/get-or-insert.ts";
 import { candidateOf, type Checkers, leaderLeaseMsOf, type ObservedNode } from "./checker.ts";
 import { describeConfiguration, isCurrent, isQuorum } from "./configurations.ts";
 
-/** The tolerance for rounding errors in sums of times. */
+/** Allows for floating-point error when adding up times. */
 const ROUNDING_MS = 1e-3;
 
-/**
- * A heartbeat that a server has acknowledged, and the time for which it must not vote afterwards.
- */
+/** By acknowledging a heartbeat, a server promises not to vote until `untilMs`. */
 type VotePromise = {
   readonly term: number;
   readonly arrivedMs: number;
@@ -19,11 +17,11 @@ type VotePromise = {
 };
 
 export const electionCheckers: Checkers = {
-  // At most one leader is elected in a term, and servers follow only that leader. Thesis figure
-  // 3.2.
+  // At most one leader is elected per term, and servers only follow that leader (thesis figure
+  // 3.2).
   //
-  // The checker looks at messages as well as roles, because a server can win and lose its
-  // leadership within one turn.
+  // This checks messages as well as roles, because a server can gain and lose leadership within a
+  // single turn.
   "election safety": ({ report }) => {
     const leaderOfTerm = new Map<number, NodeId>();
     const claim = (id: NodeId, term: number): void => {
@@ -35,8 +33,8 @@ export const electionCheckers: Checkers = {
         if (type === "heartbeatRequest" || type === "appendRequest") claim(id, term);
       },
       onTurn: ({ id, status: before }, { role, term, leaderId }) => {
-        // An empty store that changes its cluster id still names the leader of its previous
-        // cluster. So check the leader only when it changes.
+        // Only check the leader when it changes, because a node with an empty store that switches
+        // cluster IDs still reports its previous cluster's leader.
         const hasChanged = leaderId !== before?.leaderId || term !== before?.term;
         if (role === "leader") {
           claim(id, term);
@@ -48,16 +46,19 @@ export const electionCheckers: Checkers = {
     };
   },
 
-  // A leader has received the votes of a majority in its term. Votes of other terms, of learners or
-  // of other incarnations do not count, and each voter counts once. Thesis 3.4.
-  // The winner of a ticket needs only its own vote.
+  // A leader must have received votes from a majority in its own term (thesis 3.4). Each voter
+  // counts once, and votes from other terms, learners or other incarnations don't count. A server
+  // that has won the ticket only needs its own vote.
   "elected by a majority": ({ report }) => {
-    /** The granted votes, by candidate and term. */
+    /** Granted votes, keyed by candidate and term. */
     const votesFor = new Map<
       string,
       { readonly id: NodeId; readonly incarnation: string | undefined }[]
     >();
-    /** The term in which each running process was last elected. Each election is checked once. */
+    /**
+     * The term in which each running process was last elected, so that each election is only
+     * checked once.
+     */
     const electedIn = new Map<NodeId, number>();
     return {
       onStart: ({ id }) => electedIn.delete(id),
@@ -87,8 +88,8 @@ export const electionCheckers: Checkers = {
     };
   },
 
-  // A server votes for at most one candidate in a term, even across crashes. Thesis 3.4, 3.8. A
-  // server that lost its disk has a new incarnation, and counts as another voter.
+  // A server votes for at most one candidate per term, even across crashes (thesis 3.4, 3.8). A
+  // server that loses its disk gets a new incarnation, so it counts as a different voter.
   "one vote per term": ({ report }) => {
     const votes = new Map<string, NodeId>();
     return {
@@ -104,16 +105,17 @@ export const electionCheckers: Checkers = {
     };
   },
 
-  // Every term begins with a candidate, and only candidates receive votes. A pre-vote changes
-  // neither term nor vote. Thesis 3.4, 9.6.
+  // Every term is started by a candidate, and only candidates receive votes. A pre-vote doesn't
+  // change a server's term or vote (thesis 3.4, 9.6).
   "honest campaigns": ({ report }) => {
     const candidatesOf = new Map<number, Set<NodeId>>();
     const campaigned = (term: number, id: NodeId) =>
       getOrInsert(candidatesOf, term, new Set()).add(id);
     return {
-      // A restored store starts in a term that had no candidate.
+      // A restored store starts out in a term that no candidate campaigned in.
       onWipe: ({ durable }) => getOrInsert(candidatesOf, durable.hardState.term, new Set()),
-      // A campaign can end within the turn that started it. Its requests are still sent.
+      // Watch messages as well as roles, because a campaign can start and end within one turn and
+      // still send its vote requests.
       onSend: ({ id }, { type, term }) => {
         if (type === "voteRequest") campaigned(term, id);
       },
@@ -129,7 +131,8 @@ export const electionCheckers: Checkers = {
       },
       onTurn: ({ id, status: before }, { role, term, state, votedFor }) => {
         if (term === (before?.term ?? 0)) return;
-        // A candidate that fails before its first write reports no role, but still its own vote.
+        // If a candidate fails before its first write, its status no longer shows the role, but it
+        // does still show the vote for itself.
         const wasCandidate = state === "failed" && votedFor === id;
         if (role === "candidate" || role === "leader" || wasCandidate) campaigned(term, id);
         if (!candidatesOf.has(term)) {
@@ -139,13 +142,14 @@ export const electionCheckers: Checkers = {
     };
   },
 
-  // A server that has responded to a heartbeat does not vote for the minimum election timeout after
-  // the heartbeat arrived, whatever its role and term are by then. Thesis 4.2.3.
+  // Once a server has responded to a heartbeat, it doesn't vote until the minimum election timeout
+  // has passed since the heartbeat arrived, even if its role or term changes in the meantime
+  // (thesis 4.2.3).
   //
-  // A restart ends this promise. Votes in a leadership transfer are exempt, and so is the winner
-  // of a ticket, which elects itself at once.
+  // A restart releases the server from this promise. Votes during a leadership transfer are exempt,
+  // as is a ticket winner, which elects itself immediately.
   "leader lease": ({ nowMs, fastestClockRate, report }) => {
-    /** The arrival times of the latest term's heartbeats, by server and round. */
+    /** Arrival times for heartbeats in the latest term, keyed by server and then by round. */
     const heartbeats = new Map<
       NodeId,
       { readonly term: number; readonly arrivals: Map<number, number> }
@@ -163,7 +167,8 @@ export const electionCheckers: Checkers = {
     const vote = (voter: NodeId, candidate: NodeId, term: number): void => {
       if (transfers.has(`${candidate} ${term}`)) return;
       const promise = promises.get(voter);
-      // A vote that waited for the disk may be sent after the response to a heartbeat of its term.
+      // A vote that was waiting on a disk write can be sent after a heartbeat response from the
+      // same term, which isn't a violation.
       if (promise === undefined || promise.term >= term) return;
       if (nowMs() >= promise.untilMs - ROUNDING_MS) return;
       const sinceMs = Math.round(nowMs() - promise.arrivedMs);

@@ -1,5 +1,6 @@
-// The properties of cluster ids. They are not in the thesis, which assumes that every server
-// belongs to one cluster for ever. "One cluster at a time" is checked in cluster/lives.ts.
+// Checks the properties of cluster IDs. These aren't in the Raft thesis, which assumes that a
+// server belongs to the same cluster for its whole life. The "one cluster at a time" property is
+// checked in cluster/lives.ts.
 
 import type { Message, NodeId } from "@quorate/contracts";
 import { getOrInsert } from "../world/get-or-insert.ts";
@@ -14,7 +15,7 @@ const responses = new Set<Message["type"]>([
 ]);
 
 export const identityCheckers: Checkers = {
-  // A store with data never changes its cluster id, and its node reports that id.
+  // Once a store contains data, its cluster ID never changes, and the node always reports that ID.
   "lasting cluster id": ({ report }) => {
     const firstIds = new Map<NodeId, string>();
     return {
@@ -28,10 +29,10 @@ export const identityCheckers: Checkers = {
     };
   },
 
-  // A newly bootstrapped cluster has an id that no earlier cluster had. Otherwise, clients of an
-  // earlier cluster could continue their sessions in the new cluster.
+  // A newly bootstrapped cluster never reuses an earlier cluster's ID. Otherwise clients of the old
+  // cluster could resume their sessions on the new one.
   "new cluster id": ({ report }) => {
-    /** The first leadership of each cluster id. */
+    /** The node, incarnation and term of the first leader, keyed by cluster ID. */
     const firstLeaders = new Map<string, string>();
     return {
       onTurn: (node, status) => {
@@ -45,15 +46,15 @@ export const identityCheckers: Checkers = {
     };
   },
 
-  // A server with data responds only to peers of its own cluster and to empty peers. If an entry
-  // crosses between clusters anyway, it violates the properties of the log, which are checked for
-  // each cluster id separately.
+  // A server that has data only responds to peers that are in the same cluster or have no data. If
+  // an entry still manages to cross between clusters, the log checkers will catch it, because they
+  // run separately for each cluster ID.
   "separate clusters": ({ report }) => {
-    /** The cluster id of the sender of each stamp. Undefined if the sender was empty. */
+    /** The sender's cluster ID for each message stamp, or undefined if the sender had no data. */
     const senders = new Map<number | undefined, string | undefined>();
     /**
-     * For each running process and peer: true if all messages of the peer came from another
-     * cluster.
+     * For each running process, records whether every message received from a given peer came from
+     * a different cluster.
      */
     const foreign = new Map<NodeId, Map<NodeId, boolean>>();
     return {

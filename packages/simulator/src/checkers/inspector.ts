@@ -1,6 +1,6 @@
-// Passes the events of the nodes to the checkers. The properties of a single server are checked
-// once for the whole run. The properties of the log are checked for each cluster id, because two
-// clusters use the same indexes and terms.
+// Dispatches node events to the checkers. Per-server properties share one checker for the whole
+// run. Log properties get a separate checker for each cluster ID, because different clusters reuse
+// the same indexes and terms.
 
 import type { NodeId } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/raft";
@@ -13,7 +13,7 @@ import { leaseCheckers } from "./leases.ts";
 import { replicationCheckers } from "./replication.ts";
 import { serverCheckers } from "./servers.ts";
 
-/** All safety properties. Liveness and equal replicas are checked in run/run.ts. */
+/** All the safety properties. Liveness and replica equality are checked in run/run.ts. */
 const checkers = {
   ...identityCheckers,
   ...electionCheckers,
@@ -23,7 +23,7 @@ const checkers = {
   ...leaseCheckers,
 };
 
-/** The properties that compare servers by index or term. Only they may read `committed`. */
+/** Properties that compare servers by index or term. Only these checkers may read `committed`. */
 const ofOneCluster = new Set([
   "election safety",
   "log matching",
@@ -38,36 +38,37 @@ const ofOneCluster = new Set([
 ]);
 
 /**
- * An empty store may still change its cluster id, so these hooks go to every cluster's checkers.
+ * These hooks are sent to every cluster's checkers, because a node with an empty store can still
+ * change its cluster ID.
  */
 const toAllClusters = new Set<keyof Hooks>(["onStart", "onCrash", "onWipe"]);
 
-/** Reports that a property does not hold, and why. */
+/** Reports a violation of the named property, with a description of what went wrong. */
 export type Report = (property: string, finding: string) => void;
 
 type Details = Omit<CheckerContext, "committed" | "report">;
 
-/** The committed log of one cluster id, and all observers of its nodes. */
+/** The committed log for one cluster ID, and all the observers watching that cluster's nodes. */
 type History = {
   readonly committed: Map<number, CommittedEntry>;
-  /** The checkers that exist only for this cluster id. */
+  /** The checkers that are specific to this cluster ID. */
   readonly own: readonly Observer[];
   readonly all: readonly Observer[];
-  /** The functions of each hook, collected at the first call of the hook. */
+  /** The handlers for each hook, cached the first time the hook is called. */
   readonly hooks: Partial<Record<keyof Hooks, readonly unknown[]>>;
 };
 
-/** The checkers of one run. */
+/** Manages the checkers for a single run. */
 export class Inspector {
-  /** The number of committed entries, in all cluster ids together. */
+  /** The total number of committed entries across all cluster IDs. */
   committedEntries = 0;
   readonly #details: Details;
   readonly #report: Report;
-  /** The checkers that all cluster ids share, by property. */
+  /** Checkers that are shared by all cluster IDs, keyed by property. */
   readonly #shared = new Map<string, Observer>();
   readonly #others: readonly Observer[];
   readonly #histories = new Map<string, History>();
-  /** The commit index up to which `onCommit` was called for each node's current process. */
+  /** The highest index that `onCommit` has been called with for each node's current process. */
   readonly #commitSeen = new Map<NodeId, number>();
   readonly #commits: Observer = {
     onStart: ({ id, log }) => this.#commitSeen.set(id, log.base.index),
@@ -76,21 +77,24 @@ export class Inspector {
     onTurn: (node, status) => this.#followCommitIndex(node, status),
   };
 
-  /** `others` receive the same observations as the checkers. */
+  /** The observers in `others` receive the same events as the checkers. */
   constructor(details: Details, report: Report, others: readonly Observer[] = []) {
     this.#details = details;
     this.#report = report;
     this.#others = others;
   }
 
-  /** Calls a hook on all observers of the cluster that the hook's first argument belongs to. */
+  /**
+   * Calls a hook on every observer of a cluster, which is identified by the `clusterId` of the
+   * hook's first argument.
+   */
   readonly notify = <Name extends keyof Hooks>(
     name: Name,
     ...details: Parameters<Hooks[Name]>
   ): void => {
     const history = this.#historyOf(details[0].clusterId);
     history.hooks[name] ??= history.all.flatMap((observer) => observer[name] ?? []);
-    // The list under `name` was collected from the hooks of that name.
+    // The cast is safe because this list only contains handlers for the `name` hook.
     const hooks = history.hooks[name] as NonNullable<Observer[Name]>[];
     for (const hook of hooks) hook(...details);
     if (!toAllClusters.has(name)) return;
@@ -101,8 +105,8 @@ export class Inspector {
   };
 
   /**
-   * Copies the committed entries of the cluster `parentId`, up to the store's base, to the cluster
-   * of a store that was derived from it.
+   * Seeds the history of a store that was derived from cluster `parentId` by copying the parent's
+   * committed entries, up to the store's base index.
    */
   inherit({ clusterId, base }: LogImage, parentId: string): void {
     const { committed } = this.#historyOf(clusterId);

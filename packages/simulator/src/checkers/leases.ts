@@ -1,24 +1,25 @@
-// The property on which lease reads rest. A stale read needs a write and a read within the same few
-// milliseconds, and random runs produce that too rarely. So this checker compares every lease with
-// every commit, whether a client reads or not.
+// Checks the property that lease reads depend on. A stale read only shows up if a write and a read
+// land within a few milliseconds of each other, which rarely happens in a random run. To avoid
+// relying on that, this checker compares every lease against every commit, whether or not a client
+// is reading.
 
 import type { NodeId } from "@quorate/contracts";
 import type { Checkers, ObservedLease, ObservedNode } from "./checker.ts";
 
-/** The tolerance for rounding errors in sums of times. */
+/** Allows for floating-point error when adding up times. */
 const ROUNDING_MS = 1e-3;
 
 type Held = ObservedLease & { readonly holder: string; readonly clusterId: string };
 
 export const leaseCheckers: Checkers = {
-  // While a lease lasts, its index covers every entry that any server has committed.
+  // As long as a lease is valid, its index covers every entry that any server has committed.
   //
-  // The lease of a crashed process counts too. A leader cannot distinguish a restart from a clone
-  // of the machine, beside which the first process still serves reads.
+  // This includes leases held by crashed processes, because a leader can't tell whether a node has
+  // restarted or has been cloned while the original process keeps serving reads.
   "current leases": ({ nowMs, report }) => {
     const ofRunning = new Map<NodeId, Held>();
     let ofEnded: readonly Held[] = [];
-    /** The highest committed index, by cluster id. */
+    /** The highest committed index for each cluster ID. */
     const commitIndexes = new Map<string, number>();
     const check = ({ holder, clusterId, index, untilMs }: Held): void => {
       const commitIndex = commitIndexes.get(clusterId) ?? 0;
@@ -32,7 +33,8 @@ export const leaseCheckers: Checkers = {
     const onCrash = ({ id }: ObservedNode): void => {
       const held = ofRunning.get(id);
       ofRunning.delete(id);
-      // The endless lease of an only voter cannot protect against a clone, which also leads.
+      // Ignore a sole voter's lease, which never expires. It can't protect against a clone, because
+      // the clone would also be leader.
       if (held === undefined || held.untilMs === Infinity) return;
       const lasting = ofEnded.filter(({ untilMs }) => untilMs > nowMs());
       ofEnded = [...lasting, { ...held, holder: `an earlier process of ${id}` }];

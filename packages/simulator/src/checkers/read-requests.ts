@@ -1,5 +1,6 @@
-// The one case in which a linearizable read needs no response to a heartbeat. A follower has asked
-// its leader after the read arrived, both were in the same term, and these two are a majority.
+// Handles the one case where a linearizable read doesn't need a heartbeat round: a follower asked
+// the leader for a read index after the read arrived, both were in the same term, and the two of
+// them form a majority.
 
 import type { NodeId } from "@quorate/contracts";
 import type { ReadIndexRequest, ReadIndexResponse } from "@quorate/core";
@@ -8,11 +9,11 @@ import { isCurrent, isQuorum } from "./configurations.ts";
 
 type Sent = ReadIndexRequest & { readonly atMs: number };
 
-/** The requests for a read index that the nodes of one run have sent. */
+/** Tracks the ReadIndex requests that nodes send during a run. */
 export class ReadRequests {
-  /** The latest request of each node, followed by its repetitions. */
+  /** Each node's latest request, followed by any retransmissions. */
   readonly #latest = new Map<NodeId, readonly Sent[]>();
-  /** The reads that have arrived at a node up to this time are confirmed. */
+  /** For each node, any read that arrived at or before this time has been confirmed. */
   readonly #confirmedMs = new Map<NodeId, number>();
 
   onRequest({ id, incarnation }: ObservedNode, request: ReadIndexRequest, atMs: number): void {
@@ -21,7 +22,8 @@ export class ReadRequests {
   }
 
   onResponse(leader: ObservedNode, { to, term, requestId, index }: ReadIndexResponse): void {
-    // The leader may have responded to any copy, so only the time of the first is certain.
+    // The leader could be responding to any copy of the request, so conservatively use the time of
+    // the first one.
     const request = this.#copiesOf(to, requestId).find((copy) => copy.term === term);
     if (request === undefined || index === undefined) return;
     const isMajority = [leader.configuration, leader.configurationBefore].some(
@@ -32,7 +34,9 @@ export class ReadRequests {
     if (isMajority) this.#confirmedMs.set(to, request.atMs);
   }
 
-  /** Returns true if a request has confirmed a read that arrived at this node at `arrivedMs`. */
+  /**
+   * Returns true if a ReadIndex request has confirmed a read that reached this node at `arrivedMs`.
+   */
   confirms({ id }: ObservedNode, arrivedMs: number): boolean {
     return arrivedMs <= (this.#confirmedMs.get(id) ?? -Infinity);
   }

@@ -1,22 +1,26 @@
-// The properties of the replicated log: what is stored, what is committed, and what is applied.
+// Checks the properties of the replicated log, covering how entries are stored, committed and
+// applied.
 
 import type { Configuration, Entry, NodeId } from "@quorate/contracts";
 import { getOrInsert } from "../world/get-or-insert.ts";
 import { candidateOf, type Checkers, isElected, isSameBytes } from "./checker.ts";
 import { describeConfiguration, isCurrent, isQuorum } from "./configurations.ts";
 
-/** The progress that a leader reported in its latest turn. */
+/** The replication progress that a leader reported in its latest turn. */
 type Leadership = {
   term: number;
   configuration: Configuration;
   match: Map<NodeId, number>;
-  /** The followers that lost their disk in this term. Their matchIndex may decrease. */
+  /**
+   * Followers that have lost their disk during this term, whose matchIndex is therefore allowed to
+   * decrease.
+   */
   wiped: Set<NodeId>;
 };
 
 export const replicationCheckers: Checkers = {
-  // A vote or an acknowledged entry is durable before the message is sent. So is every entry up to
-  // the server's `durableIndex`. Thesis 3.8.
+  // A server persists a vote or an entry before sending the message that grants or acknowledges it.
+  // Every entry up to the server's `durableIndex` is also on disk (thesis 3.8).
   "durable promises": ({ report }) => ({
     onTurn: ({ id, log, durable }, { durableIndex }) => {
       if (durableIndex <= log.base.index) return;
@@ -26,7 +30,8 @@ export const replicationCheckers: Checkers = {
     onSend: ({ id, log, durable }, message) => {
       const candidate = candidateOf(id, message);
       const { term, votedFor } = durable.hardState;
-      // A later term on the disk is safe too: the server can never vote in the earlier term again.
+      // Having a later term on disk is also safe, since the server can then never vote in the
+      // earlier term again.
       const isKept = term > message.term || (term === message.term && votedFor === candidate);
       if (candidate !== undefined && !isKept) {
         report(
@@ -35,7 +40,8 @@ export const replicationCheckers: Checkers = {
         );
       }
       if (message.type !== "appendResponse" || !message.accepted) return;
-      // A delayed response of an earlier term may refer to entries that a later leader replaced.
+      // Skip delayed responses from earlier terms, which may refer to entries that a newer leader
+      // has since replaced.
       if (message.term !== log.hardState.term) return;
       const { matchIndex } = message;
       if (matchIndex < log.base.index || durable.holds(matchIndex, log.termAt(matchIndex) ?? -1)) {
@@ -48,13 +54,14 @@ export const replicationCheckers: Checkers = {
     },
   }),
 
-  // After every turn, a server's log has the same first and last entry as the log that the server
-  // has passed to its disk.
+  // After every turn, a server's in-memory log has the same first and last entries as the log it
+  // has submitted to disk.
   "log as stored": ({ report }) => ({
     onTurn: ({ id, log, hasDiskFailed }, { lastIndex, lastTerm, firstIndex, state }) => {
-      // A node that has just failed may have been stopped in the middle of a turn.
+      // Skip nodes that have just failed, since they may have stopped partway through a turn.
       if (state !== "running") return;
-      // A failed disk does not show the writes that the node has passed to it.
+      // A failed disk doesn't reflect the writes that the node has submitted, so there's nothing to
+      // compare.
       if (hasDiskFailed) return;
       if (lastIndex !== log.lastIndex || lastTerm !== log.lastTerm) {
         const stored = `${log.lastIndex}:${log.lastTerm}`;
@@ -70,14 +77,14 @@ export const replicationCheckers: Checkers = {
     },
   }),
 
-  // A leader never overwrites or deletes entries of its own log. Thesis figure 3.2.
+  // A leader never overwrites or deletes entries in its own log (thesis figure 3.2).
   "leader append-only": ({ report }) => ({
     onWrite: ({ id, log, status }, { hardState, truncateFrom, entries }) => {
       if (status?.role !== "leader" || truncateFrom === undefined || truncateFrom > log.lastIndex) {
         return;
       }
-      // A leader can become a follower of a later term within a turn, and may then truncate its
-      // log.
+      // A leader can step down and start following a later term within a single turn, in which case
+      // it's allowed to truncate its log.
       const isDeposed = [hardState ?? log.hardState, ...entries].some(
         ({ term }) => term > status.term,
       );
@@ -87,11 +94,11 @@ export const replicationCheckers: Checkers = {
     },
   }),
 
-  // If two logs have an entry with the same index and term, the logs are identical up to that
-  // entry. Thesis figure 3.2.
+  // If two logs contain an entry with the same index and term, then they're identical up to that
+  // entry (thesis figure 3.2).
   //
-  // The check is an induction: in every log, the entry has the same content, and the entry before
-  // it has the same term.
+  // This is checked by induction: the entry must have the same contents in every log, and the
+  // preceding entry must have the same term.
   "log matching": ({ report }) => {
     const known = new Map<string, { entry: Entry; previousTerm: number | undefined; id: NodeId }>();
     return {
@@ -113,11 +120,11 @@ export const replicationCheckers: Checkers = {
     };
   },
 
-  // An entry that was committed in a term is in the logs of the leaders of all later terms. Thesis
-  // figure 3.2.
+  // If an entry is committed in a given term, it's present in the log of every leader in a later
+  // term (thesis figure 3.2).
   //
-  // The term in which the entry was committed counts, not the term of the entry. The leader of a
-  // term between the two may lack the entry.
+  // What matters is the term in which the entry was committed, not the entry's own term. A leader
+  // elected between those two terms may not have the entry.
   "leader completeness": ({ committed, report }) => ({
     onTurn: (node, status) => {
       if (!isElected(node, status)) return;
@@ -133,8 +140,8 @@ export const replicationCheckers: Checkers = {
     },
   }),
 
-  // No two servers commit or apply different entries at one index, and no server skips an index.
-  // Thesis figure 3.2.
+  // No two servers commit or apply different entries at the same index, and no server skips an
+  // index (thesis figure 3.2).
   "state machine safety": ({ committed, report }) => {
     const appliedUpTo = new Map<NodeId, number>();
     return {
@@ -164,14 +171,14 @@ export const replicationCheckers: Checkers = {
     };
   },
 
-  // An entry is durable on a majority when the leader commits it. Otherwise a crash could lose it.
-  // Thesis 3.5.
+  // An entry is durable on a majority before the leader commits it, since otherwise a crash could
+  // lose it (thesis 3.5).
   "durable commitment": ({ nodes, report }) => ({
     onCommit: ({ id, configuration, configurationBefore }, { index, term }, status) => {
-      // Followers only copy the leader's commit index. By log matching, the check of the last entry
-      // covers all earlier entries.
+      // Only check leaders, because followers just copy the leader's commit index. Log matching
+      // means that checking the last entry also covers all the earlier ones.
       if (status.role !== "leader" || index !== status.commitIndex || term !== status.term) return;
-      // A wiped disk counts, because it held the entry when the server acknowledged it.
+      // Include wiped disks, because they held the entry at the time the server acknowledged it.
       const holders = new Map(
         nodes.map((node) => [node.id, node.stores.filter((store) => store.holds(index, term))]),
       );
@@ -181,7 +188,8 @@ export const replicationCheckers: Checkers = {
             isCurrent(among, voter, identity?.incarnation),
           ),
         );
-      // The turn may have committed the entry first, and appended a new configuration afterwards.
+      // Accept the previous configuration too, because the leader may have committed the entry and
+      // then appended a new configuration in the same turn.
       if (isHeldBy(configuration) || isHeldBy(configurationBefore)) return;
       const names = [...holders]
         .flatMap(([holder, stores]) => (stores.length > 0 ? [holder] : []))
@@ -193,9 +201,9 @@ export const replicationCheckers: Checkers = {
     },
   }),
 
-  // A leader counts replicas only for entries of its own term. It commits earlier entries
-  // indirectly, because an old entry on a majority can still be overwritten. Thesis 3.6.2, figure
-  // 3.7.
+  // A leader only commits entries from its own term by counting replicas. Earlier entries are
+  // committed indirectly, because they can still be overwritten even after reaching a majority
+  // (thesis 3.6.2, figure 3.7).
   "own-term commitment": ({ report }) => ({
     onTurn: ({ id, log, status: before }, { role, term, commitIndex }) => {
       const hasLed = role === "leader" && before?.role === "leader" && before.term === term;
@@ -208,9 +216,9 @@ export const replicationCheckers: Checkers = {
     },
   }),
 
-  // A follower's matchIndex is an index that the follower acknowledged in this term, and it never
-  // decreases. The entries up to matchIndex are durable on the follower, unless a later leader
-  // replaced them. Thesis 3.5.
+  // A follower's matchIndex never decreases, and never exceeds what the follower has acknowledged
+  // in the current term. Entries up to matchIndex are durable on the follower, unless a later
+  // leader has replaced them (thesis 3.5).
   "true progress": ({ nodes, report }) => {
     const leaderships = new Map<NodeId, Leadership>();
     const acknowledged = new Map<string, number>();
@@ -230,7 +238,8 @@ export const replicationCheckers: Checkers = {
             : { term, configuration, match: new Map(), wiped: new Set() };
         leaderships.set(id, leadership);
         const { match, wiped } = leadership;
-        // A server that is removed and added again is a new peer, whose matchIndex starts at 0.
+        // A server that's removed and then added back is treated as a new peer, so its matchIndex
+        // starts again from 0.
         if (leadership.configuration !== configuration) {
           leadership.configuration = configuration;
           for (const peerId of match.keys()) {
@@ -254,7 +263,8 @@ export const replicationCheckers: Checkers = {
           const peer = nodes.find((node) => node.id === peerId);
           const own = log.termAt(matchIndex);
           if (peer?.durable.hardState.term !== term || own === undefined) continue;
-          // The acknowledgement was correct if it came from a disk that was wiped afterwards.
+          // Check earlier disks too, because an acknowledgement was still valid if the disk was
+          // only wiped afterwards.
           if (peer.stores.some((store) => store.holds(matchIndex, own))) continue;
           const held = peer.durable.termAt(matchIndex);
           const what = held === undefined ? "nothing" : `an entry of term ${held}`;

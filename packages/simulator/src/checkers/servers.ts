@@ -1,5 +1,4 @@
-// The properties of the state of a server: its configuration, its snapshots, its term and its
-// indexes.
+// Checks the properties of each server's state: its configuration, snapshots, term and indexes.
 
 import type { Configuration, Entry, NodeId } from "@quorate/contracts";
 import { getOrInsert } from "../world/get-or-insert.ts";
@@ -13,8 +12,8 @@ import {
 } from "./configurations.ts";
 
 export const serverCheckers: Checkers = {
-  // A server uses the newest configuration in its log, even before that is committed. After a
-  // truncation, it returns to the previous configuration. Thesis 4.1.
+  // A server always uses the latest configuration in its log, whether or not it's committed. If
+  // that entry is truncated, the server falls back to the previous configuration (thesis 4.1).
   "configuration in use": ({ report }) => {
     const compared = new Map<
       NodeId,
@@ -23,7 +22,8 @@ export const serverCheckers: Checkers = {
     return {
       onTurn: ({ id, configuration: stored }, { configuration: used, state }) => {
         const before = compared.get(id);
-        // A stopped node, for example after a failed write, uses no configuration.
+        // Skip nodes that have stopped (after a failed write, for example), since they aren't using
+        // any configuration.
         if (state !== "running" || (before?.stored === stored && before.used === used)) return;
         compared.set(id, { stored, used });
         if (isSameConfiguration(stored, used)) return;
@@ -33,15 +33,16 @@ export const serverCheckers: Checkers = {
     };
   },
 
-  // The quorums of two consecutive configurations overlap. A change starts only after the previous
-  // change is committed, and after the leader has committed an entry of its own term. Thesis 4.1
-  // and 4.3, and Ongaro's correction of 2015.
+  // Quorums in consecutive configurations overlap. A leader only starts a membership change once
+  // the previous change has committed and it has committed an entry from its own term. See thesis
+  // 4.1 and 4.3, and Ongaro's 2015 correction.
   "configuration overlap": ({ committed, report }) => {
     const begun = new Map<NodeId, { entry: Entry; before: Configuration; beforeIndex: number }[]>();
     const committedTerms = new Set<number>();
     return {
       onWrite: ({ id, log, configuration }, { truncateFrom, entries }) => {
-        // Only followers truncate. The entries that they receive were checked on their leader.
+        // Only followers truncate their logs, and the entries they receive have already been
+        // checked on the leader.
         if (truncateFrom !== undefined && truncateFrom <= log.lastIndex) return;
         let previous = { before: configuration, beforeIndex: log.configuration?.index ?? 0 };
         for (const entry of entries.filter(({ kind }) => kind === "configuration")) {
@@ -50,17 +51,20 @@ export const serverCheckers: Checkers = {
         }
       },
       onCommit: (_node, { term }) => committedTerms.add(term),
-      // Check at the end of the turn, because one turn may commit a change and start the next.
+      // Wait until the end of the turn to check, because a single turn can commit one change and
+      // start the next.
       onTurn: (node, { role, term }) => {
         const { id } = node;
         for (const { entry, before, beforeIndex } of begun.get(id) ?? []) {
           if (role !== "leader" || entry.term !== term) continue;
           const after = configurationOf(entry);
-          // The winner of a ticket is a quorum alone already, so this changes no quorum.
+          // A ticket winner is already a quorum by itself, so making it the only voter doesn't
+          // change the quorum.
           const isAlone = after.voters.join() === id && after.outgoing === undefined;
           if (isAlone && node.hasWon(before) && mayUseTicket(before, id)) continue;
           const [from, to] = [before, after].map(describeConfiguration);
-          // The first entry only records the incarnations of the initial voters.
+          // The first entry isn't a real change, since it only records the initial voters'
+          // incarnations.
           if (entry.index === 1 && from === to) continue;
           const change =
             `${id} changed the configuration from ${from} (index ${beforeIndex}) ` +
@@ -78,8 +82,9 @@ export const serverCheckers: Checkers = {
     };
   },
 
-  // A snapshot has the term, the configuration and the state of its index, and is equal on all
-  // servers. It is durable before the log discards the entries that it covers. Thesis chapter 5.
+  // A snapshot has the correct term, configuration and state for its index, and is identical on
+  // every server. It's durable before the entries it covers are discarded from the log (thesis
+  // chapter 5).
   "true snapshots": ({ committed, initialVoters, report }) => {
     const contents = new Map<number, { readonly content: Uint8Array; readonly id: NodeId }>();
     const lastOfKind = (kind: Entry["kind"], upTo: number): Entry | undefined => {
@@ -94,7 +99,8 @@ export const serverCheckers: Checkers = {
         if (entry !== undefined && entry.term !== term) {
           report(`${what} conflicts with the committed entry ${index}:${entry.term}`);
         }
-        // Only commands change the state.
+        // Only commands modify the state, so the snapshot should reflect the last command at or
+        // before its index.
         const lastCommand = lastOfKind("command", index)?.index ?? 0;
         if (appliedIndex !== lastCommand) {
           report(`${what} holds the state of index ${appliedIndex}`);
@@ -121,21 +127,23 @@ export const serverCheckers: Checkers = {
     };
   },
 
-  // A server's term never decreases, even across a restart. Its commit index and applied index
-  // never decrease while its process runs. Applied entries are committed, and committed entries are
-  // in the log. Thesis figure 3.1.
+  // A server's term never decreases, even across restarts, and its commit index and applied index
+  // never decrease while it's running. Every applied entry is committed, and every committed entry
+  // is in the log (thesis figure 3.1).
   "monotonic state": ({ report }) => {
     const promisedTerm = new Map<NodeId, number>();
     return {
       onWipe: ({ id }) => promisedTerm.delete(id),
       onSend: ({ id }, { term, type }) => {
         const before = promisedTerm.get(id) ?? 0;
-        // Only these messages prove that their term is durable. A crash may lose any other term.
+        // Only these message types prove that the sender has persisted its term. Any other term
+        // could be lost in a crash.
         if (type === "voteRequest" || type === "appendResponse") {
           promisedTerm.set(id, Math.max(before, term));
           return;
         }
-        // A vote that waited for the disk keeps the term in which it was granted.
+        // Vote responses are exempt, because a vote that was waiting on a disk write is sent with
+        // the term it was granted in.
         if (term < before && type !== "voteResponse") {
           report(`${id} sent a message of term ${term} after a message of term ${before}`);
         }
@@ -153,7 +161,8 @@ export const serverCheckers: Checkers = {
         if (lastApplied > commitIndex) {
           report(`${id} applied ${lastApplied}, but committed only ${commitIndex}`);
         }
-        // A node that has just failed may not have stored the entries that it received.
+        // Skip nodes that have just failed, since they may not have stored the entries they
+        // received.
         if (state !== "running" || commitIndex <= log.lastIndex) return;
         report(`${id} committed ${commitIndex}, but its log ends at ${log.lastIndex}`);
       },

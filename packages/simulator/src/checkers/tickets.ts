@@ -1,8 +1,10 @@
-// Derives the winner of each ticket from the calls to the bucket, and checks "one winner". It never
-// asks a node, so a node that only believes in its win fails the checkers of quorums.
+// Works out who won each ticket by watching calls to the bucket, and checks the "one winner"
+// property. Nodes are never consulted, so a node that wrongly believes it has won will fail the
+// quorum checks.
 //
-// A process has won if a listing has shown it `open`, a mark of its own, and no other mark. A
-// process that deletes its mark gives that up: it may have ignored a listing that came too late.
+// A process wins when a bucket listing shows it the `open` object and its own mark, but no other
+// marks. Deleting the mark gives up the win, because the process may have ignored a listing that
+// arrived too late.
 
 import type { BucketObserver, Caller } from "../ports/bucket.ts";
 import type { Process } from "../ports/process.ts";
@@ -18,9 +20,9 @@ export function folderOf(clusterId: string, ticket: string): string {
 export class Tickets implements BucketObserver {
   readonly #reached: ReachedCounters;
   readonly #report: Report;
-  /** By key. */
+  /** Indexed by object key. */
   readonly #marks = new Map<string, Mark>();
-  /** By folder. */
+  /** Indexed by the ticket's folder in the bucket. */
   readonly #winners = new Map<string, Caller>();
   readonly #tiedFolders = new Set<string>();
 
@@ -33,7 +35,10 @@ export class Tickets implements BucketObserver {
     return this.#winners.get(folder)?.process === process;
   }
 
-  /** True for the mark of a process that has ended. No other process deletes it. */
+  /**
+   * Returns true if the key is a mark left behind by a process that has exited. Other processes
+   * never delete these.
+   */
   isOrphan(key: string, running: readonly Process[]): boolean {
     const mark = this.#marks.get(key);
     return mark !== undefined && !running.includes(mark.process);

@@ -1,4 +1,4 @@
-// Adds up the results of many runs for `quorate-simulate`, and formats its summary line.
+// Aggregates the results of many runs and formats the summary line for `quorate-simulate`.
 
 import { faultClasses } from "../faults/fault-classes.ts";
 
@@ -11,12 +11,12 @@ export type CliTotals = {
   readonly simulatedMs: number;
   readonly operations: number;
   readonly events: number;
-  /** How often each fault was injected. */
+  /** How many times each fault was injected. */
   readonly faults: Counts;
-  /** How often each rare situation occurred. */
+  /** How many times each rare situation occurred. */
   readonly reached: Counts;
   readonly reruns: number;
-  /** The longest time from the last fault until clients were served again. */
+  /** The longest time it took to serve clients again after the last fault. */
   readonly maxRecoveryMs: number;
 };
 
@@ -54,10 +54,13 @@ function addCounts(a: Counts, b: Counts): Counts {
   );
 }
 
-/** The register workload has no sessions and retries no operation, so these counters stay 0. */
+/**
+ * These counters always stay at 0, because the register workload doesn't use sessions or retry
+ * operations.
+ */
 const notWithRegisters: readonly string[] = ["retries", "expiredSessions"];
 
-/** Counters that need at least two builds. */
+/** These counters can only increase when there are at least two builds. */
 const onlyWithBuilds: readonly string[] = [
   "upgrade",
   "rollbacks",
@@ -69,7 +72,10 @@ const onlyWithWitness = faultClasses.flatMap(({ area, shownBy }) =>
   area === "bucket" ? shownBy : [],
 );
 
-/** Returns the faults and situations that occurred less than `least` times, with their counts. */
+/**
+ * Returns the faults and situations that occurred fewer than `least` times, along with their
+ * counts.
+ */
 export function missedGoals(
   totals: CliTotals,
   { least, hasBuilds, hasWitness }: { least: number; hasBuilds: boolean; hasWitness?: boolean },
@@ -84,7 +90,7 @@ export function missedGoals(
     .map(([name, count]) => `${name} ${count}`);
 }
 
-/** Formats the totals as one line. */
+/** Formats the totals as a one-line summary. */
 export function describeTotals(
   totals: CliTotals,
   { wallMs, workers }: { wallMs: number; workers: number },

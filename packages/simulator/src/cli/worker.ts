@@ -1,5 +1,5 @@
-// A worker thread of `quorate-simulate`: runs each seed that it receives, and sends back its
-// totals.
+// The worker thread for `quorate-simulate`. It runs each seed it's sent and replies with that
+// seed's totals.
 
 import { parentPort, workerData } from "node:worker_threads";
 import { codeOf, messageOf } from "@quorate/contracts";
@@ -10,23 +10,26 @@ import { simulate } from "../simulate.ts";
 import { registers } from "../workload/registers.ts";
 import { type CliTotals, emptyTotals } from "./totals.ts";
 
-/** The options that all seeds have in common. */
+/** Options that apply to every seed. */
 export type CliTask = {
-  /** True for `simulateDeploys`, which takes only the seed. */
+  /** If true, runs `simulateDeploys`, which only uses the seed. */
   readonly deploys: boolean;
   readonly witness: boolean;
-  /** Default: 2 with a witness, and otherwise 3, 5 and 7 in turn. */
+  /** Defaults to 2 with a witness. Otherwise the default cycles through 3, 5 and 7. */
   readonly nodes: number | undefined;
   readonly durationMs: number;
   readonly thinkMs: number;
   readonly faults: FaultChoice;
-  /** URL of a module that exports `builds`. */
+  /** The URL of a module that exports `builds`. */
   readonly builds: string | undefined;
-  /** Runs each seed that is a multiple of this twice, and compares the traces. 0 for never. */
+  /**
+   * Seeds that are a multiple of this number are run twice, and their traces are compared. Use 0 to
+   * disable reruns.
+   */
   readonly rerunEvery: number;
 };
 
-/** The totals of one seed, with the error message if the run failed. */
+/** The totals for one seed, plus the error message if the run failed. */
 export type SeedReport = CliTotals & { readonly failure?: string };
 
 type Run = Partial<CliTotals> & { readonly traceHash: string };
@@ -67,7 +70,7 @@ async function runRegisters(seed: number, task: CliTask): Promise<Run> {
   return { ...counts, simulatedMs, maxRecoveryMs: recoveryMs, traceHash };
 }
 
-/** Each step counts as one fault. */
+/** Runs a deploy simulation, counting each step as one fault. */
 async function runDeploys(seed: number): Promise<Run> {
   const result = await simulateDeploys({ seed });
   const { simulatedMs, longestPauseMs, acknowledgedWrites, events, traceHash } = result;
@@ -77,12 +80,15 @@ async function runDeploys(seed: number): Promise<Run> {
   return { ...counts, simulatedMs, maxRecoveryMs: longestPauseMs, traceHash };
 }
 
-/** Imports the option `builds` of `simulate` from a module. Returns no option without a URL. */
+/**
+ * Loads the `builds` option for `simulate` from a module. Returns an empty object if there's no
+ * URL.
+ */
 export async function loadBuilds(
   url: string | undefined,
 ): Promise<{ readonly builds?: readonly Build[] }> {
   if (url === undefined) return {};
-  // `simulate` checks the items of the list.
+  // `simulate` validates the individual builds, so only check for an array here.
   const { builds } = (await import(url)) as { readonly builds: readonly Build[] };
   if (!Array.isArray(builds)) throw new RangeError(`${url} exports no list "builds"`);
   return { builds };

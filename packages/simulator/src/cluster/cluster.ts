@@ -1,5 +1,5 @@
-// A simulated cluster: its machines, their network and their checkers. The clients and the nemesis
-// act on a cluster from outside.
+// A simulated cluster, made up of hosts, a network and checkers. Clients and the nemesis act on the
+// cluster from the outside.
 
 import type { Configuration, StateMachine } from "@quorate/contracts";
 import type { Build } from "../builds/build.ts";
@@ -35,19 +35,19 @@ export class Cluster implements MachineContext {
   readonly stateMachine: Code["stateMachine"];
   readonly world: World = new World();
   readonly network: Network;
-  /** Undefined without a witness. */
+  /** Undefined if the cluster doesn't use a witness. */
   readonly bucket: Bucket | undefined;
   readonly tickets: Tickets;
   readonly forwarding: Forwarding = new Forwarding(this.world.reached);
   readonly rollout: Rollout;
-  /** The initial configuration. */
+  /** The cluster's initial configuration. */
   readonly initialVoters: Configuration;
   readonly machines: readonly Machine[];
   readonly lives: Lives;
   readonly lists: MemberLists;
   readonly inspector: Inspector;
   nextLeaderEffects: number | undefined;
-  /** The first property that was violated. */
+  /** The first property violation in this run, if any. */
   violation: Violation | undefined;
 
   constructor(settings: Settings, code: Code, random: SeededRandom) {
@@ -81,12 +81,15 @@ export class Cluster implements MachineContext {
     this.inspector = new Inspector(details, this.report, [...counters, this.rollout, this.lives]);
   }
 
-  /** A leader of the current cluster id. A deposed leader that has not stepped down also counts. */
+  /**
+   * Returns a leader of the current cluster. This could be a deposed leader that hasn't stepped
+   * down yet.
+   */
   get leader(): Machine | undefined {
     return this.machines.find((machine) => machine.isLeader && !this.lives.isForeign(machine));
   }
 
-  /** Records a violation, and stops the run after the current event. */
+  /** Records a violation and stops the run after the current event. */
   readonly report: Report = (property, finding) => {
     this.violation ??= { property, finding };
     this.world.stop();

@@ -1,5 +1,5 @@
-// Proposes the commands of clients with `forward`, and follows them into the bundles that a
-// follower sends to its leader.
+// Proposes client commands with the `forward` option, and tracks which bundle each one ends up in
+// when a follower forwards it to the leader.
 
 import { isQuorateError, type Message, reasonOf } from "@quorate/contracts";
 import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
@@ -13,7 +13,10 @@ import { bundledCommandsOf } from "../ports/wire.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { ReachedCounters } from "../world/reached.ts";
 
-/** The microtask rounds in which a leader sends its response, and a follower passes it on. */
+/**
+ * How many microtask rounds to allow for a leader to send its response and for a follower to pass
+ * it on.
+ */
 export const FORWARDING_HOPS = 12;
 
 type Proposal = {
@@ -27,9 +30,9 @@ type Ending = "committed" | "none" | "unknown";
 
 export class Forwarding {
   readonly #reached: ReachedCounters;
-  /** The proposals since the last turn of their node, oldest first. */
+  /** Proposals that have been made since their node's last turn, oldest first. */
   readonly #unsent = new Set<Proposal>();
-  /** For each sent proposal: how the proposals of its bundle have ended so far. */
+  /** Maps each forwarded proposal to the outcomes seen so far for the proposals in its bundle. */
   readonly #endings = new WeakMap<Proposal, Set<Ending>>();
   #largestBytes = 0;
 
@@ -49,7 +52,7 @@ export class Forwarding {
     return proposed;
   }
 
-  /** Must be called for each message that a process sends. */
+  /** Must be called for every message that a process sends. */
   onSend(sender: Process, message: Message): void {
     const commands = bundledCommandsOf(message);
     if (commands.length === 0) return;
@@ -65,14 +68,20 @@ export class Forwarding {
     }
   }
 
-  /** A proposal that is in no bundle by now was made at a leader, or its bundle was dropped. */
+  /**
+   * Forgets proposals that weren't bundled during the turn. Either they were made on the leader, or
+   * their bundle was dropped.
+   */
   afterTurn(process: Process): void {
     for (const proposal of this.#unsent) {
       if (proposal.process === process) this.#unsent.delete(proposal);
     }
   }
 
-  /** Gives some starts room for two commands. Such a leader rejects parts of bundles. */
+  /**
+   * Randomly limits a starting node to two uncommitted commands, so that as leader it will reject
+   * part of a bundle.
+   */
   narrow(settings: NodeSettings | undefined, random: SeededRandom): Partial<NodeSettings> {
     if (this.#largestBytes === 0 || random.chance(0.5)) return { ...settings };
     const maxUncommittedBytes = 2 * (this.#largestBytes + ENTRY_OVERHEAD_BYTES);

@@ -1,8 +1,9 @@
-// Tracks which cluster id is the current one. A run can lose its cluster and bootstrap another, and
-// each of these clusters is called a life.
+// Tracks the current cluster ID. A run can lose its cluster and bootstrap a new one, and each of
+// these successive clusters is called a *life*.
 //
-// A life begins with a first election or with a restore. It ends when its majority is lost or the
-// operator abandons it. Nodes with the data of an ended life may still run beside the current life.
+// A life begins with a first election or a restore, and ends when it loses its majority or the
+// operator abandons it. Nodes that hold data from a previous life may keep running alongside the
+// current one.
 
 import type { Configuration, Entry, NodeId } from "@quorate/contracts";
 import type { ObservedNode } from "../checkers/checker.ts";
@@ -15,27 +16,35 @@ type Life = {
   /** The latest committed configuration. */
   configuration: Configuration;
   configurationIndex: number;
-  /** True if the cluster has lost so many disks that it may never have a quorum again. */
+  /** True if the cluster has lost so many disks that it may never regain a quorum. */
   isLost: boolean;
 };
 
-/** Also checks that no other cluster id commits entries beside the current one. */
+/** Tracks the current life, and checks that no other cluster commits entries at the same time. */
 export class Lives {
-  /** Undefined until a first entry is committed, and after all disks were emptied. */
+  /** Undefined until the first entry is committed, and again after all the disks are wiped. */
   current: Life | undefined;
-  /** The virtual time of the first commit after the operator allowed bootstrapping, in ms. */
+  /**
+   * The virtual time of the first commit after the operator allowed bootstrapping, in milliseconds.
+   */
   bootstrappedMs = 0;
-  /** The nodes that have been outside the cluster since the operator last wrote their list. */
+  /**
+   * Nodes that have been outside the cluster at some point since the operator last updated their
+   * member list.
+   */
   readonly outsiders: Set<NodeId> = new Set();
   readonly #world: World;
   readonly #nodes: readonly ObservedNode[];
   readonly #report: Report;
   /**
-   * The ids of the ended lives, each with the last index that it may still commit. The index is
-   * Infinity in the cases where the guides state that two clusters can accept writes.
+   * Maps the cluster ID of each ended life to the last index it's still allowed to commit. The
+   * index is Infinity in the cases where the guides warn that two clusters can accept writes.
    */
   readonly #ended = new Map<string, number>();
-  /** The ids of all lives so far. Namesakes are not among them. */
+  /**
+   * The cluster IDs of every life so far. This excludes namesakes, which are unrelated clusters
+   * with the same name.
+   */
   readonly #begun = new Set<string>();
 
   constructor(world: World, nodes: readonly ObservedNode[], report: Report) {
@@ -44,27 +53,33 @@ export class Lives {
     this.#report = report;
   }
 
-  /** The nodes that have data of the current life. */
+  /** The nodes that hold data from the current life. */
   get holders(): readonly ObservedNode[] {
     const clusterId = this.current?.clusterId;
     return this.#nodes.filter(({ log }) => log.hasData && log.clusterId === clusterId);
   }
 
-  /** True if the node has data of a namesake or of an ended life. */
+  /**
+   * Returns true if the node holds data from an ended life, or from an unrelated cluster with the
+   * same name.
+   */
   isForeign({ log }: ObservedNode): boolean {
     if (!log.hasData) return false;
     if (this.#ended.has(log.clusterId)) return true;
-    // If there is no healthy cluster, the node may be about to commit the first entry of the next.
+    // If there's no healthy cluster, the node could be about to commit the next cluster's first
+    // entry, so don't treat it as foreign.
     return this.current?.isLost === false && log.clusterId !== this.current.clusterId;
   }
 
-  /** Ends a life without stopping its nodes, so they may continue to commit entries. */
+  /**
+   * Ends a life without stopping its nodes, which are therefore allowed to keep committing entries.
+   */
   abandon(clusterId: string): void {
     this.#ended.set(clusterId, Number.POSITIVE_INFINITY);
     if (clusterId === this.current?.clusterId) this.current = undefined;
   }
 
-  /** Makes a new cluster the current life. */
+  /** Starts a new life, making the given cluster the current one. */
   begin(clusterId: string, configuration: Configuration, configurationIndex: number): void {
     if (this.#ended.has(clusterId)) {
       this.#report("new cluster id", `a new cluster has the id ${clusterId} of an earlier one`);
@@ -119,7 +134,8 @@ export class Lives {
       const finding = `${successor} bootstrapped a cluster beside ${clusterId}, which has a majority`;
       this.#report("one cluster at a time", finding);
     }
-    // Acknowledgements from the lost disks may still be in flight, and commit existing entries.
+    // Let the old cluster commit the entries it already has, because acknowledgements from the lost
+    // disks may still be in flight.
     const lastIndex = Math.max(0, ...this.holders.map(({ log }) => log.lastIndex));
     this.#ended.set(clusterId, lastIndex);
   }

@@ -1,5 +1,6 @@
-// One machine of the cluster: a disk, and the successive processes that run a `RaftNode` on it. The
-// machine connects each process to simulated ports, and reports its effects to the checkers.
+// A simulated host, consisting of a disk and the succession of processes that run a `RaftNode` on
+// it. The host connects each process to simulated adapters and reports its side effects to the
+// checkers.
 
 import {
   codeOf,
@@ -35,18 +36,22 @@ import { type SlowCall, WatchedStateMachine } from "./watched-state-machine.ts";
 
 const CLUSTER_NAME = "simulated";
 /**
- * The microtask rounds for the first `restore`. It waits for no simulated disk, so the start would
- * otherwise stall until unrelated events settle promises.
+ * How many microtask rounds to allow for the first `restore`. That call doesn't wait on the
+ * simulated disk, so without these rounds, startup would stall until an unrelated event happened to
+ * flush pending promises.
  */
 const FIRST_RESTORE_HOPS = 2000;
 
-/** The pauses of a slow state machine. The longest ones outlast several elections. */
+/**
+ * How long a slow state machine pauses for. The longest pauses are enough to span several
+ * elections.
+ */
 const pauses = {
   apply: { fault: "slowApply", typicalMs: 10, maxMs: 1000 },
   restore: { fault: "slowInstall", typicalMs: 300, maxMs: 3000 },
 } as const;
 
-/** The parts of a cluster that its machines share. */
+/** The parts of a cluster that are shared by all of its hosts. */
 export type MachineContext = {
   readonly settings: Settings;
   readonly stateMachine: () => StateMachine<unknown, unknown, unknown>;
@@ -62,11 +67,11 @@ export type MachineContext = {
   readonly lists: MemberLists;
   readonly inspector: Inspector;
   readonly report: Report;
-  /** If set, the next elected leader crashes after this many messages and disk operations. */
+  /** If set, the next leader to be elected crashes after this many messages and disk operations. */
   nextLeaderEffects: number | undefined;
 };
 
-/** One process of a machine, from its start to its crash. */
+/** A single process on a host, from when it starts until it crashes. */
 export type Boot = {
   readonly clusterName: string;
   readonly process: Process;
@@ -75,15 +80,21 @@ export type Boot = {
   /** Undefined until the node has started. */
   node?: SimulatedNode<unknown, unknown, unknown>;
   hasStartFailed?: true;
-  /** Set if the node may stop, because of an injected error or a store that it must reject. */
+  /**
+   * Set if the node has a legitimate reason to stop, such as an injected error or a store that it
+   * must reject.
+   */
   mayStop?: true;
-  /** Set if the node stopped because most servers in its list belong to another cluster. */
+  /**
+   * Set if the node stopped because most of the servers in its member list belong to a different
+   * cluster.
+   */
   isOutvoted?: true;
-  /** Set if the process was resumed from a snapshot of the machine. */
+  /** Set if the process was resumed from a VM snapshot. */
   isReverted?: true;
 };
 
-/** The snapshot of a virtual machine: a suspended process and its disk. */
+/** A VM snapshot, consisting of a suspended process and its disk. */
 export type MachineSnapshot = Pick<Machine, "disk" | "list" | "settings" | "status"> & {
   readonly boot: Boot;
 };
@@ -91,19 +102,19 @@ export type MachineSnapshot = Pick<Machine, "disk" | "list" | "settings" | "stat
 export class Machine implements ObservedNode {
   readonly id: NodeId;
   disk: Disk;
-  /** The members in the options of the latest process. */
+  /** The member list that the latest process was started with. */
   list: Configuration;
-  /** The virtual time at which the disk was last replaced by an empty or foreign disk. */
+  /** The virtual time at which the disk was last swapped for an empty or foreign one. */
   wipedMs: number = -Infinity;
   status: NodeStatus | undefined;
   configurationBefore: Configuration;
-  /** The state machine of the latest process. It remains after a crash. */
+  /** The latest process's state machine, which remains available after a crash. */
   stateMachine: WatchedStateMachine | undefined;
-  /** True if the operator has shut the machine down permanently. */
+  /** True if the operator has permanently shut down this host. */
   isRetired = false;
-  /** The settings of the latest process; undefined before the first start. */
+  /** The settings that the node last started with, or undefined if it has never started. */
   settings: NodeSettings | undefined;
-  /** An additional delay of every turn of the node, in ms. */
+  /** An extra delay added to each of the node's turns, in milliseconds. */
   turnDelayMs = 0;
   readonly #cluster: MachineContext;
   readonly #random: SeededRandom;
@@ -147,17 +158,19 @@ export class Machine implements ObservedNode {
     return this.log.identity?.incarnation;
   }
 
-  /** The process and its parts; undefined between a crash and a restart. */
+  /** The running process, or undefined if it has crashed and hasn't been restarted yet. */
   get running(): Boot | undefined {
     return this.#boot?.process.isAlive ? this.#boot : undefined;
   }
 
-  /** True if the machine cannot restart, because it is retired or its disk is corrupted. */
+  /** True if the host can't restart because it has been retired or its disk is corrupted. */
   get isLost(): boolean {
     return this.isRetired || this.disk.isCorrupted;
   }
 
-  /** True if its disk is corrupted, outdated, or belongs to another node or cluster. */
+  /**
+   * True if the host's disk is corrupted or outdated, or belongs to a different node or cluster.
+   */
   get needsEmptyDisk(): boolean {
     const { isCorrupted, isOutdated } = this.disk;
     return isCorrupted || isOutdated || hasClonedStore(this) || this.#cluster.lives.isForeign(this);
@@ -175,7 +188,7 @@ export class Machine implements ObservedNode {
     );
   }
 
-  /** True if the node has stopped by itself, or failed to start. */
+  /** True if the node has stopped on its own or failed to start. */
   get hasStopped(): boolean {
     if (this.running === undefined) return false;
     const { hasStartFailed, node } = this.running;
@@ -190,8 +203,9 @@ export class Machine implements ObservedNode {
   }
 
   /**
-   * Reports a node that has stopped without a fault of its disk or state machine. A node can stop
-   * between two turns, where the checkers do not look.
+   * Reports a violation if the node has stopped without a disk or state machine fault to explain
+   * it. This is a separate check because a node can stop between turns, where the checkers wouldn't
+   * see it.
    */
   inspect(): void {
     const { running, disk } = this;
@@ -203,13 +217,14 @@ export class Machine implements ObservedNode {
   }
 
   /**
-   * Starts a new process on the durable content of the disk. Crashes the running process first.
-   * With another `clusterName` than that of its store, the node must refuse to start.
+   * Starts a new process from the disk's durable contents, crashing any running process first. If
+   * `clusterName` doesn't match the name in the store, the node is expected to refuse to start.
    */
   start(clusterName: string = CLUSTER_NAME): void {
     const { world, rollout, inspector, report } = this.#cluster;
     this.crash();
-    // `crash` skips a process that is already dead, but `#afterTurn` may not have cleaned it up.
+    // `crash` ignores a process that's already dead, but `#afterTurn` may not have cleaned it up
+    // yet.
     if (this.#boot !== undefined) this.#cleanUpProcess();
     const boot = this.#newBoot(clusterName);
     this.#boot = boot;
@@ -239,7 +254,8 @@ export class Machine implements ObservedNode {
   }
 
   /**
-   * Crashes the running process, if there is one. The disk keeps a prefix of its pending writes.
+   * Crashes the running process, if there is one. Only a prefix of its pending writes survives on
+   * disk.
    */
   crash(): void {
     if (this.running === undefined) return;
@@ -248,7 +264,10 @@ export class Machine implements ObservedNode {
     this.#cleanUpProcess();
   }
 
-  /** Crashes the process, and replaces the disk by an older copy or by an empty disk. */
+  /**
+   * Crashes the process and replaces the disk with an older copy, or with an empty disk if no copy
+   * is given.
+   */
   replaceDisk(copy?: LogImage): void {
     const { world, inspector } = this.#cluster;
     this.crash();
@@ -259,7 +278,7 @@ export class Machine implements ObservedNode {
     world.trace.note("wipe", this.id);
   }
 
-  /** Crashes the process, and replaces the disk by a store that this machine has not written. */
+  /** Crashes the process and replaces the disk with a store that this host didn't write. */
   mount(store: LogImage): void {
     const { world, inspector } = this.#cluster;
     this.crash();
@@ -269,10 +288,11 @@ export class Machine implements ObservedNode {
   }
 
   /**
-   * Suspends the running process, and returns it with its disk. Returns undefined unless a healthy
-   * node is running.
+   * Takes a VM snapshot by suspending the running process and returning it along with its disk.
+   * Returns undefined if there's no healthy node running.
    *
-   * A process cannot be copied, so the machine continues with a new process on a copy of the disk.
+   * Processes can't be copied, so the host carries on by starting a new process on a copy of the
+   * disk.
    */
   takeSnapshot(): MachineSnapshot | undefined {
     const { running: boot, disk, list, settings, status } = this;
@@ -288,7 +308,7 @@ export class Machine implements ObservedNode {
     return { boot, disk, list, settings, status };
   }
 
-  /** Crashes the current process, and resumes the process of a snapshot. */
+  /** Crashes the current process and resumes the one saved in a VM snapshot. */
   revertTo({ boot, disk, list, settings, status }: MachineSnapshot): void {
     const { inspector, network, world } = this.#cluster;
     this.crash();
@@ -308,7 +328,7 @@ export class Machine implements ObservedNode {
     network.rejoin(this.id, boot.process);
   }
 
-  /** Ends all faults of this machine, and starts it if it is down. */
+  /** Clears all faults on this host, and restarts it if it's down. */
   heal(): void {
     const { running, disk } = this;
     disk.stalledUntilMs = 0;
@@ -360,7 +380,10 @@ export class Machine implements ObservedNode {
     return boot;
   }
 
-  /** Decides whether a call of the state machine pauses. If so, returns a promise for the end. */
+  /**
+   * Randomly decides whether to pause a state machine call. If so, returns a promise that resolves
+   * when the pause ends.
+   */
   #pauseIn(call: SlowCall, process: Process): Promise<void> | undefined {
     const { fault, typicalMs, maxMs } = pauses[call];
     if (!process.isAlive || !this.#cluster.world.strikes(fault, this.#random)) return undefined;
@@ -368,7 +391,10 @@ export class Machine implements ObservedNode {
     return new Promise((resolve) => process.postResult(pauseMs, resolve));
   }
 
-  /** Returns the ports of a process. They report each effect to the inspector before it happens. */
+  /**
+   * Builds the node options for a process. The adapters report each side effect to the inspector
+   * before it happens.
+   */
   #nodeOptions(boot: Boot): RaftNodeOptions<unknown, unknown, unknown> {
     const { clusterName, process, clock, stateMachine } = boot;
     const { network, bucket, lists, rollout, settings, inspector } = this.#cluster;
@@ -397,10 +423,12 @@ export class Machine implements ObservedNode {
         onReceive: (message) => inspector.notify("onReceive", this, message),
         onSend: (message) => {
           this.#cluster.forwarding.onSend(process, message);
-          // An older copy or a reverted process breaks promises that the node made later. Peers
-          // must ignore its messages, so the checkers treat them as never sent.
+          // A node running from an old disk copy or a reverted process will break promises that it
+          // made after that point. Peers are required to ignore its messages, so the checkers treat
+          // them as never having been sent.
           if (isOlderCopy || boot.isReverted) return;
-          // Calls between nodes have no term and promise nothing.
+          // Calls between nodes don't carry a term or make any Raft promises, so the checkers don't
+          // need to see them.
           if (message.type !== "callRequest" && message.type !== "callResponse") {
             inspector.notify("onSend", this, message);
           }
@@ -419,14 +447,16 @@ export class Machine implements ObservedNode {
     };
   }
 
-  /** Reports the lease to the checkers, if a read of this run may use it. */
+  /** Reports the lease to the checkers, provided that a read in this run could use it. */
   #onLease(boot: Boot, lease: ReadLease | undefined): void {
     if (this.running !== boot) return;
     const { inspector, settings } = this.#cluster;
     const { clock } = boot;
-    // Without lease reads, the clocks may drift by more than the nodes assume.
+    // Ignore expiring leases in runs without lease reads, because the clocks may then drift more
+    // than the nodes assume.
     const isUsed = lease !== undefined && (settings.leaseReaders > 0 || lease.until === Infinity);
-    // The node must notice a suspension when it reads. "fresh reads" checks that.
+    // If the process was suspended, the node has to detect that at read time, which the "fresh
+    // reads" checker verifies.
     if (!isUsed || clock.wasSuspendedSince(lease.until - READ_LEASE_MS)) {
       inspector.notify("onLease", this, undefined);
       return;
@@ -435,7 +465,10 @@ export class Machine implements ObservedNode {
     inspector.notify("onLease", this, { index: lease.index, untilMs });
   }
 
-  /** Reports different snapshots. Allows a node to stop if it has correctly rejected its store. */
+  /**
+   * Reports mismatched snapshots as a violation, and lets a node stop if it was right to reject its
+   * store.
+   */
   #onEvent(boot: Boot, event: NodeEvent): void {
     if (this.running !== boot) return;
     const { world, machines, report } = this.#cluster;
@@ -448,8 +481,8 @@ export class Machine implements ObservedNode {
       boot.mayStop = true;
       reached.oldCopiesRejected += 1;
     }
-    // A leader's heartbeat can show the missing entries before an announcement shows the old
-    // generation.
+    // A reverted node can fail as corrupt rather than outdated, if a leader's heartbeat reveals the
+    // missing entries before an announcement reveals the old generation.
     if (event.code === "QUORATE_LOG_CORRUPT" && boot.isReverted) boot.mayStop = true;
     if (event.code === "QUORATE_CLUSTER_MISMATCH" && mayBeOutvoted(this, machines)) {
       boot.mayStop = true;

@@ -1,5 +1,5 @@
-// Chooses the list of members and the `bootstrapUntil` that the operator gives to each node.
-// Together, these two options decide whether empty nodes may bootstrap a cluster.
+// Chooses the member list and `bootstrapUntil` value that the operator gives each node. Together,
+// these two options determine whether empty nodes can bootstrap a cluster.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
 import type { ObservedNode } from "../checkers/checker.ts";
@@ -10,9 +10,9 @@ import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
 import type { Lives } from "./lives.ts";
 
-/** The permission to bootstrap a cluster expires this many ms after the first commit. */
+/** How long after the first commit `bootstrapUntil` expires, in milliseconds. */
 const PERMISSION_MS = 200;
-/** The probability that a node restarts with another list. */
+/** The probability that a node restarts with a different member list. */
 const CHANGE_SHARE = 0.3;
 
 type ClusterView = {
@@ -31,36 +31,38 @@ export class MemberLists {
     this.#random = random;
   }
 
-  /** The option `bootstrapUntil` of all nodes. */
+  /** The `bootstrapUntil` option, which is the same for every node. */
   get bootstrapUntil(): string | undefined {
     const isSet = this.#cluster.settings.bootstrapUntil;
     return isSet ? new Date(EPOCH_MS + PERMISSION_MS).toISOString() : undefined;
   }
 
   /**
-   * The clock for `bootstrapUntil`. It stands still until a cluster exists, so the permission
-   * expires just after the first election, however long faults delay that election.
+   * The clock that `bootstrapUntil` is compared against. It's frozen until a cluster exists, so the
+   * deadline always passes just after the first election, no matter how long faults delay that
+   * election.
    */
   readonly wallClock = (): number => {
     const { world, lives } = this.#cluster;
     return lives.current === undefined ? EPOCH_MS : EPOCH_MS + world.nowMs - lives.bootstrappedMs;
   };
 
-  /** Returns the list for the next start of a machine. */
+  /** Returns the member list that a host should use the next time it starts. */
   nextListOf(machine: ObservedNode & { readonly list: Configuration }): Configuration {
     const { lives, machines, settings, world } = this.#cluster;
-    // Initial voters need equal lists.
+    // Don't change anything before bootstrap, because the initial voters must all have the same
+    // list.
     if (lives.current === undefined) return machine.list;
-    // The check for short lists protects only nodes that stay members. A removed initial voter on
-    // an empty disk needs a new list. With its old list, it could bootstrap a cluster with other
-    // removed initial voters.
+    // The check for too-short member lists only protects nodes that remain members. An initial
+    // voter that has been removed and wiped needs a new list, because with the old one it could
+    // bootstrap a second cluster together with other removed initial voters.
     const isOutsider = !machine.log.hasData && lives.outsiders.has(machine.id);
     const isChanged = settings.changingLists && this.#random.chance(CHANGE_SHARE);
     if (!isOutsider && !isChanged) return machine.list;
     if (isMember(lives.current.configuration, machine.id)) lives.outsiders.delete(machine.id);
     const all = machines.map(({ id }) => id);
     const choices = isChanged ? [all, this.#members()] : [this.#members()];
-    // Without a permission to bootstrap, every list is safe.
+    // Once `bootstrapUntil` has passed, any list is safe.
     const hasExpired = settings.bootstrapUntil && this.wallClock() >= EPOCH_MS + PERMISSION_MS;
     if (isChanged && hasExpired) choices.push(this.#someOf(all));
     const voters = this.#random.pick(choices);
@@ -68,7 +70,7 @@ export class MemberLists {
     return { voters, learners: [] };
   }
 
-  /** Returns the members, including those of a change in progress. */
+  /** Returns all members, including any involved in a pending membership change. */
   #members(): readonly NodeId[] {
     const { lives } = this.#cluster;
     const sources = [...(lives.current ? [lives.current] : []), ...lives.holders];

@@ -1,6 +1,6 @@
-// Decides whether a node is right to reject its store. Many faults give a node a store that it must
-// not use, and the node must then stop. Any other rejection violates the property "unexpected
-// stop".
+// Decides whether a node was right to reject its store. Many faults give a node a store that's
+// unsafe to use, and the node is then required to stop. Any other rejection is reported as an
+// "unexpected stop" violation.
 
 import type { Configuration } from "@quorate/contracts";
 import type { ObservedNode } from "../checkers/checker.ts";
@@ -8,16 +8,19 @@ import type { Disk } from "../ports/disk.ts";
 import type { LogImage } from "../ports/log-image.ts";
 import type { ReachedCounters } from "../world/reached.ts";
 
-/** A node with its disk, and with the members in its options. */
+/** A node, along with its disk and the member list it was started with. */
 type StoreOwner = ObservedNode & { readonly disk: Disk; readonly list: Configuration };
 
 type FailedStart = {
   readonly code: string | undefined;
-  /** True if the process was started with the name of another cluster. */
+  /** True if the process was started with another cluster's name. */
   readonly hasWrongName: boolean;
 };
 
-/** Returns the counter for a start that had to fail. Returns undefined for any other failure. */
+/**
+ * If the start was expected to fail, returns the counter to increment. Returns undefined for an
+ * unexpected failure.
+ */
 export function classifyFailedStart(
   node: StoreOwner,
   { code, hasWrongName }: FailedStart,
@@ -30,17 +33,23 @@ export function classifyFailedStart(
   return undefined;
 }
 
-/** Returns true if the node's disk has the store of another node. */
+/** Returns true if the node's disk contains another node's store. */
 export function hasClonedStore({ id, durable }: ObservedNode): boolean {
   return (durable.identity?.nodeId ?? id) !== id;
 }
 
-/** Returns true if the store is an older copy now, or may have been one in an earlier life. */
+/**
+ * Returns true if the store is currently an outdated copy, or could have been one at some earlier
+ * point.
+ */
 export function mayBeOutdated({ disk, incarnation }: StoreOwner): boolean {
   return disk.isOutdated || disk.lost.some((old) => old.identity?.incarnation === incarnation);
 }
 
-/** Returns true if most servers in the node's list have, or once had, data of another cluster. */
+/**
+ * Returns true if most of the servers in the node's member list hold, or used to hold, data from a
+ * different cluster.
+ */
 export function mayBeOutvoted(node: StoreOwner, nodes: readonly ObservedNode[]): boolean {
   const { voters } = node.list;
   const isOther = (store: LogImage) => store.hasData && store.clusterId !== node.clusterId;

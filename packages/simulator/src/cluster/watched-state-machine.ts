@@ -1,9 +1,9 @@
-// Wraps the user's state machine, to report its calls to the checkers and to delay or fail some of
-// them.
+// Wraps the user's state machine so that calls to it can be reported to the checkers, and
+// occasionally delayed or failed.
 //
-// The wrapper puts a header in front of each snapshot. The header has the last applied index, which
-// reveals a snapshot that is stored under a wrong index. It also has padding, so that a small state
-// needs many chunks.
+// The wrapper also prepends a header to each snapshot. The header contains the last applied index,
+// which exposes snapshots that are stored under the wrong index, followed by padding so that even a
+// small state spans many chunks.
 
 import type { CommittedCommand, EntryId, SnapshotContent, StateMachine } from "@quorate/contracts";
 import {
@@ -13,44 +13,56 @@ import {
   snapshotChunks,
 } from "@quorate/contracts/internal";
 
-/** The size of the applied index at the start of a snapshot's header. */
+/** The size of the applied index field at the start of the snapshot header. */
 const INDEX_BYTES = 8;
 
-/** The simulator passes queries and results on without reading them. */
+/**
+ * The type parameters are `unknown` because the simulator passes queries and results through
+ * without inspecting them.
+ */
 type Machine = StateMachine<unknown, unknown, unknown>;
 type Commands = readonly CommittedCommand[];
 type Results = readonly unknown[];
 
-/** The methods of a state machine that may be asynchronous. */
+/** The state machine methods that can be asynchronous. */
 export type SlowCall = "apply" | "restore";
 
 type Watcher = {
-  /** The size of the padding in the header of every snapshot. */
+  /** How much padding to add to each snapshot header. */
   readonly ballastBytes: number;
-  /** The calls of a process that has crashed are not reported. */
+  /** Calls are no longer reported once this process has crashed. */
   readonly process: { readonly isAlive: boolean };
-  /** Returns a promise for the end of a pause within this call, or undefined for no pause. */
+  /**
+   * Returns a promise that resolves when the call should resume, or undefined if it shouldn't
+   * pause.
+   */
   readonly pause: (call: SlowCall) => Promise<void> | undefined;
   readonly onApply: (command: CommittedCommand, result: unknown) => void;
-  /** Called when a start without a snapshot begins to restore the initial state. */
+  /** Called when a node that started without a snapshot begins restoring the initial state. */
   readonly onFirstRestore: () => void;
   readonly onRestore: (appliedIndex: number) => void;
-  /** Called before the wrapper throws because of `throwsNext`. */
+  /** Called just before the wrapper throws the error requested by `throwsNext`. */
   readonly onThrow: () => void;
   /** Called if the node calls `method` while an asynchronous call is still in progress. */
   readonly onOverlap: (method: string, running: SlowCall) => void;
 };
 
 export class WatchedStateMachine implements Machine {
-  /** Checkers identify a command by its array, so the copies are made behind this wrapper. */
+  /**
+   * The checkers identify commands by array identity, so any copying has to happen inside this
+   * wrapper rather than in the node.
+   */
   readonly zeroCopy = true;
-  /** If true, the next `apply` throws after half of its commands. That half is not reported. */
+  /**
+   * If true, the next `apply` call throws halfway through its commands. The commands it did apply
+   * aren't reported.
+   */
   throwsNext = false;
-  /** The error that the user's state machine threw in `apply`. */
+  /** The error thrown by the user's `apply` method, if any. */
   failure: unknown;
-  /** The index of the last command that was reported or restored. */
+  /** The index of the last command that was reported as applied or restored from a snapshot. */
   appliedIndex = 0;
-  /** The asynchronous call that is in progress. */
+  /** The asynchronous call that's currently in progress, if any. */
   running: SlowCall | undefined;
   #machine: Machine;
   readonly #watcher: Watcher;
@@ -63,7 +75,7 @@ export class WatchedStateMachine implements Machine {
   /** Replaces the wrapped state machine. Must be called before the node starts. */
   readonly watch = <Q, A, R>(machine: StateMachine<Q, A, R>): StateMachine<Q, A, R> => {
     this.#machine = guardMachine(machine);
-    // The wrapper passes all calls on, so it has the types of `machine`.
+    // The cast is safe because the wrapper forwards every call to `machine`, so their types match.
     return this as never;
   };
 
@@ -98,7 +110,8 @@ export class WatchedStateMachine implements Machine {
     this.#checkIdle("snapshot");
     const header = new Uint8Array(this.#headerBytes);
     new DataView(header.buffer).setFloat64(0, this.appliedIndex);
-    // The chunks stay lazy, so that a run detects a `zeroCopy` snapshot that mixes two states.
+    // Keep the chunks lazy, so that a run can catch a `zeroCopy` snapshot that mixes data from two
+    // states.
     return behind(header, this.#machine.snapshot());
   }
 
@@ -115,12 +128,12 @@ export class WatchedStateMachine implements Machine {
     });
   }
 
-  /** Returns the snapshot of the user's state machine, without a header. */
+  /** Returns a snapshot of the user's state machine, without the header. */
   state(): Uint8Array {
     return snapshotBytes(this.#machine.snapshot());
   }
 
-  /** Splits the result of {@link snapshot} into its parts. */
+  /** Splits the output of {@link snapshot} into the applied index and the user's content. */
   unwrap(snapshot: Uint8Array): { readonly appliedIndex: number; readonly content: Uint8Array } {
     const appliedIndex = new DataView(snapshot.buffer, snapshot.byteOffset).getFloat64(0);
     return { appliedIndex, content: snapshot.subarray(this.#headerBytes) };
@@ -157,7 +170,10 @@ export class WatchedStateMachine implements Machine {
     throw new Error("simulated: the state machine has run out of memory");
   }
 
-  /** Marks a call as in progress. A failed call stays marked, because it left a partial state. */
+  /**
+   * Marks a call as in progress while `work` runs. If the call fails it stays marked, because it
+   * has left the state partially updated.
+   */
   async #during<Value>(call: SlowCall, work: () => Promise<Value>): Promise<Value> {
     this.running = call;
     const value = await work();
@@ -172,8 +188,8 @@ export class WatchedStateMachine implements Machine {
 }
 
 /**
- * Yields `header`, and then the content. This is not a generator, because `return` must reach the
- * content's iterator even before the first `next`.
+ * Yields `header` followed by the content. This can't be a generator, because `return` has to reach
+ * the content's iterator even if `next` has never been called.
  */
 function behind(header: Uint8Array, content: SnapshotContent): Iterable<Uint8Array> {
   const chunks = snapshotChunks(content);
@@ -185,7 +201,10 @@ function behind(header: Uint8Array, content: SnapshotContent): Iterable<Uint8Arr
   return { [Symbol.iterator]: () => iterator };
 }
 
-/** Fills `header` with the first bytes at once, because a faulty machine may read no chunk. */
+/**
+ * Reads the leading bytes into `header` and returns the rest. The header is read eagerly because a
+ * buggy state machine might not consume any chunks.
+ */
 async function afterHeader(
   chunks: AsyncIterable<Uint8Array>,
   header: Uint8Array,

@@ -1,5 +1,5 @@
-// The network of `simulateDeploys`. It delivers by address, as TCP does. A message arrives only if
-// the intended receiver still listens at the address that the sender has for it.
+// The network used by `simulateDeploys`. Like TCP, it routes by address, so a message is only
+// delivered if its recipient is still listening at the address that the sender has for it.
 
 import {
   type FoundNode,
@@ -15,22 +15,22 @@ import type { SeededRandom } from "../world/random.ts";
 
 const MIN_DELAY_MS = 0.2;
 const MAX_DELAY_MS = 3;
-/** The time after which a connection attempt to a silent address fails. */
+/** How long it takes for a connection attempt to an unresponsive address to fail. */
 const CONNECT_TIMEOUT_MS = 2000;
 const UNREACHABLE = "QUORATE_PEER_UNREACHABLE";
 
-/** The process at one address. */
+/** A process and the address it listens on. */
 export type Host = {
   readonly address: string;
   readonly process: Process;
   readonly lookUp: () => readonly string[];
 };
 
-/** A transport that has started. */
+/** A host whose transport has been started. */
 type Listener = Host & {
   readonly receiver: TransportReceiver;
   peers: PeerDirectory;
-  /** The link to each peer, as most recently reported to the node. */
+  /** The state of the link to each peer, as last reported to the node. */
   readonly links: Map<string, Link>;
 };
 
@@ -79,7 +79,8 @@ export class AddressNetwork {
   }
 
   /**
-   * Removes a host. With `isSilent`, as after a power loss, its peers notice only after a timeout.
+   * Removes a host from the network. If `isSilent` is set, its peers only notice after a timeout,
+   * as they would after a power failure.
    */
   leave({ address, process }: Host, how: { readonly isSilent: boolean }): void {
     if (this.#listeners.get(address)?.process !== process) return;
@@ -87,7 +88,9 @@ export class AddressNetwork {
     this.#updateLinks(how);
   }
 
-  /** Separates these addresses from all others. An empty list ends the partition. */
+  /**
+   * Partitions the given addresses from all the others. Pass an empty list to heal the partition.
+   */
   cutOff(addresses: readonly string[]): void {
     this.#cutOff = new Set(addresses);
     this.#updateLinks({ isSilent: true });
@@ -165,7 +168,10 @@ function eventOf(
     : { type, peer, code: "QUORATE_NODE_MISMATCH", detail: `${link.address} is another node` };
 }
 
-/** Settles with the result of `work` after a delay, unless the process has ended. */
+/**
+ * Runs `work` after a delay and settles with its result. The promise never settles if the process
+ * exits first.
+ */
 export function later<T>(process: Process, delayMs: number, work: () => T): Promise<T> {
   return new Promise<void>((resolve) => process.postResult(delayMs, resolve)).then(work);
 }

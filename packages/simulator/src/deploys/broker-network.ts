@@ -1,7 +1,8 @@
-// The network of `simulateDeploys` with a broker. It delivers by node id, as NATS does: a message
-// reaches every process with that id, and no event reports that a peer has ended.
+// The network that `simulateDeploys` uses when there's a broker. Like NATS, it routes by node ID,
+// so a message reaches every process with that ID, and nodes aren't notified when a peer exits.
 //
-// A split broker reports no error. Each half finds only its own nodes.
+// If the broker is partitioned, no error is reported. Each side simply discovers only its own
+// nodes.
 
 import {
   type FoundNode,
@@ -16,12 +17,14 @@ import { type Host, later } from "./address-network.ts";
 
 const MIN_DELAY_MS = 0.4;
 const MAX_DELAY_MS = 6;
-/** The times for which the NATS transport waits for responses. */
+/** These match how long the NATS transport waits for responses. */
 const COLLECT_MS = 250;
 const PROBE_MS = 750;
 const BROKER = "broker.internal:4222";
 
-/** A transport that has started. `announced` is its address for discovery. */
+/**
+ * A host whose transport has been started. `announced` is the address it advertises for discovery.
+ */
 type Client = Host & { readonly receiver: TransportReceiver; readonly announced: string };
 
 export class BrokerNetwork {
@@ -30,12 +33,14 @@ export class BrokerNetwork {
   readonly #random: SeededRandom;
   readonly #omission: () => number;
   readonly #clients = new Map<Host["process"], Client>();
-  /** The addresses of the hosts on the far half of a split broker. */
+  /** The addresses of the hosts on the far side of a broker partition. */
   #cutOff: ReadonlySet<string> = new Set();
   #isDown = false;
   #starts = 0;
 
-  /** `omission` returns the probability that a response comes too late for its lookup. */
+  /**
+   * `omission` returns the probability that a response arrives too late to be included in a lookup.
+   */
   constructor(random: SeededRandom, omission: () => number) {
     this.#random = random;
     this.#omission = omission;
@@ -73,7 +78,10 @@ export class BrokerNetwork {
     this.#clients.delete(process);
   }
 
-  /** Splits the broker between these hosts and all others. An empty list ends the split. */
+  /**
+   * Partitions the broker, separating the given hosts from all the others. Pass an empty list to
+   * heal the partition.
+   */
   cutOff(addresses: readonly string[]): void {
     this.#cutOff = new Set(addresses);
   }
@@ -82,7 +90,7 @@ export class BrokerNetwork {
     return this.#isDown || this.#cutOff.has(one) !== this.#cutOff.has(other);
   }
 
-  /** Stops or starts the whole broker. */
+  /** Takes the whole broker down, or brings it back up. */
   setDown(isDown: boolean): void {
     this.#isDown = isDown;
     for (const client of this.#clients.values()) this.#reportConnection(client);

@@ -1,6 +1,6 @@
-// The DNS name that lists all instances. Each instance has its own resolver, which sees each change
-// up to 5 s late. So a response can lack new instances, and can contain addresses of ended
-// instances.
+// Simulates a DNS name that resolves to every instance. Each instance has its own resolver, which
+// sees changes up to 5 s late, so a response may be missing new instances or include ones that have
+// already exited.
 
 import { QuorateError } from "@quorate/contracts";
 import type { SeededRandom } from "../world/random.ts";
@@ -11,9 +11,12 @@ const MAX_STALE_MS = 5000;
 type AddressRecord = { readonly address: string; readonly addedMs: number; removedMs: number };
 
 export class Dns {
-  /** The probability that a response lacks a record, and that a lookup fails. */
+  /**
+   * The probability that a record is left out of a response. This is also the probability that a
+   * lookup fails.
+   */
   omission = 0;
-  /** Returns true if the resolver at `asker` omits `address`. */
+  /** Returns true if `address` should be hidden from the resolver at `asker`. */
   hides = (_asker: string, _address: string): boolean => false;
   readonly #world: World;
   readonly #random: SeededRandom;
@@ -24,7 +27,7 @@ export class Dns {
     this.#random = random;
   }
 
-  /** Adds a record, and returns the function that removes it. */
+  /** Adds a record and returns a function that removes it. */
   add(address: string): () => void {
     const record = { address, addedMs: this.#world.nowMs, removedMs: Number.POSITIVE_INFINITY };
     this.#records.push(record);
@@ -33,7 +36,7 @@ export class Dns {
     };
   }
 
-  /** Returns the lookup function of one instance. The function throws if the lookup fails. */
+  /** Returns a lookup function for one instance. The function throws if the lookup fails. */
   resolver(asker: string): () => readonly string[] {
     const random = this.#random.fork();
     const lagsMs = new Map<AddressRecord, number>();

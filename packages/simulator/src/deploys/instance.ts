@@ -1,4 +1,5 @@
-// One process of a deployed application: a real `startNode` with `peers`, and a loop that writes.
+// A single process of a deployed application. It calls the real `startNode` with the `peers`
+// option, then writes in a loop.
 
 import { codeOf } from "@quorate/contracts";
 import { startNode, type StateNode } from "@quorate/node";
@@ -15,13 +16,13 @@ import type { BrokerNetwork } from "./broker-network.ts";
 import type { Dns } from "./dns.ts";
 import { type DeployState, state, type Writes } from "./writes.ts";
 
-/** The time between SIGTERM and SIGKILL that the guide to deploying recommends. */
+/** The grace period between SIGTERM and SIGKILL, as recommended by the deployment guide. */
 const GRACE_MS = 15_000;
-/** The longest pause between two writes of an instance. */
+/** The maximum pause between an instance's writes. */
 const MAX_THINK_MS = 1500;
 const WRONG_VOLUME_CODES = ["QUORATE_DUPLICATE_ID", "QUORATE_CLUSTER_MISMATCH"];
 
-/** The services of the site that an instance uses. */
+/** The parts of the site that an instance depends on. */
 export type Platform = {
   readonly world: World;
   readonly random: SeededRandom;
@@ -41,18 +42,25 @@ export type InstanceOptions = {
   readonly voters: number;
   readonly disk: Disk;
   /**
-   * - `wrongVolume`: the disk is a copy, or belongs to another cluster, so the node may reject it.
-   * - `noPeers`: `peers` or the broker is missing. No caller uses this instance.
+   * An operator mistake to simulate:
+   *
+   * - `wrongVolume`: the disk is a clone or belongs to another cluster, so the node is allowed to
+   *   reject it.
+   * - `noPeers`: the instance is started without `peers` or a broker. Clients don't use this
+   *   instance.
    */
   readonly mistake?: "wrongVolume" | "noPeers" | undefined;
 };
 
 export class Instance {
   readonly options: InstanceOptions;
-  /** `ready` means that `ready()` has resolved once. The platform does not probe again. */
+  /**
+   * The phase becomes `ready` the first time `ready()` resolves. The platform doesn't probe the
+   * instance again after that.
+   */
   phase: "starting" | "ready" | "stopping" | "ended" = "starting";
   node: StateNode<DeployState> | undefined;
-  /** The start of the latest write that was acknowledged to this instance. */
+  /** The start time of this instance's most recent acknowledged write. */
   wroteAtMs: number = Number.NEGATIVE_INFINITY;
   readonly #site: Platform;
   readonly #random: SeededRandom;
@@ -73,12 +81,12 @@ export class Instance {
     });
   }
 
-  /** False after a SIGTERM or a crash. */
+  /** False once the instance has received SIGTERM or crashed. */
   get isWanted(): boolean {
     return this.phase === "starting" || this.phase === "ready";
   }
 
-  /** Sends SIGTERM. Reports a violation if the process does not end within the grace period. */
+  /** Sends SIGTERM, and reports a violation if the process doesn't exit within the grace period. */
   terminate(): void {
     const { node } = this;
     if (!this.isWanted) return;
@@ -151,7 +159,7 @@ export class Instance {
       host: { timeLimit: <T>(run: () => T) => run() },
       bootstrapUntil: site.bootstrapUntil,
       storage: simulatedStorage({ process, disk }),
-      // The log is compacted often, so that new nodes need a snapshot.
+      // Compact the log frequently, so that new nodes have to catch up from a snapshot.
       snapshots: { store, everyEntries: 100, retainEntries: 20 },
     });
   }

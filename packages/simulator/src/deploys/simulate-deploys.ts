@@ -1,53 +1,59 @@
-// `simulateDeploys`: starts instances that find each other by DNS or a broker, and then runs a
-// random sequence of deploys and accidents.
+// Implements `simulateDeploys`, which starts instances that discover each other through DNS or a
+// broker, then puts them through a random sequence of deploys and accidents.
 
 import { invalidOption } from "../options/invalid-option.ts";
 import { SeededRandom } from "../world/random.ts";
 import { Site, type Violation } from "./site.ts";
 import { firstStart, type StepName, steps, untilAllWrite } from "./steps.ts";
 
-/** The options of `simulateDeploys`. The seed chooses the options that are not given. */
+/** Options for `simulateDeploys`. Any that you omit are chosen based on the seed. */
 export type DeployOptions = {
-  /** A safe integer. */
+  /** Must be a safe integer. */
   readonly seed: number;
-  /** True for instances that find each other through a broker instead of DNS. */
+  /** If true, instances discover each other through a broker instead of DNS. */
   readonly broker?: boolean;
-  /** The option `voters` at the first start. 2 adds a witness; no seed chooses that. */
+  /**
+   * The initial value of the `voters` option. Setting it to 2 also adds a witness, but 2 is never
+   * chosen automatically.
+   */
   readonly voters?: 1 | 2 | 3 | 5;
-  /** The steps from which the seed chooses three. Steps that do not fit the cluster are skipped. */
+  /**
+   * The steps to choose from. Each run picks three, skipping any that don't apply to the cluster.
+   */
   readonly steps?: readonly StepName[];
 };
 
-/** A run of deploys in which every property held. */
+/** The result of a deploy simulation in which every property held. */
 export type DeployResult = {
   readonly usesBroker: boolean;
-  /** The steps after the first start. */
+  /** The steps that ran after the initial startup. */
   readonly steps: readonly StepName[];
   readonly acknowledgedWrites: number;
-  /** The longest time without an acknowledged write. It includes the pauses of the callers. */
+  /** The longest gap between acknowledged writes, including time that the clients spent idle. */
   readonly longestPauseMs: number;
   readonly simulatedMs: number;
   readonly events: number;
-  /** A hash of all events. It is equal for equal runs. */
+  /** A hash of every event in the run. Identical runs have identical hashes. */
   readonly traceHash: string;
 };
 
-/** The error of `simulateDeploys` for a violated property. */
+/** The error that `simulateDeploys` rejects with when a property is violated. */
 export type DeployFailure = Error &
   Violation & { readonly code: "QUORATE_SIMULATION_FAILED"; readonly seed: number };
 
 const STEPS = 3;
-// `steps` has exactly these keys.
+// The cast is safe because `steps` has exactly these keys.
 const allSteps = Object.keys(steps) as readonly StepName[];
 
 /**
- * Deploys instances with `peers` and `voters` under load, with stale and partial DNS responses,
- * reused addresses and lost messages. Every third seed has a broker, which can split or stop.
- * Checks that only one cluster acknowledges writes, that no write is lost, that each step ends, and
- * that the cluster has the wanted voters in the end.
+ * Simulates deploying instances that use the `peers` and `voters` options, under load and with
+ * stale or partial DNS responses, reused addresses and message loss. Every third seed uses a
+ * broker, which can be partitioned or go down. Checks that only one cluster acknowledges writes,
+ * that no write is lost, that every step finishes, and that the cluster ends up with the requested
+ * number of voters.
  *
- * The same options give the same run. Rejects with a `DeployFailure` if a property is violated, and
- * with `QUORATE_OPTIONS_INVALID` on invalid options.
+ * The same options always produce the same run. Rejects with a `DeployFailure` if a property is
+ * violated, or with `QUORATE_OPTIONS_INVALID` if the options are invalid.
  */
 export async function simulateDeploys(options: DeployOptions): Promise<DeployResult> {
   checkOptions(options);
@@ -101,8 +107,8 @@ async function deploy(
 }
 
 /**
- * Runs a step to its end. DNS omits records only for the first 20 s, because responses that keep
- * changing prevent a cluster from bootstrapping.
+ * Runs a step to completion. DNS only omits records for the first 20 s, because a cluster can't
+ * bootstrap while the responses keep changing.
  */
 async function whileDnsOmits(site: Site, omission: number, run: (site: Site) => Promise<void>) {
   site.dns.omission = omission;

@@ -1,6 +1,6 @@
-// The platform on which instances run, with its addresses, volumes, DNS name and network. Like a
-// real platform, it has no knowledge of Raft. It waits only for readiness probes and for processes
-// to exit.
+// The hosting platform that instances run on, including its addresses, volumes, DNS name and
+// network. Like a real platform, it knows nothing about Raft, and only waits for readiness probes
+// to pass and processes to exit.
 
 import { Tickets } from "../checkers/tickets.ts";
 import { Bucket } from "../ports/bucket.ts";
@@ -14,10 +14,10 @@ import { Dns } from "./dns.ts";
 import { Instance, type InstanceOptions, type Platform } from "./instance.ts";
 import { Writes } from "./writes.ts";
 
-/** The pool of addresses is small, so that a new instance often gets the address of an old one. */
+/** Keep the address pool small, so that new instances often reuse an old instance's address. */
 const ADDRESSES = 12;
 const HOUR_MS = 3_600_000;
-/** A deploy that waits longer than this for a condition violates the property "progress". */
+/** A deploy violates the "progress" property if it has to wait longer than this for anything. */
 const STEP_TIMEOUT_MS = 90_000;
 const POLL_MS = 20;
 
@@ -30,15 +30,18 @@ export class Site implements Platform {
   readonly random: SeededRandom;
   readonly dns: Dns;
   readonly network: AddressNetwork | BrokerNetwork;
-  /** The network, if the instances find each other through a broker instead of DNS. */
+  /**
+   * The same object as `network`, but only set if instances discover each other through a broker
+   * instead of DNS.
+   */
   readonly broker: BrokerNetwork | undefined;
-  /** The archive and witness of a cluster that begins as a pair. */
+  /** The bucket that serves as archive and witness, if the cluster starts out with two voters. */
   readonly bucket: Bucket | undefined;
   readonly writes: Writes;
   readonly bootstrapUntil: string = new Date(EPOCH_MS + 2 * HOUR_MS).toISOString();
-  /** The option `voters` of the instances that start from now on. */
+  /** The `voters` option to pass to newly started instances. */
   voters = 3;
-  /** The first violation. It ends the run. */
+  /** The first violation, which ends the run. */
   violation: Violation | undefined;
   readonly #instances: Instance[] = [];
   #wallAheadMs = 0;
@@ -55,17 +58,17 @@ export class Site implements Platform {
     this.world.settleAfterEveryEvent();
   }
 
-  /** The instances whose processes exist, oldest first. */
+  /** The instances that haven't exited yet, oldest first. */
   get running(): readonly Instance[] {
     return this.#instances.filter(({ phase }) => phase !== "ended");
   }
 
-  /** The running instances that have not received SIGTERM. */
+  /** The running instances that haven't received SIGTERM. */
   get wanted(): readonly Instance[] {
     return this.#instances.filter(({ isWanted }) => isWanted);
   }
 
-  /** True while empty instances may bootstrap a cluster. */
+  /** True as long as empty instances are allowed to bootstrap a cluster. */
   get mayBootstrap(): boolean {
     return this.#wallAheadMs === 0;
   }
@@ -74,12 +77,12 @@ export class Site implements Platform {
     return EPOCH_MS + this.#wallAheadMs + this.world.nowMs;
   }
 
-  /** Moves the wall clocks past `bootstrapUntil`. */
+  /** Advances the wall clocks past `bootstrapUntil`. */
   expirePermission(): void {
     this.#wallAheadMs = 3 * HOUR_MS;
   }
 
-  /** Starts an instance at a free address, with this volume or an empty one. */
+  /** Starts an instance at an unused address, with the given volume or an empty one. */
   start(volume?: Disk, mistake?: InstanceOptions["mistake"]): Instance {
     const disk = volume ?? new Disk(this.world, this.random.fork());
     const name = `i${this.#instances.length + 1}`;
@@ -93,7 +96,7 @@ export class Site implements Platform {
     return Array.from({ length: count }, () => this.start());
   }
 
-  /** Returns `count` random instances among the wanted ones. */
+  /** Picks `count` instances at random from `wanted`. */
   pick(count: number): readonly Instance[] {
     const left = [...this.wanted];
     return Array.from({ length: count }).flatMap(() =>
@@ -106,8 +109,8 @@ export class Site implements Platform {
   }
 
   /**
-   * Resolves when the condition holds. If that takes too long, reports a violation and ends the
-   * run.
+   * Resolves once `isReached` returns true. If that takes too long, reports a violation and ends
+   * the run.
    */
   async until(goal: string, isReached: () => boolean): Promise<void> {
     const deadlineMs = this.world.nowMs + STEP_TIMEOUT_MS;
@@ -124,7 +127,7 @@ export class Site implements Platform {
     return this.until(goal, () => instances.every(({ phase }) => phase !== "starting"));
   }
 
-  /** Waits for the end of all instances that have received SIGTERM. */
+  /** Waits until every instance that has received SIGTERM has exited. */
   untilExited(): Promise<void> {
     return this.until("exits", () => this.running.every(({ isWanted }) => isWanted));
   }

@@ -1,5 +1,5 @@
 // The deploys and accidents that `simulateDeploys` chooses from. Each step stays within the limits
-// that docs/deploy/application.md states, and has no other limits.
+// documented in docs/deploy/application.md, but is otherwise unconstrained.
 
 import type { Disk } from "../ports/disk.ts";
 import type { Instance } from "./instance.ts";
@@ -7,11 +7,11 @@ import type { Site } from "./site.ts";
 
 type Step = {
   readonly run: (site: Site) => Promise<void>;
-  /** Default: always. */
+  /** If omitted, the step is always possible. */
   readonly isPossible?: (site: Site) => boolean;
 };
 
-/** The steps that can follow the first start. */
+/** The steps that can run after the initial startup. */
 export type StepName =
   | "surge"
   | "stopFirst"
@@ -49,7 +49,10 @@ export const steps: Readonly<Record<StepName, Step>> = {
   missingVolumes: { run: missingVolumes, isPossible: hasSpareVoter },
 };
 
-/** Starts enough instances for one cluster or for two. One of them may crash meanwhile. */
+/**
+ * Starts enough instances to form one cluster, or sometimes two. One instance may crash during
+ * startup.
+ */
 export async function firstStart(site: Site): Promise<void> {
   const { random } = site;
   const spares = site.voters < 5 && random.chance(0.4) ? site.voters + random.integer(3) : 0;
@@ -70,7 +73,10 @@ export async function firstStart(site: Site): Promise<void> {
   await stopSpares(site);
 }
 
-/** Splits the broker before or during the first election. At most one half has enough instances. */
+/**
+ * Partitions the broker before or during the first election. At most one side has enough instances
+ * to bootstrap.
+ */
 async function splitFirstStart(site: Site): Promise<void> {
   const { random } = site;
   if (random.chance(0.5)) await untilElection(site);
@@ -80,23 +86,29 @@ async function splitFirstStart(site: Site): Promise<void> {
   site.network.cutOff([]);
 }
 
-/** Splits the broker for less time than a first start waits. Both halves have enough instances. */
+/**
+ * Partitions the broker so that both sides have enough instances to bootstrap, but heals it before
+ * their initial wait is over.
+ */
 async function splitBriefly(site: Site): Promise<void> {
   site.network.cutOff(site.pick(site.voters).map(({ options }) => options.address));
   await site.sleep(site.random.between(1000, 3000));
   site.network.cutOff([]);
 }
 
-/** Waits for the first election. A crash within those few milliseconds is the hardest case. */
+/**
+ * Waits for the first election to start, since a crash during those few milliseconds is the hardest
+ * case to handle.
+ */
 async function untilElection(site: Site): Promise<void> {
   const hasTerm = ({ node }: Instance): boolean => (node?.raft.currentStatus().term ?? 0) > 0;
   const deadlineMs = site.world.nowMs + 15_000;
   while (!site.wanted.some(hasTerm) && site.world.nowMs < deadlineMs) await site.sleep(2);
 }
 
-/** Starts each new instance before an old one stops. */
+/** Performs a rolling deploy that starts each new instance before stopping an old one. */
 async function surge(site: Site, old: readonly Instance[] = site.pick(site.wanted.length)) {
-  // Kubernetes does not wait for the end of a terminating pod.
+  // Don't always wait, because Kubernetes doesn't wait for a terminating pod to exit.
   const waitsForExit = site.random.chance(0.5);
   for (const instance of old) {
     await site.untilReady([site.start()]);
@@ -105,7 +117,10 @@ async function surge(site: Site, old: readonly Instance[] = site.pick(site.wante
   }
 }
 
-/** Stops each old instance before its replacement starts. The replacement may get its volume. */
+/**
+ * Performs a rolling deploy that stops each old instance before starting its replacement, which may
+ * inherit the old volume.
+ */
 async function stopFirst(site: Site): Promise<void> {
   const keepsVolumes = site.random.chance(0.5);
   for (const instance of site.pick(site.wanted.length)) {
@@ -122,8 +137,9 @@ async function blueGreen(site: Site): Promise<void> {
 }
 
 /**
- * Changes `voters` from 1 to 3, from 3 to 5 or 1, or from 5 to 3. Spare instances stop only after
- * all instances have the new value. A pair becomes three voters, and a pair again.
+ * Changes `voters` from 1 to 3, from 3 to 5 or 1, or from 5 to 3. A two-node cluster switches
+ * between 2 and 3 instead. Surplus instances are only stopped once every instance has the new
+ * value.
  */
 async function changeVoters(site: Site): Promise<void> {
   const old = site.wanted;
@@ -140,7 +156,10 @@ async function scaleOutAndIn(site: Site): Promise<void> {
   await stopSpares(site);
 }
 
-/** Crashes several instances in turn, and replaces each by an empty one. Waits for no probe. */
+/**
+ * Crashes several instances one after another, replacing each with an empty instance without
+ * waiting for readiness probes.
+ */
 async function crashes(site: Site): Promise<void> {
   for (let count = 2 + site.random.integer(3); count > 0; count -= 1) {
     await replaceCrashed(site);
@@ -148,7 +167,7 @@ async function crashes(site: Site): Promise<void> {
   }
 }
 
-/** A volume returns after all nodes that it knows have been replaced. */
+/** Brings back an old volume after every node it knows about has been replaced. */
 async function lateReturn(site: Site): Promise<void> {
   const crashed = await replaceCrashed(site);
   await site.untilReady();
@@ -159,7 +178,10 @@ async function lateReturn(site: Site): Promise<void> {
   await stopSpares(site);
 }
 
-/** All instances stop, and start with new addresses. One volume may be lost. */
+/**
+ * Stops every instance, then restarts them all at new addresses. One volume may be lost in the
+ * process.
+ */
 async function restartAll(site: Site): Promise<void> {
   const { random } = site;
   const old = site.pick(site.wanted.length);
@@ -177,15 +199,16 @@ async function restartAll(site: Site): Promise<void> {
 }
 
 /**
- * Starts enough instances for a new cluster behind a partition, with a minority of the old ones.
+ * Partitions off a minority of the old instances, and starts enough new ones on their side to form
+ * another cluster.
  */
 async function partition(site: Site): Promise<void> {
   const { random, network, dns } = site;
   const minority = site.pick(hasSpareVoter(site) ? random.integer(2) : 0);
   const cutOff = [...minority, ...site.startMany(site.voters)];
   network.cutOff(cutOff.map(({ options }) => options.address));
-  // If DNS also hid the other side while bootstrapping is allowed, a second cluster would
-  // bootstrap.
+  // Only hide the other side from DNS once bootstrapping is no longer allowed. Otherwise the new
+  // instances would bootstrap a second cluster.
   if (!site.mayBootstrap && random.chance(0.5)) {
     dns.hides = (asker, address) => network.isCut(asker, address);
   }
@@ -197,12 +220,12 @@ async function partition(site: Site): Promise<void> {
   await stopSpares(site);
 }
 
-/** Starts new instances on the far half of a split broker, with a minority of the old ones. */
+/** Partitions the broker, putting new instances and a minority of the old ones on the far side. */
 async function splitBroker(site: Site): Promise<void> {
   const { random, network } = site;
   const minority = site.pick(hasSpareVoter(site) ? random.integer(2) : 0);
-  // While bootstrapping is allowed, `voters` instances that find no data bootstrap a second
-  // cluster.
+  // While bootstrapping is allowed, a group of `voters` instances that can't find any data would
+  // bootstrap a second cluster, so start fewer in that case.
   const findsData = minority.length > 0;
   const count = site.mayBootstrap && !findsData ? site.voters - 1 - minority.length : site.voters;
   const cutOff = [...minority, ...site.startMany(count)];
@@ -214,7 +237,7 @@ async function splitBroker(site: Site): Promise<void> {
   await stopSpares(site);
 }
 
-/** Starts enough instances for a new cluster while the broker is down. */
+/** Starts enough instances to form a new cluster while the broker is down. */
 async function brokerOutage(site: Site): Promise<void> {
   const outageMs = site.random.between(1000, 35_000);
   site.broker?.setDown(true);
@@ -226,7 +249,7 @@ async function brokerOutage(site: Site): Promise<void> {
   await stopSpares(site);
 }
 
-/** Starts copies of the volumes of running instances, up to all of them. */
+/** Clones the volumes of some or all running instances, and starts new instances on the clones. */
 async function clonedVolumes(site: Site): Promise<void> {
   const originals = site.pick(1 + site.random.integer(site.wanted.length));
   await runOnWrongVolumes(
@@ -235,7 +258,10 @@ async function clonedVolumes(site: Site): Promise<void> {
   );
 }
 
-/** Adds instances whose first deploy has forgotten `peers`, so each has a cluster of its own. */
+/**
+ * Adds instances that were first deployed without `peers` by mistake, so that each one has formed
+ * its own cluster.
+ */
 async function ranAlone(site: Site): Promise<void> {
   const length = 1 + site.random.integer(3);
   const alone = Array.from({ length }, () => site.start(undefined, "noPeers"));
@@ -248,11 +274,15 @@ async function ranAlone(site: Site): Promise<void> {
   );
 }
 
-/** Runs further instances for a while. A cluster of several voters must keep writing meanwhile. */
+/**
+ * Runs extra instances on the wrong volumes for a while. A cluster with at least three voters must
+ * keep accepting writes in the meantime.
+ */
 async function runOnWrongVolumes(site: Site, volumes: readonly Disk[]): Promise<void> {
   const { network, dns, random, wanted: members } = site;
   const { loss } = network;
-  // An instance that cannot find the cluster has no way to learn that its volume is wrong.
+  // Make discovery reliable for now, because an instance that can't find the cluster has no way of
+  // knowing that its volume is wrong.
   network.loss = 0;
   dns.omission = 0;
   await site.sleep(random.between(6000, 10_000));
@@ -265,7 +295,10 @@ async function runOnWrongVolumes(site: Site, volumes: readonly Disk[]): Promise<
   await untilAllWrite(site);
 }
 
-/** All instances but one restart without their volumes, then the last one. The volumes return. */
+/**
+ * Restarts all but one instance without their volumes, then does the same to the last one, and
+ * finally brings the volumes back.
+ */
 async function missingVolumes(site: Site): Promise<void> {
   const old = site.pick(site.wanted.length);
   for (const group of [old.slice(1), old.slice(0, 1)]) {
@@ -278,7 +311,7 @@ async function missingVolumes(site: Site): Promise<void> {
   for (const { options } of old) site.start(options.disk);
 }
 
-/** Waits until each instance has made a new write. */
+/** Waits until every instance has completed a new write. */
 export function untilAllWrite(
   site: Site,
   instances: readonly Instance[] = site.wanted,
@@ -289,7 +322,7 @@ export function untilAllWrite(
 }
 
 async function replaceCrashed(site: Site): Promise<Instance | undefined> {
-  // Until a pair has a ticket, each of its voters needs the other.
+  // A two-node cluster can't survive losing either voter until it has a ticket.
   const hasTicket = ({ node }: Instance) => node?.raft.currentStatus().witness?.isReady === true;
   if (site.voters === 2) await site.until("a ticket", () => site.wanted.some(hasTicket));
   const [instance] = site.pick(1);
@@ -299,7 +332,10 @@ async function replaceCrashed(site: Site): Promise<Instance | undefined> {
   return instance;
 }
 
-/** Scales in to `voters` instances at once. The platform does not know which ones vote. */
+/**
+ * Scales in to `voters` instances in a single step. The victims are random, because the platform
+ * doesn't know which instances are voters.
+ */
 async function stopSpares(site: Site): Promise<void> {
   for (const instance of site.pick(site.wanted.length - site.voters)) instance.terminate();
   await site.untilExited();

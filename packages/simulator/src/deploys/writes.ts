@@ -1,6 +1,6 @@
-// The state that deployed instances write to, and the check of the results. Each write adds 1 to
-// one counter. So after a lost write, the counter returns a value that is not larger than an
-// earlier acknowledged value.
+// Defines the state that deployed instances write to, and checks the results. Every write
+// increments the same counter, so a lost write shows up as a result that's no greater than a
+// previously acknowledged one.
 
 import {
   defineState,
@@ -32,7 +32,7 @@ type Acknowledgement = { readonly clusterId: string | undefined; readonly value:
 
 export class Writes {
   acknowledged = 0;
-  /** The longest time without any acknowledgement, after the first one. */
+  /** The longest gap between two consecutive acknowledgements. */
   longestPauseMs = 0;
   readonly #world: World;
   readonly #report: (property: string, finding: string) => void;
@@ -50,12 +50,13 @@ export class Writes {
     return this.#clusterIds.size;
   }
 
-  /** Records the start of a write. Returns the function to call if the write is acknowledged. */
+  /** Records the start of a write, and returns a function to call if the write is acknowledged. */
   begin(): (acknowledgement: Acknowledgement) => void {
     const highestBefore = this.#highest;
     return ({ clusterId, value }) => {
       this.#count(value);
-      // A new node can receive a result before its first entry, and has no cluster id until then.
+      // A new node can get a result before it has received its first entry, and doesn't have a
+      // cluster ID until then.
       if (clusterId === undefined) return;
       this.#clusterIds.add(clusterId);
       if (this.clusters > 1) {

@@ -1,5 +1,5 @@
-// Chooses the details of each random fault: its targets, times and sizes. A change to the order of
-// the draws changes the run of every seed.
+// Chooses the targets, timing and size of each random fault. Note that reordering the random draws
+// changes the run that every seed produces.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
 import type { MembershipChange } from "@quorate/core";
@@ -10,27 +10,32 @@ import type { SeededRandom } from "../world/random.ts";
 import type { Action, LinkName } from "./action.ts";
 import { isIntact, mayLose } from "./budget.ts";
 
-/** Draws one action. Returns undefined if it would have no effect now. */
+/**
+ * Generates a random action, or returns undefined if the action wouldn't currently have any effect.
+ */
 type Draw = (cluster: Cluster, random: SeededRandom) => Action | undefined;
 
-/** Selects one direction between two nodes. */
+/** A predicate that selects one-way links between nodes. */
 type LinkFilter = (from: NodeId, to: NodeId) => boolean;
 
-/** The maximum number of membership changes in one request. */
+/** The maximum number of membership changes in a single request. */
 const MAX_CHANGES = 3;
 
 const votes = ["preVoteRequest", "preVoteResponse", "voteRequest", "voteResponse"] as const;
-/** Messages that change the role or the term of their receiver when they are late. */
+/** Messages that can change the receiver's role or term if they arrive late. */
 const heldMessages = [...votes, "heartbeatResponse", "appendResponse", "timeoutNow"] as const;
 
-/** The draw for each fault that is an event. The ports inject the other faults themselves. */
+/**
+ * Generators for the faults that happen as discrete events. The simulated adapters inject the
+ * remaining faults themselves.
+ */
 export const draws: Readonly<Record<Action["fault"], Draw>> = {
   partition: cut("partition", split),
   isolate: cut("isolate", (cluster, random) => {
     const { id } = victim(cluster, random);
     return (from, to) => from === id || to === id;
   }),
-  // Cuts all links from one node, all links to one node, or random links.
+  // Cuts either a node's outgoing links, its incoming links, or a random set of links.
   oneWay: cut("oneWay", (cluster, random) => {
     const { id } = victim(cluster, random);
     const shape = random.integer(3);
@@ -51,7 +56,7 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
     );
     return links.length === 0 ? undefined : { fault: "flap", links, periodsMs };
   },
-  // Slows all links of one node down, in one direction or in both.
+  // Slows down all of a node's links, in one or both directions.
   slowLink: (cluster, random) => {
     const { id } = victim(cluster, random);
     const shape = random.integer(3);
@@ -169,13 +174,15 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
   bucketEmptied: () => ({ fault: "bucketEmptied" }),
 };
 
-/** Chooses the target of a fault: a leader in half of the cases, and otherwise any machine. */
+/**
+ * Chooses the target of a fault. Half the time this is a leader, and otherwise it's a random host.
+ */
 function victim({ machines }: Cluster, random: SeededRandom): Machine {
   const leaders = machines.filter(({ isLeader }) => isLeader);
   return random.pick(leaders.length > 0 && random.chance(0.5) ? leaders : machines);
 }
 
-/** Returns a draw that chooses a victim, and calls `draw` if the victim is running. */
+/** Returns a generator that chooses a victim and only calls `draw` if that victim is running. */
 function onRunning(
   draw: (machine: Machine, random: SeededRandom, cluster: Cluster) => Action | undefined,
 ): Draw {
@@ -203,7 +210,7 @@ function downMsOfAll(
   );
 }
 
-/** Returns a draw that chooses the links to cut, and the duration. */
+/** Returns a generator that chooses which links to cut and for how long. */
 function cut(
   fault: "partition" | "isolate" | "oneWay" | "bridge",
   drawFilter: (cluster: Cluster, random: SeededRandom) => LinkFilter,
@@ -215,7 +222,7 @@ function cut(
   };
 }
 
-/** Selects the links between two random groups. */
+/** Splits the nodes into two random groups and selects the links between them. */
 function split({ machines }: Cluster, random: SeededRandom): LinkFilter {
   const group = new Set(machines.filter(() => random.chance(0.5)).map(({ id }) => id));
   return (from, to) => group.has(from) !== group.has(to);
@@ -228,7 +235,10 @@ function linksOf({ machines }: Cluster, isIn: LinkFilter): readonly LinkName[] {
   );
 }
 
-/** Draws one or more membership changes that leave a quorum of voters with intact disks. */
+/**
+ * Generates one or more membership changes, making sure that a quorum of the resulting voters still
+ * have intact disks.
+ */
 function drawMembership(cluster: Cluster, random: SeededRandom): Action | undefined {
   const leader = activeLeader(cluster)?.status;
   if (leader === undefined) return undefined;
@@ -270,7 +280,8 @@ function drawMembership(cluster: Cluster, random: SeededRandom): Action | undefi
 }
 
 /**
- * Prefers changes that add a server, so that clusters do not shrink to one voter and stay there.
+ * Picks a type of membership change. Additions are favoured so that clusters don't shrink to a
+ * single voter and stay that way.
  */
 function drawKindOfChange(
   { machines }: Cluster,

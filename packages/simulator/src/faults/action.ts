@@ -1,30 +1,37 @@
-// The actions of the nemesis as plain data. A list of actions is a script, which a run can follow
-// instead of random faults. An action contains all its random choices, so a script always has the
-// same effects.
+// Represents the nemesis's actions as plain data. A list of actions forms a script, which a run can
+// replay instead of generating random faults. Each action records all of its random choices, so a
+// script always has the same effect.
 
 import type { MembershipChange, MessageType } from "@quorate/core";
 
-/** One direction between two nodes, for example `n1>n2`. */
+/** A one-way link between two nodes, such as `n1>n2`. */
 export type LinkName = `${string}>${string}`;
 
-/** One fault. In a script, an action has no effect if its target is not running at that time. */
+/**
+ * A single fault. When replayed from a script, an action has no effect if its target isn't running
+ * at the time.
+ */
 export type Action =
   | {
       readonly fault: "partition" | "isolate" | "oneWay" | "bridge";
       readonly links: readonly LinkName[];
       readonly forMs: number;
     }
-  /** The links go down and up in turn. `periodsMs` has the duration of each phase. */
+  /** Takes the links down and back up repeatedly. `periodsMs` gives the length of each phase. */
   | {
       readonly fault: "flap";
       readonly links: readonly LinkName[];
       readonly periodsMs: readonly number[];
     }
   /**
-   * Each message occupies the link for `messageMs`. Messages that would wait too long are dropped.
+   * Makes each message occupy the link for `messageMs`. Messages that would have to queue for too
+   * long are dropped.
    */
   | Readonly<{ fault: "slowLink"; links: readonly LinkName[]; messageMs: number; forMs: number }>
-  /** Delays the next `message` to a node until its field `until` changes, for at most `forMs`. */
+  /**
+   * Holds back the next `message` sent to the node until the status field named by `until` changes,
+   * or for at most `forMs`.
+   */
   | Readonly<{
       fault: "hold";
       node: string;
@@ -34,11 +41,11 @@ export type Action =
     }>
   | { readonly fault: "crash"; readonly node: string; readonly downMs: number }
   /**
-   * Crashes the process after `effects` more messages and disk operations. `node` may be
-   * `next leader`.
+   * Crashes the process after another `effects` messages and disk operations. Set `node` to `next
+   * leader` to target whichever node is elected next.
    */
   | { readonly fault: "crashMidTurn"; readonly node: string; readonly effects: number }
-  /** Restarts the process with another build. */
+  /** Restarts the process on a different build. */
   | {
       readonly fault: "upgrade";
       readonly node: string;
@@ -46,7 +53,10 @@ export type Action =
       readonly downMs: number;
     }
   | { readonly fault: "crashAll"; readonly downMs: Readonly<Record<string, number>> }
-  /** `pause` stops the process. `suspend` also stops the monotonic clock and drops messages. */
+  /**
+   * `pause` freezes the process. `suspend` additionally stops its monotonic clock and drops its
+   * messages.
+   */
   | { readonly fault: "pause" | "suspend"; readonly node: string; readonly forMs: number }
   | { readonly fault: "transfer"; readonly node: string; readonly to?: string }
   | {
@@ -65,10 +75,11 @@ export type Action =
     }
   | { readonly fault: "diskStall"; readonly node: string; readonly forMs: number }
   | { readonly fault: "diskError" | "diskFull"; readonly node: string }
-  /** Corrupts the entry at `index` on the disk, or the snapshot if there is no `index`. */
+  /** Corrupts the on-disk entry at `index`, or the snapshot if `index` is omitted. */
   | { readonly fault: "bitRot"; readonly node: string; readonly index?: number }
   /**
-   * The entry `index` was written to the position of the entry `over`. Both entries are corrupted.
+   * Simulates the entry at `index` being written on top of the entry at `over`, which corrupts
+   * both.
    */
   | {
       readonly fault: "misdirectedWrite";
@@ -78,11 +89,11 @@ export type Action =
     }
   /** Deletes the snapshot file. */
   | { readonly fault: "lostSnapshot"; readonly node: string }
-  /** The state machine throws in the middle of its next `apply`. */
+  /** Makes the state machine throw partway through its next `apply` call. */
   | { readonly fault: "applyError"; readonly node: string }
-  /** Restarts the process on an empty disk. */
+  /** Restarts the process with an empty disk. */
   | { readonly fault: "wipe"; readonly node: string; readonly downMs: number }
-  /** Restarts the process on a copy of its disk that is this many `generations` old. */
+  /** Restarts the process with an old copy of its disk. `generations` sets how far back to go. */
   | {
       readonly fault: "oldCopy";
       readonly node: string;
@@ -90,19 +101,22 @@ export type Action =
       readonly downMs: number;
     }
   /**
-   * Restarts the process on a store of another cluster id. A namesake is a cluster of the same name
-   * whose log matches by index and term. A machine without a store of an earlier cluster gets the
-   * store of a namesake.
+   * Restarts the process with a store from a different cluster ID. A namesake is another cluster
+   * with the same name, whose log has matching indexes and terms. If the host has no store from an
+   * earlier cluster, `earlierLife` falls back to `namesake`.
    */
   | Readonly<{ fault: "foreignStore"; node: string; of: "namesake" | "earlierLife" }>
-  /** Restarts the process on a copy of the disk of the node `of`. The start must fail. */
+  /**
+   * Restarts the process with a copy of the disk from the node named by `of`. The node must refuse
+   * to start.
+   */
   | { readonly fault: "clonedStore"; readonly node: string; readonly of: string }
-  /** Takes a snapshot of the machine with its memory, and reverts to it after `forMs`. */
+  /** Takes a VM snapshot of the host, including its memory, and reverts to it after `forMs`. */
   | { readonly fault: "revert"; readonly node: string; readonly forMs: number }
   /**
-   * All servers in the list of `node` restart on empty disks. If no cluster works after `forMs`,
-   * the operator recovers one from a remaining store, or empties all disks and bootstraps a new
-   * one.
+   * Restarts every server in `node`'s member list with an empty disk. If there's no working cluster
+   * after `forMs`, the operator either recovers one from a surviving store, or wipes all the disks
+   * and bootstraps a new one.
    */
   | Readonly<{
       fault: "wipeInitialVoters";
@@ -110,15 +124,18 @@ export type Action =
       forMs: number;
       remedy: "recover" | "form";
     }>
-  /** The node's data begins a new cluster of the same name, while the old nodes still run. */
+  /**
+   * Creates a new cluster with the same name from the node's data, while the old nodes are still
+   * running.
+   */
   | { readonly fault: "recover"; readonly node: string; readonly from: "log" | "snapshot" }
   | { readonly fault: "bucketOutage"; readonly nodes: readonly string[]; readonly forMs: number }
   | { readonly fault: "bucketEmptied" }
-  /** Restarts the process with the name of another cluster. The start must fail. */
+  /** Restarts the process with another cluster's name. The node must refuse to start. */
   | { readonly fault: "wrongCluster"; readonly node: string };
 
-/** An action and when it happens, in ms of virtual time. */
+/** An action and the virtual time at which it happens, in milliseconds. */
 export type TimedAction = Action & { readonly atMs: number };
 
-/** The action of one kind of fault. */
+/** The action type for a particular kind of fault. */
 export type ActionOf<Fault extends Action["fault"]> = Action & { readonly fault: Fault };

@@ -1,5 +1,5 @@
-// Limits the faults that destroy or replace a disk, so that they never lose a committed entry. All
-// other faults are reverted at the end of a run and need no limit.
+// Limits the faults that destroy or replace a disk, so that they never cause a committed entry to
+// be lost. Other faults don't need a limit, because they're all undone at the end of a run.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
 import { incarnationIn, isQuorum } from "../checkers/configurations.ts";
@@ -8,11 +8,15 @@ import type { Machine } from "../cluster/machine.ts";
 import type { LogImage } from "../ports/log-image.ts";
 import { hasOpenTicket, wholePair } from "./pairs.ts";
 
-/** For this long after a wipe, messages of the lost store may still count as a vote, in ms. */
+/**
+ * How long after a wipe a message from the lost store could still be counted as a vote, in
+ * milliseconds.
+ */
 const RECENT_MS = 5_000;
 
 /**
- * Returns true if the server has a usable disk, with the incarnation that a configuration expects.
+ * Returns true if the server has a usable disk whose incarnation matches what the configuration
+ * expects.
  */
 export function isIntact(cluster: Cluster, id: NodeId, configuration: Configuration): boolean {
   const machine = cluster.machines.find((each) => each.id === id);
@@ -24,8 +28,9 @@ export function isIntact(cluster: Cluster, id: NodeId, configuration: Configurat
 }
 
 /**
- * Returns true if the cluster can lose the disks of these servers. Every configuration that may be
- * in use must keep a quorum, even if the servers without a usable disk have just been promoted.
+ * Returns true if the cluster can afford to lose these servers' disks. Every configuration that
+ * might be in use must keep a quorum, even if the servers without a usable disk have just been
+ * promoted to voters.
  */
 export function mayLose(cluster: Cluster, ...ids: readonly NodeId[]): boolean {
   const { machines, lives, initialVoters } = cluster;
@@ -43,7 +48,10 @@ export function mayLose(cluster: Cluster, ...ids: readonly NodeId[]): boolean {
   });
 }
 
-/** True if one voter of a pair remains. A second fault before its win can lose the cluster. */
+/**
+ * Returns true if one voter in a two-node cluster would survive. A second fault before it wins the
+ * ticket could still destroy the cluster.
+ */
 function leavesWinner(cluster: Cluster, lost: readonly NodeId[]): boolean {
   const { current } = cluster.lives;
   if (current === undefined || !cluster.settings.mayLoseCluster) return false;
@@ -53,10 +61,10 @@ function leavesWinner(cluster: Cluster, lost: readonly NodeId[]): boolean {
 }
 
 /**
- * Returns true if the simulator may restart a server on this older copy of its disk.
+ * Returns true if it's safe to restart a server with this old copy of its disk.
  *
- * The copy may lack votes and entries. So the peers must be able to detect that it is outdated, and
- * must keep a quorum without this server.
+ * The copy may be missing votes and entries, so the server's peers must be able to detect that it's
+ * outdated, and must still have a quorum without it.
  */
 export function mayPutBack(cluster: Cluster, machine: Machine, copy: LogImage): boolean {
   if (copy.identity === undefined || decidesAlone(machine, copy)) return false;
@@ -64,17 +72,20 @@ export function mayPutBack(cluster: Cluster, machine: Machine, copy: LogImage): 
   return mayLose(cluster, machine.id) && mayForget(cluster, machine.id, copy);
 }
 
-/** Returns true if a server on this store is a quorum by itself, so that no peer can stop it. */
+/**
+ * Returns true if a server using this store would be a quorum by itself, in which case no peer
+ * could stop it.
+ */
 export function decidesAlone({ id, list }: Machine, store: LogImage): boolean {
   return isQuorum(store.configuration?.configuration ?? list, (voter) => voter === id);
 }
 
 /**
- * Returns true if a server's disk may be replaced by an older `copy`, or by an empty disk.
+ * Returns true if it's safe to replace a server's disk with an older `copy`, or with an empty disk.
  *
- * Peers detect an older copy because their metadata has a later generation of it. So every other
- * server must keep such metadata until the copy has stored its rejection. That includes servers
- * that are not members, because they may be added.
+ * Peers detect an outdated copy by having a later generation of that store in their metadata. Every
+ * other server must therefore keep that metadata until the copy has persisted its rejection. This
+ * includes non-members, since they could be added later.
  */
 export function mayForget({ machines }: Cluster, id: NodeId, copy?: LogImage): boolean {
   return machines.every(({ id: other, durable, disk }) => {
@@ -85,7 +96,10 @@ export function mayForget({ machines }: Cluster, id: NodeId, copy?: LogImage): b
   });
 }
 
-/** True if the metadata of `witness` has a later generation of this store of the server `id`. */
+/**
+ * Returns true if the metadata in `witness` records a later generation of server `id`'s store than
+ * `store` has.
+ */
 function knowsLater(witness: LogImage, id: NodeId, store: LogImage): boolean {
   const { peers = [] } = witness.parsedMetadata;
   const known = peers.find(
@@ -98,7 +112,7 @@ function isRecent({ world }: Cluster, { wipedMs }: Machine): boolean {
   return world.nowMs - wipedMs < RECENT_MS;
 }
 
-/** Returns true if the votes and entries on the machine's disk no longer count. */
+/** Returns true if the votes and entries on the host's disk no longer count. */
 function isGone({ isLost, needsEmptyDisk }: Machine): boolean {
   return isLost || needsEmptyDisk;
 }

@@ -1,22 +1,22 @@
-// The classes of faults that a cluster must survive, each with the counters that prove that it was
-// injected. A set of runs has covered everything when every counter is above 0.
+// Lists the classes of faults that a cluster must survive, along with the counters that show each
+// one was injected. A set of runs has full coverage when every counter is above 0.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { ReachedCounters } from "../world/reached.ts";
 import type { FaultKind } from "./fault-options.ts";
 
-/** The name of something that a run counts. */
+/** The name of a counter that's collected during a run. */
 export type CounterName = FaultKind | keyof ReachedCounters;
 
-/** One class of faults. */
+/** A group of related faults. */
 export type FaultClass = {
   readonly area: "network" | "process" | "disk" | "bucket" | "membership" | "client" | "operator";
   readonly name: string;
-  /** The counters that are all above 0 if the class was injected in all its forms. */
+  /** If all of these counters are above 0, every variant of this class has been injected. */
   readonly shownBy: readonly CounterName[];
 };
 
-/** Returns the classes of an area from their names and counters. */
+/** Builds the fault classes for one area from a map of names to counters. */
 function classesOf(
   area: FaultClass["area"],
   classes: Record<string, FaultClass["shownBy"]>,
@@ -24,7 +24,7 @@ function classesOf(
   return Object.entries(classes).map(([name, shownBy]) => ({ area, name, shownBy }));
 }
 
-/** All classes of faults, grouped by area. */
+/** Every fault class, grouped by area. */
 export const faultClasses: readonly FaultClass[] = [
   ...classesOf("network", {
     "messages are lost": ["loss"],
@@ -149,10 +149,10 @@ export const faultClasses: readonly FaultClass[] = [
   }),
 ];
 
-/** The `faults` and `reached` of one or more runs, by counter. */
+/** The `faults` and `reached` counters from one or more runs, keyed by name. */
 export type Counts = Readonly<Partial<Record<string, number>>>;
 
-/** Returns a line for each class: its counters and its name. */
+/** Returns one line per fault class, showing its name and counters. */
 export function describeClasses(counts: Counts): readonly string[] {
   checkArgument(schema.anyObject, "counts", counts);
   return faultClasses.map(({ area, name, shownBy }) => {

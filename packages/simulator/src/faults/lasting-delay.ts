@@ -1,16 +1,19 @@
-// Makes disks, links or event loops slow, and keeps them slow. Every other fault ends before
-// progress is required, which would hide a cluster that works only on fast hardware. Here the
-// leader crashes, and a successor must commit an entry while the delay lasts.
+// Slows down disks, links or event loops and keeps them slow. All other faults end before the
+// cluster is required to make progress, which would hide bugs that only appear on slow hardware.
+// This fault crashes the leader and requires a new one to commit an entry while the delay is still
+// in effect.
 
 import { isQuorum } from "../checkers/configurations.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 import type { LastingDelay } from "../options/lasting-delay.ts";
 
-/** The time in which a cluster must commit again while the delay lasts, in ms. */
+/**
+ * How long the cluster has to commit another entry while the delay is in effect, in milliseconds.
+ */
 export const SLOW_ELECTION_MS = 60_000;
 
-/** Slows the nodes down and crashes the leader. Returns the function that ends the fault. */
+/** Slows down the nodes and crashes the leader. Returns a function that ends the fault. */
 export function beginLastingDelay(cluster: Cluster, delay: LastingDelay): () => void {
   const { machines, leader, world } = cluster;
   const voters = leader?.configuration.voters ?? [];

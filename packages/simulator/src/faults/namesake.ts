@@ -1,11 +1,15 @@
-// Creates the store of a namesake: another cluster with the same name and the same node ids, such
-// as a staging system. Its log matches by index and term, so Raft alone would accept it.
+// Creates a store from a *namesake*: a separate cluster with the same name and node IDs, such as a
+// staging environment. Its log has matching indexes and terms, so Raft's own checks would accept
+// it.
 
 import type { Configuration, Entry } from "@quorate/contracts";
 import { configurationOf } from "../checkers/configurations.ts";
 import { LogImage } from "../ports/log-image.ts";
 
-/** Returns a store like `own`, but of the cluster `clusterId` and with other commands. */
+/**
+ * Returns a store that resembles `own`, but belongs to cluster `clusterId` and contains different
+ * commands.
+ */
 export function storeOfNamesake(own: LogImage, clusterId: string): LogImage {
   const { identity, snapshot, base, hardState } = own;
   const rename = (incarnation: string): string => `${incarnation.slice(0, 8)} of ${clusterId}`;
@@ -17,7 +21,8 @@ export function storeOfNamesake(own: LogImage, clusterId: string): LogImage {
         : { ...record, incarnation: rename(record.incarnation) },
     ),
   });
-  // Reverse the commands. That gives another log, and needs no knowledge of the state machine.
+  // Reversing the commands produces a different log without requiring any knowledge of the state
+  // machine.
   const commands = own.entries.filter(({ kind }) => kind === "command");
   const convertEntry = (entry: Entry): Entry => {
     if (entry.kind === "command") return { ...entry, data: (commands.pop() ?? entry).data };

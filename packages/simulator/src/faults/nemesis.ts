@@ -1,6 +1,6 @@
-// The nemesis injects the faults of nodes, links and disks, at random times or from a script. It
-// reverts them at the end. The ports inject the faults of single messages, flushes and turns
-// themselves.
+// The nemesis injects node, link and disk faults, either at random or from a script, and undoes
+// them at the end of the run. Faults that affect individual messages, flushes or turns are injected
+// by the simulated adapters instead.
 
 import { isQuorateError, type NodeId } from "@quorate/contracts";
 import type { Cluster } from "../cluster/cluster.ts";
@@ -15,11 +15,11 @@ import { Operator } from "./operator.ts";
 
 const MINUTE_MS = 60_000;
 
-/** An action that affects one machine. */
+/** An action that targets a single host. */
 type MachineAction = Exclude<Extract<Action, { node: string }>, { fault: "hold" }>;
 
 export class Nemesis {
-  /** The actions that were injected so far. */
+  /** The actions that have been injected so far. */
   readonly script: TimedAction[] = [];
   readonly operator: Operator;
   readonly #cluster: Cluster;
@@ -37,13 +37,14 @@ export class Nemesis {
   }
 
   /**
-   * Starts to inject faults: those of the run's script if it has one, and otherwise random faults.
+   * Starts injecting faults, following the run's script if it has one and choosing them at random
+   * otherwise.
    */
   start(): void {
     const { world, settings } = this.#cluster;
     const { faults, script } = settings;
     if (script === undefined) {
-      // `draws` has exactly these keys.
+      // The cast is safe because `draws` has exactly these keys.
       for (const fault of Object.keys(draws) as Action["fault"][]) {
         if (faults[fault] > 0) this.#repeat(fault, (this.#stretch * MINUTE_MS) / faults[fault]);
       }
@@ -53,7 +54,7 @@ export class Nemesis {
     this.#supervise();
   }
 
-  /** Reverts all faults, and injects no more. */
+  /** Undoes all faults and stops injecting new ones. */
   heal(): void {
     this.#isOver = true;
     this.#cluster.world.faults = noFaults;
@@ -75,7 +76,7 @@ export class Nemesis {
     });
   }
 
-  /** Restarts stopped and crashed nodes after a while, as a process supervisor does. */
+  /** Periodically restarts nodes that have stopped or crashed, as a process supervisor would. */
   #supervise(): void {
     this.#later(this.#stretch * this.#supervisor.between(200, 800), () => {
       for (const machine of this.#cluster.machines) {
@@ -84,7 +85,8 @@ export class Nemesis {
           this.#cluster.world.reached.failStops += 1;
           machine.crash();
         }
-        // After a while, the operator gives an empty disk to a node that rejects its disk.
+        // If a node keeps rejecting its disk, the operator eventually replaces it with an empty
+        // one.
         const isDue = machine.needsEmptyDisk && this.#supervisor.chance(0.2);
         if (isDue && mayForget(this.#cluster, machine.id)) machine.replaceDisk();
         if (machine.mayStart && this.#supervisor.chance(0.5)) machine.start();
@@ -102,7 +104,7 @@ export class Nemesis {
     trace.note("fault", action.fault, injected[action.fault], action);
   }
 
-  /** Returns false if the fault has no effect now. */
+  /** Performs an action, returning false if it can't currently have any effect. */
   #perform(action: Action): boolean {
     const { network, bucket } = this.#cluster;
     switch (action.fault) {
@@ -144,7 +146,7 @@ export class Nemesis {
   }
 
   /**
-   * Returns false if the action names an unknown build, or would exceed the limits of budget.ts.
+   * Returns false if the action refers to an unknown build or would exceed the limits in budget.ts.
    */
   #isPossible(machine: Machine, action: Action): boolean {
     const { id, disk } = machine;
@@ -155,7 +157,7 @@ export class Nemesis {
     return copy !== undefined && mayPutBack(this.#cluster, machine, copy);
   }
 
-  /** Injects a fault into a running machine. Returns false if the fault is not possible now. */
+  /** Injects a fault into a running host. Returns false if the fault isn't currently possible. */
   #strike(machine: Machine, boot: Boot, action: MachineAction): boolean {
     const { disk } = machine;
     switch (action.fault) {
@@ -198,7 +200,7 @@ export class Nemesis {
       case "bitRot":
       case "misdirectedWrite":
       case "lostSnapshot":
-        // The node detects the corruption at its next start.
+        // Restart the node, because it only detects corruption at startup.
         if (corrupt(disk, action)) machine.start();
         return true;
       case "foreignStore":
@@ -213,14 +215,16 @@ export class Nemesis {
         return this.operator.recover(machine, action);
       case "wrongCluster":
         machine.crash();
-        // A disk without an identity would accept any name, so its node gets the right name.
+        // A disk with no identity would accept any cluster name, so use the correct name in that
+        // case.
         machine.start(disk.durable.identity && "another");
         return true;
     }
   }
 
   /**
-   * Pauses a process or suspends its machine. The pause ends on time, even after the last fault.
+   * Pauses a process or suspends its host. The pause ends on schedule even if fault injection has
+   * stopped by then.
    */
   #pause(
     machine: Machine,
@@ -239,9 +243,7 @@ export class Nemesis {
     });
   }
 
-  /**
-   * Requests a leadership transfer or a membership change, and counts the request if it succeeds.
-   */
+  /** Requests a leadership transfer or membership change, and counts it if it succeeds. */
   #operate({ node, process }: Boot, action: ActionOf<"transfer" | "membership">): void {
     const { world } = this.#cluster;
     const countRejection = (error: unknown): void => {
@@ -294,7 +296,7 @@ export class Nemesis {
     });
   }
 
-  /** Schedules work that is dropped when the faults end. */
+  /** Schedules work that will be skipped if fault injection has stopped by the time it's due. */
   #later(delayMs: number, work: () => void): void {
     this.#cluster.world.after(delayMs, () => {
       if (!this.#isOver) work();
@@ -310,7 +312,7 @@ function stretched(action: Action, factor: number): Action {
   return "forMs" in action ? { ...action, forMs: action.forMs * factor } : action;
 }
 
-/** Corrupts a disk. Returns false if the disk does not have the entry or the snapshot. */
+/** Corrupts a disk. Returns false if the targeted entry or snapshot isn't on the disk. */
 function corrupt(
   disk: Disk,
   action: ActionOf<"bitRot" | "misdirectedWrite" | "lostSnapshot">,

@@ -1,5 +1,5 @@
-// A simulated operator. The operator mixes up disks, reverts machines and loses clusters, and then
-// applies the remedies that the guides describe.
+// Simulates a human operator who mixes up disks, reverts VMs and loses entire clusters, and then
+// follows the recovery procedures in the guides.
 
 import type { NodeId } from "@quorate/contracts";
 import { isMember, isQuorum } from "../checkers/configurations.ts";
@@ -13,15 +13,15 @@ import { storeOfNamesake } from "./namesake.ts";
 import { hasSpoiledTicket } from "./pairs.ts";
 import { recoverStore } from "./recover.ts";
 
-/** Schedules work that is dropped when the faults end. */
+/** Schedules work that is cancelled when fault injection ends. */
 type Later = (delayMs: number, work: () => void) => void;
 
-/** Each method that injects a fault returns false if the fault is not possible now. */
+/** Injects operator errors. Each fault method returns false if the fault can't be injected now. */
 export class Operator {
   readonly #cluster: Cluster;
   readonly #random: SeededRandom;
   readonly #later: Later;
-  /** The voters that are still to be added to a cluster that began with one node. */
+  /** Voters that still need to be added to a cluster that started with a single node. */
   #toAdd: readonly NodeId[];
 
   constructor(cluster: Cluster, random: SeededRandom, later: Later) {
@@ -31,7 +31,10 @@ export class Operator {
     this.#toAdd = firstVotersOf(cluster);
   }
 
-  /** Starts a machine on the volume of a namesake, or on its own volume of an earlier life. */
+  /**
+   * Starts a node on the wrong volume: either one from a different cluster with the same name, or
+   * one that this node used in an earlier cluster.
+   */
   mountForeignStore(machine: Machine, { of }: ActionOf<"foreignStore">): boolean {
     const { lives, inspector, world } = this.#cluster;
     if (!this.#mayReplaceDisk(machine) || !lives.holders.includes(machine)) return false;
@@ -46,7 +49,7 @@ export class Operator {
     return true;
   }
 
-  /** Starts a machine on a copy of the disk of another node. */
+  /** Starts a node on a copy of another node's disk. */
   mountClone(machine: Machine, { of }: ActionOf<"clonedStore">): boolean {
     const original = this.#cluster.machines.find(({ id }) => id === of)?.durable;
     const owner = original?.identity?.nodeId ?? machine.id;
@@ -57,7 +60,7 @@ export class Operator {
     return true;
   }
 
-  /** Takes a snapshot of a virtual machine, and reverts the machine to it after `forMs`. */
+  /** Takes a VM snapshot, and reverts the VM to that snapshot after `forMs`. */
   revert(machine: Machine, { forMs }: ActionOf<"revert">): boolean {
     const snapshot = machine.takeSnapshot();
     if (snapshot === undefined) return false;
@@ -70,7 +73,10 @@ export class Operator {
     return true;
   }
 
-  /** Empties the disks of all servers in the list of a machine, even if the cluster needs them. */
+  /**
+   * Wipes the disk of every voter in the given node's member list, even if that leaves the cluster
+   * without a quorum.
+   */
   wipeInitialVoters({ list }: Machine, { forMs, remedy }: ActionOf<"wipeInitialVoters">): boolean {
     const { lives, machines, settings, world } = this.#cluster;
     const life = lives.current;
@@ -92,7 +98,7 @@ export class Operator {
     return true;
   }
 
-  /** Makes a machine the only member of a new cluster. The old nodes keep running. */
+  /** Recovers a node as the only member of a new cluster, while the old nodes keep running. */
   recover(machine: Machine, { from }: Pick<ActionOf<"recover">, "from">): boolean {
     const { lives, world, settings, report } = this.#cluster;
     if (!settings.mayLoseCluster || !this.#mayRecoverFrom(machine)) return false;
@@ -110,7 +116,10 @@ export class Operator {
     return true;
   }
 
-  /** Adds the other voters to a cluster that began with one node. Retries at the next call. */
+  /**
+   * Adds the remaining voters to a cluster that started with a single node. If the membership
+   * change fails, the next call retries it.
+   */
   addVoters(): void {
     const { leader, lives, world } = this.#cluster;
     if (lives.current === undefined) return;
@@ -123,8 +132,8 @@ export class Operator {
   }
 
   /**
-   * Applies the remedies after the last fault. The run calls this repeatedly, because a delayed
-   * message from an ended life can still fill an empty store.
+   * Repairs the cluster after the last fault. This is called repeatedly because a delayed message
+   * from an abandoned cluster can still put that cluster's data on an empty node.
    */
   applyRemedies(): void {
     const { lives, machines } = this.#cluster;
@@ -141,8 +150,9 @@ export class Operator {
   }
 
   /**
-   * True for a node that is suspended only because of machines that are gone for good. It cannot
-   * tell that from a partition, so its hint asks for a restart.
+   * Returns true if a node is rejecting writes only because of voters that have been shut down for
+   * good. The node can't distinguish that from a network partition, so it asks the operator for a
+   * restart.
    */
   #yieldsToRetired({ running }: Machine): boolean {
     const conditions = running?.node?.currentStatus().conditions ?? [];
@@ -151,7 +161,10 @@ export class Operator {
     return rivals.length > 0 && rivals.every(({ isRetired }) => isRetired);
   }
 
-  /** True for an empty node that has met data which is lost now. Its hint asks for a restart. */
+  /**
+   * Returns true if an empty node refuses to bootstrap because it once saw data that has since been
+   * lost. The node asks the operator for a restart in this case.
+   */
   #waitsForLostData({ running }: Machine): boolean {
     if (this.#cluster.machines.some(({ log }) => log.hasData)) return false;
     const conditions = running?.node?.currentStatus().conditions ?? [];
@@ -160,7 +173,10 @@ export class Operator {
     );
   }
 
-  /** True if a cluster has won its first election, and then lost a majority of its disks. */
+  /**
+   * Returns true if a cluster won its first election but lost a majority of its disks before
+   * committing anything.
+   */
   #isLostBeforeFirstCommit(): boolean {
     const cluster = this.#cluster;
     if (cluster.lives.current !== undefined) return false;
@@ -170,7 +186,10 @@ export class Operator {
     );
   }
 
-  /** True if a pair has lost a disk, and also its ticket before the other voter could use it. */
+  /**
+   * Returns true if a two-node cluster has lost one disk, and its ticket became unusable before the
+   * surviving voter could win it.
+   */
   #isPairLost(): boolean {
     const cluster = this.#cluster;
     const { current } = cluster.lives;
@@ -194,7 +213,8 @@ export class Operator {
     machine.mount(store);
     machine.list = { voters: [...new Set([...this.#toAdd, machine.id])], learners: [] };
     machine.start();
-    // Empty nodes need the new list, or they could still bootstrap a cluster among themselves.
+    // Restart empty nodes with the new member list. Otherwise they could still bootstrap a separate
+    // cluster among themselves.
     for (const other of machines) {
       if (other.running !== undefined && !other.log.hasData) other.start();
     }
@@ -202,12 +222,13 @@ export class Operator {
   }
 
   /**
-   * Abandons the data. All nodes restart on empty disks, with one list and a new `bootstrapUntil`.
+   * Discards all data and restarts every node with an empty disk, the same member list and a new
+   * `bootstrapUntil`.
    */
   #bootstrapAgain(): void {
     const { machines, initialVoters, world } = this.#cluster;
     this.#abandonAll();
-    // Empty nodes do not bootstrap beside the archive of an earlier cluster.
+    // Empty nodes refuse to bootstrap if the archive already contains a cluster.
     this.#cluster.bucket?.replace();
     this.#toAdd = firstVotersOf(this.#cluster);
     for (const machine of machines) {
@@ -219,7 +240,8 @@ export class Operator {
   }
 
   /**
-   * Abandons every cluster id that has data, including a cluster that has just begun to bootstrap.
+   * Marks every cluster that has data on any node as abandoned, including one that has only just
+   * started to bootstrap.
    */
   #abandonAll(): void {
     const { lives, machines } = this.#cluster;
@@ -239,8 +261,8 @@ export class Operator {
   }
 
   /**
-   * Returns one of the machine's earlier stores whose cluster id no machine uses now. Two stores of
-   * one ended life could form a quorum and continue that life.
+   * Returns one of the node's previous stores, from a cluster that no node is currently running.
+   * Mounting a second store from the same abandoned cluster could form a quorum and revive it.
    */
   #storeOfEarlierLife({ id, disk }: Machine): LogImage | undefined {
     const { machines } = this.#cluster;

@@ -1,5 +1,6 @@
-// Keeps a minority of the voters down until the others have served their clients. Random faults end
-// before progress is required, which would hide a cluster that waits for one particular node.
+// Keeps a minority of voters down until the rest of the cluster has served client requests. Random
+// faults all end before liveness is checked, so they wouldn't catch a bug that makes the cluster
+// wait for one particular node.
 
 import { isCurrent, isMember, isQuorum } from "../checkers/configurations.ts";
 import type { Cluster } from "../cluster/cluster.ts";
@@ -8,8 +9,9 @@ import { SeededRandom } from "../world/random.ts";
 import { isPairRecovering, wholePair } from "./pairs.ts";
 
 /**
- * True if every member counts for a majority, and follows the leader in a committed configuration.
- * Until then, a member that is recovering already uses up the failures that the cluster tolerates.
+ * Returns true once every member counts towards a quorum and is following the leader in a committed
+ * configuration. Starting the outage any earlier could exceed the cluster's fault tolerance,
+ * because a member that's still recovering already counts as a failure.
  */
 export function isReadyForOutage(cluster: Cluster): boolean {
   const { leader, machines } = cluster;
@@ -24,7 +26,10 @@ export function isReadyForOutage(cluster: Cluster): boolean {
   );
 }
 
-/** Crashes as many voters as the cluster tolerates, whatever their role, and returns them. */
+/**
+ * Crashes as many voters as the cluster can tolerate, possibly including the leader, and returns
+ * them.
+ */
 export function beginOutage(cluster: Cluster): readonly Machine[] {
   const { leader, machines, settings, world } = cluster;
   if (leader === undefined) return [];

@@ -1,4 +1,4 @@
-// What two voters with a witness must survive, and what they need not survive.
+// Determines which failures a two-node cluster with a witness is expected to survive.
 
 import type { NodeId } from "@quorate/contracts";
 import { isSameConfiguration } from "../checkers/configurations.ts";
@@ -7,7 +7,10 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 import type { LogImage } from "../ports/log-image.ts";
 
-/** Returns the two voters if either could win their committed ticket now, and otherwise none. */
+/**
+ * Returns both voters if either of them could win the committed ticket right now. Otherwise returns
+ * an empty array.
+ */
 export function wholePair({ bucket, lives, machines }: Cluster): readonly NodeId[] {
   if (bucket === undefined || lives.current === undefined) return [];
   const { clusterId, configuration } = lives.current;
@@ -20,7 +23,10 @@ export function wholePair({ bucket, lives, machines }: Cluster): readonly NodeId
   return isFree && isSettled ? voters : [];
 }
 
-/** True until the loser of a ticket has its vote back, and two voters have a usable ticket. */
+/**
+ * Returns true while a two-node cluster is recovering from a failover, that is, until the demoted
+ * node is a voter again and the pair has a usable ticket.
+ */
 export function isPairRecovering(cluster: Cluster): boolean {
   const { bucket, leader, world } = cluster;
   if (bucket === undefined || leader === undefined) return false;
@@ -34,7 +40,10 @@ export function isPairRecovering(cluster: Cluster): boolean {
   return !isReady || wholePair(cluster).length === 0;
 }
 
-/** True if a node on this store could win its ticket before it meets the other voter. */
+/**
+ * Returns true if a node started from this store could win its ticket before contacting the other
+ * voter.
+ */
 export function hasOpenTicket({ bucket }: Cluster, store: LogImage): boolean {
   const ticket = store.configuration?.configuration.ticket;
   if (bucket === undefined || ticket === undefined) return false;
@@ -43,8 +52,9 @@ export function hasOpenTicket({ bucket }: Cluster, store: LogImage): boolean {
 }
 
 /**
- * True if this machine can never win its ticket: the bucket was emptied, a process has crashed
- * between its mark and its first write, or a change that needs both voters has dropped the ticket.
+ * Returns true if this node can never win its ticket. This happens if the bucket was emptied, if a
+ * process crashed between marking the ticket and making its first write, or if the ticket was
+ * dropped by a membership change that needs both voters.
  */
 export function hasSpoiledTicket(cluster: Cluster, machine: Machine): boolean {
   const { bucket, tickets, world, machines } = cluster;

@@ -1,4 +1,4 @@
-// Runs the tool behind `quorate recover` and `quorate restore` on simulated disks.
+// Runs the code behind `quorate recover` and `quorate restore` against simulated disks.
 
 import { clusterDataFromSnapshot, readClusterData, writeNewCluster } from "@quorate/raft";
 import { Disk } from "../ports/disk.ts";
@@ -10,13 +10,13 @@ import type { World } from "../world/world.ts";
 
 type Recovery = {
   readonly old: LogImage;
-  /** `snapshot` discards the entries after the snapshot, as the restore of a backup does. */
+  /** With `snapshot`, entries after the snapshot are discarded, just as when restoring a backup. */
   readonly from: "log" | "snapshot";
   readonly world: World;
   readonly random: SeededRandom;
 };
 
-/** Returns the store of the only member of a new cluster. The cluster keeps its name. */
+/** Returns the store for a new single-node cluster that has the same name as the old one. */
 export async function recoverStore({ old, from, world, random }: Recovery): Promise<LogImage> {
   const process = new Process(world, { afterTurn: () => undefined, delayMs: () => 0 });
   const storesOn = (disk: Disk) => ({

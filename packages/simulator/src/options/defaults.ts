@@ -1,4 +1,4 @@
-// Validates the options of a simulation, and lets the seed choose the missing ones.
+// Validates simulation options and fills in the missing ones, many of them at random from the seed.
 
 import { check } from "@quorate/contracts/adapter-kit";
 import type { TimedAction } from "../faults/action.ts";
@@ -9,15 +9,18 @@ import { drawLastingDelay, lastingDelaySchema } from "./lasting-delay.ts";
 import { drawTuning } from "./node-settings.ts";
 import type { AnyOptions, Bootstrap, Settings } from "./options.ts";
 
-/** The smaller of the two message sizes. A snapshot chunk fills half of a message. */
+/** The smaller of the two default message size limits. A snapshot chunk takes up half a message. */
 const SMALL_MESSAGE_BYTES = 8 * 1024;
 
-/** Fills in the defaults. Throws `QUORATE_OPTIONS_INVALID` if an option is invalid. */
+/**
+ * Fills in defaults for missing options. Throws `QUORATE_OPTIONS_INVALID` if an option is invalid.
+ */
 export function expandOptions(
   options: Omit<AnyOptions, "stateMachine" | "workload">,
   random: SeededRandom,
 ): Settings {
-  // Each group has its own generator, so that setting an option does not change the other groups.
+  // Each group of options gets its own random number generator, so that setting one option doesn't
+  // change the values chosen for the other groups.
   const faultSource = random.fork();
   const tuningSource = random.fork();
   const snapshotSource = random.fork();
@@ -84,7 +87,10 @@ function checkSettings(settings: Settings): void {
   if (script !== undefined) checkScript(script);
 }
 
-/** A given `raft` may not allow for the drift of the clocks, so it gets no lease reads unasked. */
+/**
+ * Lease reads are off by default when the caller supplies `raft` options, because those options may
+ * not allow for the simulated clock drift.
+ */
 function drawLeaseReaders(
   { faults = "swarm", raft }: Pick<AnyOptions, "faults" | "raft">,
   random: SeededRandom,
@@ -93,7 +99,7 @@ function drawLeaseReaders(
   return isPreset && raft === undefined && random.chance(0.5) ? 1 + random.integer(3) : 0;
 }
 
-/** Fills in `mixedSettings` and `lastingDelay`. */
+/** Fills in the `mixedSettings` and `lastingDelay` options. */
 function expandVariety(
   options: Pick<AnyOptions, "faults" | "raft" | "mixedSettings" | "lastingDelay">,
   random: SeededRandom,
@@ -113,7 +119,7 @@ function expandVariety(
   return { mixedSettings, lastingDelay };
 }
 
-/** Fills in the options that control how a cluster bootstraps. */
+/** Fills in the options that control how the cluster bootstraps. */
 function expandBootstrap(
   options: Pick<AnyOptions, "faults" | Bootstrap>,
   random: SeededRandom,
@@ -145,7 +151,7 @@ function expandForwarding(
   throw invalidOption("forwardsProposals is not a boolean");
 }
 
-/** Validates a script, which may come from a file. */
+/** Validates a script at run time, since it may have been loaded from a file. */
 function checkScript(script: unknown): void {
   if (!Array.isArray(script)) throw invalidOption("script is not a list of actions");
   for (const action of script as readonly (Partial<TimedAction> | null)[]) {
@@ -161,8 +167,8 @@ function checkScript(script: unknown): void {
 }
 
 /**
- * Chooses frequent snapshots, so that logs are compacted often. Some snapshots are padded, so that
- * they need many chunks.
+ * Picks a short snapshot interval so that log compaction happens often. Some runs also pad their
+ * snapshots, so that transferring one takes many chunks.
  */
 function drawSnapshots(random: SeededRandom): Pick<Settings, "snapshots" | "maxMessageBytes"> {
   const everyEntries = 3 + Math.round(random.heavyTail(10, 200));

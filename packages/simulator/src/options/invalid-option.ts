@@ -1,12 +1,12 @@
-// The error for an invalid option or scenario.
+// Helpers for reporting an invalid option or scenario.
 
-/** Returns a `RangeError` with the code `QUORATE_OPTIONS_INVALID`. */
+/** Creates a `RangeError` with the code `QUORATE_OPTIONS_INVALID`. */
 export function invalidOption(message: string, cause?: unknown): RangeError {
   const error = new RangeError(message, cause === undefined ? undefined : { cause });
   return Object.assign(error, { code: "QUORATE_OPTIONS_INVALID", outcome: "none" });
 }
 
-/** Throws `QUORATE_OPTIONS_INVALID` unless `value` is between `min` and `max`, both inclusive. */
+/** Throws `QUORATE_OPTIONS_INVALID` unless `value` is between `min` and `max`, inclusive. */
 export function checkOption(
   name: string,
   value: number,

@@ -1,17 +1,23 @@
-// The option `lastingDelay`. faults/lasting-delay.ts injects the delay.
+// Defines the `lastingDelay` option. The delay itself is injected by faults/lasting-delay.ts.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { SeededRandom } from "../world/random.ts";
 
-/** A delay that begins when the cluster has recovered from all other faults. */
+/** A sustained slowdown that starts once the cluster has recovered from all other faults. */
 export type LastingDelay = {
-  /** `disk`: each flush. `link`: each message, in each direction. `loop`: each turn of a node. */
+  /**
+   * What to slow down: every fsync (`disk`), every message in both directions (`link`), or every
+   * iteration of a node's event loop (`loop`).
+   */
   readonly of: "disk" | "link" | "loop";
-  /** In milliseconds, up to 10 000. */
+  /** The delay in milliseconds, up to 10,000. */
   readonly delayMs: number;
-  /** The slow nodes: all of them, or one follower. */
+  /** Whether to slow down every node or just one follower. */
   readonly members: "all" | "one";
-  /** The leader stays down if the others are a majority. After `all`, every node restarts. */
+  /**
+   * Which nodes to crash. With `leader`, the leader stays down as long as the other nodes form a
+   * majority. With `all`, every node restarts.
+   */
   readonly crash: "leader" | "all";
 };
 
@@ -22,7 +28,10 @@ export const lastingDelaySchema: schema.Schema = schema.object<LastingDelay>({
   crash: schema.oneOf("leader", "all"),
 });
 
-/** Chooses a delay. Only a cluster with adaptive timing must tolerate slow event loops. */
+/**
+ * Picks a random delay. Event loops are only slowed down if the cluster uses adaptive timing,
+ * because a cluster with fixed timeouts isn't expected to tolerate that.
+ */
 export function drawLastingDelay(random: SeededRandom, isAdaptive: boolean): LastingDelay {
   return {
     of: random.pick(isAdaptive ? ["disk", "link", "loop"] : ["disk", "link"]),

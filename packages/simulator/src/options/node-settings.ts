@@ -1,14 +1,17 @@
-// Chooses the settings of single nodes. Operators change a setting node by node, so a cluster
-// must be safe and make progress while its nodes have different settings.
+// Chooses per-node settings. Operators roll out a change one node at a time, so the cluster must
+// stay safe and make progress while its nodes have different settings.
 
 import type { NodeLimits, RaftTuning } from "@quorate/raft";
 import type { FaultOptions } from "../faults/fault-options.ts";
 import type { SeededRandom } from "../world/random.ts";
 
-/** The options of a node that may differ between nodes, and between two starts of a node. */
+/** Options that can differ from node to node, and can change when a node restarts. */
 export type NodeSettings = { readonly raft: RaftTuning; readonly limits?: NodeLimits };
 
-/** The share of clusters, or of nodes, that use adaptive timing, which is a node's default. */
+/**
+ * The fraction of clusters (or of nodes, with mixed settings) that use adaptive timing, which is
+ * the production default.
+ */
 const ADAPTIVE_SHARE = 0.75;
 
 const timeouts: readonly RaftTuning[] = [
@@ -26,7 +29,7 @@ type ClusterSettings = {
   readonly leaseReaders: number;
 };
 
-/** Returns the settings for the next start of a node. It may keep its `previous` settings. */
+/** Returns the settings to use the next time a node starts, which may be the same as `previous`. */
 export function settingsOfNextStart(
   { raft, mixedSettings, faults, leaseReaders }: ClusterSettings,
   random: SeededRandom,
@@ -49,16 +52,20 @@ export function settingsOfNextStart(
   return { raft: tuning, limits };
 }
 
-/** Chooses pre-vote, the leader lease, the assumed drift of clocks and the kind of timing. */
+/**
+ * Picks random settings for pre-vote, the leader lease, assumed clock drift and adaptive timing.
+ */
 export function drawTuning(
   random: SeededRandom,
   { faults: { clockDrift }, leaseReaders }: Pick<ClusterSettings, "faults" | "leaseReaders">,
 ): RaftTuning {
   const preVote = random.chance(0.7);
   const leaderLease = random.chance(0.7);
-  // Only lease reads may depend on clocks. In other runs, they may drift by more than is assumed.
+  // Only lease reads are allowed to depend on clock accuracy. In runs without them, we sometimes
+  // let clocks drift by more than the nodes assume.
   const allowsForDrift = random.chance(0.4) || leaseReaders > 0;
-  // One clock may be fast by this factor while the other is slow by it.
+  // In the worst case, one clock runs fast by `clockDrift` while another runs slow by the same
+  // factor.
   const neededDrift = 1 - 1 / (1 + clockDrift) ** 2;
   const maxClockDrift = Math.min(0.99, neededDrift + random.pick([0.001, 0.001, 0.2]));
   const adaptive = random.chance(ADAPTIVE_SHARE);

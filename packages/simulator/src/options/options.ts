@@ -1,5 +1,5 @@
-// The options of `simulate`, and the settings that result from them. defaults.ts converts the
-// options to the settings.
+// Types for the options to `simulate`, and for the resolved settings that defaults.ts produces from
+// them.
 
 import type { StateMachine } from "@quorate/contracts";
 import type { RaftTuning } from "@quorate/raft";
@@ -9,112 +9,137 @@ import type { FaultChoice, FaultOptions } from "../faults/fault-options.ts";
 import type { Workload } from "../workload/operation.ts";
 import type { LastingDelay } from "./lasting-delay.ts";
 
-/** The options of a simulation. Only `seed`, `stateMachine` and `workload` are required. */
+/** Options for a simulation. Only `seed`, `stateMachine` and `workload` are required. */
 export type SimulationOptions<Query, QueryResult, Result> = {
-  /** Seed of all random choices. A safe integer. */
+  /** The seed for all random choices. Must be a safe integer. */
   readonly seed: number;
-  /** How many voters the cluster has at first, 1 to 9. Default 3, or 2 with `witness`. */
+  /** The initial number of voters, from 1 to 9. Defaults to 3, or 2 if `witness` is set. */
   readonly nodes?: number;
-  /** Gives the nodes a simulated bucket as `archive`, and the option `witness`. Default false. */
+  /**
+   * Enables the `witness` option on every node, with a simulated bucket as the `archive`. Defaults
+   * to false.
+   */
   readonly witness?: boolean;
   /**
-   * One node bootstraps the cluster and lists only itself. The operator then adds the other
-   * `nodes`. Default: the seed chooses if `faults` is `swarm`, else false.
+   * Bootstraps the cluster from a single node that lists only itself as a member. The simulated
+   * operator then adds the other `nodes`. By default, this is chosen from the seed if `faults` is
+   * `swarm`, and is false otherwise.
    */
   readonly startsAlone?: boolean;
-  /** The number of spare nodes that can be added, 0 to 4. Default: the seed chooses. */
+  /**
+   * The number of spare nodes available to join the cluster, from 0 to 4. Chosen from the seed by
+   * default.
+   */
   readonly spares?: number;
-  /** How long faults are injected, in ms of virtual time. Default 10 000. */
+  /** How long to inject faults for, in milliseconds of virtual time. Defaults to 10,000. */
   readonly durationMs?: number;
   /**
-   * The time after the last fault in which the cluster must serve again, in ms. Default 10 000, or
-   * 60 000 with `witness`, because a leader checks its ticket only every 30 s.
+   * How long the cluster has to start serving clients again after the last fault, in milliseconds.
+   * Defaults to 10,000, or to 60,000 if `witness` is set, because a leader only checks its ticket
+   * every 30 seconds.
    */
   readonly recoveryMs?: number;
   /**
-   * The faults to inject. Default `swarm`.
+   * Which faults to inject. Defaults to `swarm`.
    *
-   * - `swarm`: the seed chooses the kinds and their strengths.
-   * - `all`: every kind at its usual strength.
+   * - `swarm`: the kinds of fault and their intensities are chosen from the seed.
+   * - `all`: every kind of fault, at its usual intensity.
    * - `none`: no faults.
-   * - An object: the strengths of single kinds. All other kinds are off.
+   * - An object: sets the intensity of each listed kind, and disables all the others.
    */
   readonly faults?: FaultChoice;
   /**
-   * Makes random faults rarer and longer by this factor, for clusters with long timeouts. 1
-   * to 1000. Default 1.
+   * Makes random faults less frequent and longer-lasting by this factor, from 1 to 1000. Use it for
+   * clusters with long timeouts. Defaults to 1.
    */
   readonly stretch?: number;
   /**
-   * The protocol options of all nodes. Timing is fixed unless `adaptive` is set. By default, the
-   * seed chooses the kind of timing, pre-vote, the leader lease and `maxClockDrift`.
+   * Raft options for every node. Timeouts are fixed unless you set `adaptive`. By default, adaptive
+   * timing, pre-vote, the leader lease and `maxClockDrift` are chosen from the seed.
    */
   readonly raft?: RaftTuning;
   /**
-   * Replaces `raft` by random timeouts, protections and limits for each node, which also change
-   * at restarts. Default: false if `raft` is given or `faults` is not `swarm`, else the seed
-   * chooses.
+   * Ignores `raft` and gives each node its own random timeouts, safeguards (such as pre-vote) and
+   * limits, which can also change when the node restarts. Defaults to false if `raft` is set or
+   * `faults` isn't `swarm`, and is chosen from the seed otherwise.
    */
   readonly mixedSettings?: boolean;
   /**
-   * The number of readers that repeat the clients' queries at random nodes with the level `lease`,
-   * 0 to 1000. Every second read of a client then has that level too. Default: the seed chooses
-   * up to 3 if `faults` is `swarm` or `all` and `raft` is not given, else 0.
+   * The number of extra readers, from 0 to 1000, that repeat the clients' queries against random
+   * nodes using `lease` consistency. If there are any, half of the clients' own reads use `lease`
+   * too. By default, up to 3 are chosen from the seed if `faults` is `swarm` or `all` and `raft`
+   * isn't set. Otherwise the default is 0.
    */
   readonly leaseReaders?: number;
   /**
-   * Clients send every second write to a random node, with the option `forward`. Default: the seed
-   * chooses if it chooses the faults, and otherwise false.
+   * Makes clients send every other write to a random node, with the `forward` option set. By
+   * default, this is chosen from the seed if `faults` is `swarm`, and is false otherwise.
    */
   readonly forwardsProposals?: boolean;
   /**
-   * A delay that begins after the recovery, and under which the cluster must replace its leader
-   * within 60 s; `false` for none. Default: the seed chooses if `faults` is `swarm`, else none.
+   * A sustained slowdown to apply after the cluster has recovered, or `false` for none. The cluster
+   * must elect a new leader within 60 seconds despite the slowdown. By default, this is chosen from
+   * the seed if `faults` is `swarm`, and is false otherwise.
    */
   readonly lastingDelay?: LastingDelay | false;
   /**
-   * Gives the nodes a `bootstrapUntil` that expires when the cluster has bootstrapped. Without it,
-   * they reject changes of the voters that their lists do not cover. Default: the seed chooses if
-   * `faults` is `swarm`, else true.
+   * Gives the nodes a `bootstrapUntil` deadline that expires once the cluster has bootstrapped.
+   * Without one, nodes reject voter changes that their configured member lists don't cover. By
+   * default, this is chosen from the seed if `faults` is `swarm`, and is true otherwise.
    */
   readonly bootstrapUntil?: boolean;
-  /** Nodes may restart with another list of members. Default: the seed chooses for `swarm`. */
+  /**
+   * Lets nodes restart with a different member list. By default, this is chosen from the seed if
+   * `faults` is `swarm`, and is false otherwise.
+   */
   readonly changingLists?: boolean;
-  /** Allows `wipeInitialVoters` and `recover` to replace the cluster by a new one. Default true. */
+  /**
+   * Lets the `wipeInitialVoters` and `recover` faults replace the cluster with a new one. Defaults
+   * to true.
+   */
   readonly mayLoseCluster?: boolean;
   /**
-   * How often nodes take snapshots, or `false` for never. By default, the seed chooses a much
-   * shorter interval than in production.
+   * How often nodes take snapshots, or `false` to disable them. By default, the interval is chosen
+   * from the seed and is much shorter than in production.
    */
   readonly snapshots?: SnapshotSettings | false;
-  /** Maximum number of runs for shrinking a failed one; 0 disables shrinking. Default 60. */
+  /**
+   * The maximum number of extra runs to spend shrinking a failure, or 0 to disable shrinking.
+   * Defaults to 60.
+   */
   readonly shrinkRuns?: number;
-  /** Faults with their times, to inject instead of random faults. See `result.script`. */
+  /** A fixed schedule of faults to inject instead of random ones. See `result.script`. */
   readonly script?: readonly TimedAction[];
-  /** Number of concurrent clients. Default 4. */
+  /** The number of concurrent clients. Defaults to 4. */
   readonly clients?: number;
-  /** Maximum pause of a client between two operations in ms. Default 200. */
+  /** The maximum time a client waits between operations, in milliseconds. Defaults to 200. */
   readonly thinkMs?: number;
   /**
-   * Maximum message size of the transport in bytes. Default: 65 536 or 8192, chosen by the seed.
+   * The transport's maximum message size in bytes. Defaults to either 65,536 or 8192, chosen from
+   * the seed.
    */
   readonly maxMessageBytes?: number;
   /**
-   * The versions of the code, oldest first. All nodes start with the first version, and the fault
-   * `upgrade` moves them forwards and back. Default: `[presentBuild]`.
+   * The software versions to run, oldest first. Every node starts on the first version, and the
+   * `upgrade` fault upgrades and downgrades them. Defaults to `[presentBuild]`.
    */
   readonly builds?: readonly Build[];
-  /** Creates an empty state machine. Called at every start of a node. */
+  /** Creates an empty state machine. Called every time a node starts. */
   readonly stateMachine: () => StateMachine<Query, QueryResult, Result>;
-  /** Creates the operations of the clients. */
+  /** Generates the operations that clients send. */
   readonly workload: Workload<Query, QueryResult, Result>;
 };
 
-/** How often a node takes snapshots, and how many entries it retains in the log. */
+/**
+ * Controls how often a node takes snapshots, and how many log entries it keeps after compaction.
+ */
 export type SnapshotSettings = {
   readonly everyEntries: number;
   readonly retainEntries: number;
-  /** Padding in every snapshot, in bytes, so that a snapshot needs many messages. Default 0. */
+  /**
+   * Bytes of padding to add to every snapshot, so that transferring it takes many messages.
+   * Defaults to 0.
+   */
   readonly ballastBytes?: number;
 };
 
@@ -130,10 +155,10 @@ type Sizes =
   | "thinkMs"
   | "maxMessageBytes";
 
-/** The options that control how a cluster bootstraps. */
+/** Names of the options that control how the cluster bootstraps. */
 export type Bootstrap = "startsAlone" | "bootstrapUntil" | "changingLists" | "mayLoseCluster";
 
-/** The serializable options of a run, with their defaults filled in. */
+/** A run's serializable options, with defaults filled in. */
 export type Settings = Required<
   Pick<
     AnyOptions,

@@ -1,13 +1,13 @@
-// The peers of one simulated transport, and which of its links to them are established.
+// Tracks a simulated transport's peers, and which of them it's currently connected to.
 
 import type { NodeId, PeerDirectory } from "@quorate/contracts";
 
-/** The argument of the latest `setPeers`, and the state of the link to each peer. */
+/** Holds the peers from the most recent `setPeers` call, along with their connection state. */
 export class AddressBook {
   #peers: PeerDirectory | undefined;
   readonly #connected = new Set<NodeId>();
 
-  /** Replaces the peers. The link to a peer that was removed or has moved ends. */
+  /** Replaces the peer list, disconnecting any peer that was removed or whose address changed. */
   replace(peers: PeerDirectory): void {
     for (const peer of this.#connected) {
       const isUnchanged = peers.has(peer) && peers.get(peer) === this.#peers?.get(peer);
@@ -16,17 +16,22 @@ export class AddressBook {
     this.#peers = new Map(peers);
   }
 
-  /** Returns true if the transport may send to this server. Before the first `replace`, it may. */
+  /**
+   * Returns true if the transport may send to this server. All servers are allowed until `replace`
+   * is first called.
+   */
   allows(nodeId: NodeId): boolean {
     return this.#peers?.has(nodeId) ?? true;
   }
 
-  /** Ends the link to a peer. */
   disconnect(peer: NodeId): void {
     this.#connected.delete(peer);
   }
 
-  /** Establishes the missing links to reachable peers, and returns these peers. */
+  /**
+   * Connects to every reachable peer that isn't already connected, and returns the newly connected
+   * peers.
+   */
   connect(isReachable: (peer: NodeId) => boolean): readonly NodeId[] {
     const peers = [...(this.#peers?.keys() ?? [])];
     const added = peers.filter((peer) => !this.#connected.has(peer) && isReachable(peer));

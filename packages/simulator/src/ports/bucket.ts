@@ -1,5 +1,6 @@
-// The bucket of a run with a witness. A request and its response travel separately, so the calls of
-// two nodes interleave, and a request takes effect even if its process has crashed meanwhile.
+// A simulated object storage bucket for runs with a witness. Requests and responses are delivered
+// separately, so calls from different nodes can interleave, and a request still takes effect if its
+// sender crashes while it's in flight.
 
 import type { Archive, NodeId } from "@quorate/contracts";
 import { archiveFailed, concatBytes } from "@quorate/contracts/adapter-kit";
@@ -9,14 +10,20 @@ import type { World } from "../world/world.ts";
 import type { Process } from "./process.ts";
 
 const NAME = "simulated:";
-/** Longer than a node waits for the witness. */
+/** Deliberately longer than a node's timeout for witness requests. */
 const MAX_DELAY_MS = 8000;
-/** The microtask rounds after a response, which passes through several generators. */
+/**
+ * How many microtask rounds to run after a response. This is high because the response has to pass
+ * through several async generators.
+ */
 const RESPONSE_HOPS = 200;
 
 export type Caller = { readonly id: NodeId; readonly process: Process };
 
-/** Sees each change when a process requests it, and each listing when a process receives it. */
+/**
+ * Observes writes and deletes when a process requests them, and listings when a process receives
+ * them.
+ */
 export type BucketObserver = {
   onPut(caller: Caller, key: string): void;
   onDelete(caller: Caller, key: string): void;
@@ -24,9 +31,12 @@ export type BucketObserver = {
 };
 
 export class Bucket {
-  /** True if each node has a gateway whose listings miss the later changes of other nodes. */
+  /**
+   * If true, each node accesses the bucket through a caching gateway, so its listings don't reflect
+   * later changes made by other nodes.
+   */
   readonly hasCache: boolean;
-  /** The virtual time by which every delayed request has taken effect. */
+  /** The virtual time by which all delayed requests will have taken effect. */
   quietAtMs = 0;
   readonly #world: World;
   readonly #random: SeededRandom;
@@ -34,7 +44,7 @@ export class Bucket {
   readonly #maxLatencyMs: number;
   readonly #outages = new Set<readonly NodeId[]>();
   readonly #pendingPuts = new Set<string>();
-  /** The cached keys, by node and folder. */
+  /** Cached listings, keyed by node and then by key prefix. */
   #caches = new Map<NodeId, Map<string, Set<string>>>();
   #objects = new Map<string, Uint8Array>();
 
@@ -55,7 +65,7 @@ export class Bucket {
     return [...this.#pendingPuts].some((key) => key.startsWith(folder));
   }
 
-  /** Fails the calls of these nodes. Returns the function that ends the outage. */
+  /** Makes all bucket requests from these nodes fail. Returns a function that ends the outage. */
   cut(nodes: readonly NodeId[]): () => void {
     this.#outages.add(nodes);
     return () => this.#outages.delete(nodes);
@@ -69,7 +79,10 @@ export class Bucket {
     this.#objects.clear();
   }
 
-  /** Gives later processes a new bucket, which no request of an earlier process can reach. */
+  /**
+   * Switches newly started processes to a fresh bucket, which requests from older processes can't
+   * affect.
+   */
   replace(): void {
     this.#objects = new Map();
     this.#caches = new Map();

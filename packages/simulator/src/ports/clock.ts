@@ -1,36 +1,41 @@
-// The clock of one process, with its own origin and rate. It continues while the process is paused,
-// and stops while the machine is suspended.
+// A per-process clock with its own origin and rate. It keeps running while the process is paused,
+// but stops while the host is suspended.
 
 import type { Clock } from "@quorate/contracts";
 import type { Process } from "./process.ts";
 
-/** The wall time at which the monotonic clock was 0. */
+/** The wall-clock time that corresponds to a monotonic reading of 0. */
 export const EPOCH_MS = 1_700_000_000_000;
 
-/** The tolerance for rounding errors in the time of a timer, in ms. */
+/** How early a timer can appear to fire because of rounding errors, in milliseconds. */
 const ROUNDING_MS = 1e-3;
 
-/** A monotonic clock that may run fast or slow, and a wall clock with the same rate. */
+/** A monotonic clock that may run fast or slow, plus a wall clock that runs at the same rate. */
 export class ProcessClock implements Clock {
   readonly #process: Process;
-  /** The virtual time at which the clock showed `#originMs`. */
+  /** The virtual time at which this clock read `#originMs`. */
   #startedMs: number;
   #originMs: number;
   #rate: number;
   /**
-   * The lowest value that `now` may return. A timer raises it to its due time, so that a rounding
-   * error does not make the timer look early to its callback.
+   * The lowest value that `now` may return. When a timer fires, this is raised to the timer's
+   * deadline, so that rounding errors can't make the callback think it's running early.
    */
   #floorMs: number;
   #readings = 0;
-  /** The virtual time at which the machine was suspended. Undefined while the machine runs. */
+  /** The virtual time at which the host was suspended, or undefined if it's running. */
   #suspendedMs: number | undefined;
-  /** The total time of all suspensions. Only the wall clock includes it. */
+  /**
+   * Total time spent suspended, which counts towards the wall clock but not the monotonic clock.
+   */
   #missedMs = 0;
-  /** The reading at which the latest suspension ended. */
+  /** The monotonic reading when the host last resumed from suspension. */
   #wokeAtMs = -Infinity;
 
-  /** `originMs` is the first reading. `rate` is the ms of this clock per ms of virtual time. */
+  /**
+   * `originMs` is the initial reading, and `rate` is how many milliseconds this clock advances per
+   * millisecond of virtual time.
+   */
   constructor(
     process: Process,
     { originMs, rate }: { readonly originMs: number; readonly rate: number },
@@ -48,7 +53,7 @@ export class ProcessClock implements Clock {
     return this.#floorMs;
   }
 
-  /** Returns the wall time, which includes past suspensions of the machine. */
+  /** Returns the wall-clock time, which includes any time the host previously spent suspended. */
   wallTime(): number {
     return EPOCH_MS + this.#reading() + this.#missedMs;
   }
@@ -58,12 +63,12 @@ export class ProcessClock implements Clock {
     return this.#originMs + (worldMs - this.#startedMs) * this.#rate;
   }
 
-  /** Stops the monotonic clock. */
+  /** Stops the monotonic clock until `wake` is called. */
   suspend(): void {
     this.#suspendedMs ??= this.#process.nowMs;
   }
 
-  /** Continues the monotonic clock from the reading at which it stopped. */
+  /** Restarts the monotonic clock from where it stopped. */
   wake(): void {
     if (this.#suspendedMs === undefined) return;
     const missedMs = this.#process.nowMs - this.#suspendedMs;
@@ -73,12 +78,15 @@ export class ProcessClock implements Clock {
     this.#wokeAtMs = this.#reading();
   }
 
-  /** Returns true if the clock has stood still at the reading `atMs` or at a later one. */
+  /** Returns true if the clock has been through a suspension at or after the reading `atMs`. */
   wasSuspendedSince(atMs: number): boolean {
     return this.#wokeAtMs >= atMs;
   }
 
-  /** Returns the virtual time at which the clock shows `atMs`, if it keeps running as it does. */
+  /**
+   * Returns the virtual time at which the clock will read `atMs`, assuming it keeps running at its
+   * current rate.
+   */
   virtualTimeOf(atMs: number): number {
     return this.#startedMs + (atMs - this.#originMs) / this.#rate;
   }
@@ -86,10 +94,10 @@ export class ProcessClock implements Clock {
   schedule(atMs: number, callback: () => void): () => void {
     const arm = () => this.#process.post(Math.max(0, (atMs - this.now()) / this.#rate), onTimer);
     const onTimer = (): void => {
-      // A timer that fired during a pause can still be cancelled.
+      // If the timer came due while the process was paused, it may have been cancelled since.
       if (event.isCancelled) return;
-      // The timer is early if the machine was suspended meanwhile, or if the clock has slowed down.
-      // Wait again, so that the clock does not jump.
+      // The timer fires early if the host was suspended or the clock slowed down after it was set.
+      // Reschedule it rather than making the clock jump forward.
       if (this.#reading() < atMs - ROUNDING_MS) {
         event = arm();
         return;
@@ -103,7 +111,10 @@ export class ProcessClock implements Clock {
     };
   }
 
-  /** Ends the drift and any suspension. The clock runs at the rate of virtual time from now on. */
+  /**
+   * Removes any drift and ends any suspension, so that the clock keeps pace with virtual time from
+   * now on.
+   */
   healRate(): void {
     this.wake();
     this.#originMs = this.now();
@@ -115,9 +126,9 @@ export class ProcessClock implements Clock {
     this.#process.postTurn(() => {
       const before = this.#readings;
       callback();
-      // A node defers both the turns of its loop and the chunks of a snapshot. Only a turn reads
-      // the clock. The checkers must not inspect the node after a chunk, which runs between two
-      // turns.
+      // Nodes use `defer` both for main loop iterations and for snapshot chunks. The checkers must
+      // only inspect a node after a loop iteration, so we need to tell the two apart: only a loop
+      // iteration reads the clock.
       return this.#readings > before;
     });
   }

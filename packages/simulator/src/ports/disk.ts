@@ -1,6 +1,6 @@
-// A simulated disk, which outlives the processes that use it. Writes are visible at once. They
-// become durable later, in order, one flush at a time. A crash keeps a random prefix of the pending
-// writes.
+// A simulated disk that survives process restarts. Writes are visible immediately, but only become
+// durable later, in order, one flush at a time. On a crash, a random prefix of the unflushed writes
+// survives.
 
 import { QuorateError } from "@quorate/contracts";
 import type { SeededRandom } from "../world/random.ts";
@@ -10,38 +10,41 @@ import { type DiskOperation, LogImage } from "./log-image.ts";
 const MIN_FLUSH_MS = 0.3;
 const MAX_FLUSH_MS = 3;
 const MAX_SLOW_FLUSH_MS = 400;
-/** How many older copies a disk keeps. */
+/** How many old copies of its contents a disk keeps. */
 const MAX_COPIES = 8;
 
 /**
- * Called once for each operation, when it is durable or has failed. The process must receive the
- * result after `delayMs`.
+ * Called once per operation, when the operation becomes durable or fails. The callback must wait
+ * `delayMs` before delivering the result to the process.
  */
 type Report = (delayMs: number, failure?: QuorateError) => void;
 
 export class Disk {
-  /** The content that a read returns. */
+  /** The contents that reads see, including unflushed writes. */
   visible: LogImage = new LogImage();
-  /** The content after a loss of power. */
+  /** The contents that would survive a power failure. */
   durable: LogImage = new LogImage();
-  /** The earlier contents of this disk, before each wipe or replacement. */
+  /** What the disk held before each time it was wiped or replaced. */
   readonly lost: LogImage[] = [];
-  /** The durable content before each of the latest generations of the store, oldest first. */
+  /**
+   * Copies of the durable contents from just before each of the store's recent generations, oldest
+   * first.
+   */
   copies: readonly LogImage[] = [];
-  /** True if the content was replaced by an older copy. */
+  /** True if the disk has been rolled back to an older copy. */
   isOutdated = false;
   snapshotCorruption: "corrupted" | "missing" | undefined;
-  /** If set, the next flush fails. */
+  /** If set, the next flush fails with this kind of error. */
   nextFailure: "diskError" | "diskFull" | undefined;
   /** If set, every operation fails with this error until a new process opens the disk. */
   failure: QuorateError | undefined;
-  /** Nothing becomes durable before this time. */
+  /** Flushes can't complete until this virtual time. */
   stalledUntilMs = 0;
-  /** An additional delay of every flush, in ms. */
+  /** Extra latency added to every flush, in milliseconds. */
   flushDelayMs = 0;
   readonly #world: World;
   readonly #random: SeededRandom;
-  /** The operations that are not durable yet, oldest first. */
+  /** Operations that haven't been flushed yet, oldest first. */
   readonly #pending: { readonly operation: DiskOperation; readonly report: Report }[] = [];
   #flush: ScheduledEvent | undefined;
   #corrupted: number[] = [];
@@ -51,7 +54,7 @@ export class Disk {
     this.#random = random;
   }
 
-  /** The indexes of the stored entries that have a wrong checksum or a wrong position. */
+  /** The indexes of stored entries that have a bad checksum or are in the wrong position. */
   get corruptedEntries(): readonly number[] {
     return this.#corrupted.filter(
       (index) => index > this.durable.base.index && index <= this.durable.lastIndex,
@@ -62,15 +65,15 @@ export class Disk {
     return this.corruptedEntries.length > 0 || this.snapshotCorruption !== undefined;
   }
 
-  /** Corrupts the entries at these indexes. Returns false if the disk has none of them. */
+  /** Corrupts the entries at the given indexes. Returns false if none of them are on the disk. */
   corruptEntries(indexes: readonly number[]): boolean {
     this.#corrupted.push(...indexes);
     return this.corruptedEntries.length > 0;
   }
 
   /**
-   * Corrupts or removes the snapshot. Returns false if there is no snapshot, or if a missing
-   * snapshot would do no harm because the log is complete.
+   * Corrupts or deletes the snapshot. Returns false if there isn't one, or if deleting it would be
+   * harmless because the log hasn't been compacted.
    */
   corruptSnapshot(how: "corrupted" | "missing"): boolean {
     const { snapshot, base } = this.durable;
@@ -79,7 +82,10 @@ export class Disk {
     return true;
   }
 
-  /** Replaces the content by an older copy, or empties the disk. No process may be running. */
+  /**
+   * Rolls the disk back to `copy`, or wipes it if no copy is given. Must not be called while a
+   * process is using the disk.
+   */
   replace(copy?: LogImage): void {
     this.lost.push(this.durable);
     this.durable = copy?.copy() ?? new LogImage();
@@ -90,14 +96,20 @@ export class Disk {
     this.open();
   }
 
-  /** Replaces the content by a store that this disk never had. No process may be running. */
+  /**
+   * Replaces the disk's contents with a store from somewhere else. Must not be called while a
+   * process is using the disk.
+   */
   mount(store: LogImage): void {
     this.replace();
     this.durable = store.copy();
     this.open();
   }
 
-  /** Returns another disk with the content that a process reads from this one. */
+  /**
+   * Returns a new disk containing everything that's visible on this one, including unflushed
+   * writes.
+   */
   clone(): Disk {
     const clone = new Disk(this.#world, this.#random);
     clone.durable = this.visible.copy();
@@ -106,14 +118,14 @@ export class Disk {
     return clone;
   }
 
-  /** Opens the disk for a new process, which sees only the durable content. */
+  /** Opens the disk for a new process, which only sees data that was made durable. */
   open(): void {
     this.failure = undefined;
     this.nextFailure = undefined;
     this.visible = this.durable.copy();
   }
 
-  /** Makes an operation visible, and queues it for a flush. */
+  /** Makes an operation visible to reads immediately, and queues it to be flushed. */
   submit(operation: DiskOperation, report: Report): void {
     if (this.failure !== undefined) {
       report(0, this.failure);
@@ -124,21 +136,22 @@ export class Disk {
     if (this.#flush === undefined) this.#startFlush();
   }
 
-  /** Delays all flushes for `ms` milliseconds. */
+  /** Prevents any flush from completing for the next `ms` milliseconds. */
   stall(ms: number): void {
     this.stalledUntilMs = Math.max(this.stalledUntilMs, this.#world.nowMs + ms);
   }
 
   /**
-   * Simulates a crash or a power loss. A random prefix of the pending operations becomes durable.
+   * Simulates a crash or power failure. A random prefix of the pending operations becomes durable,
+   * and the rest are lost.
    */
   crash(): void {
     if (this.#flush !== undefined) this.#flush.isCancelled = true;
     this.#flush = undefined;
     const lostWrites = this.#keepPrefix();
     this.#world.reached.lostWrites += lostWrites;
-    // A torn write fails its checksum and is dropped at the next start. It has the same effect as a
-    // write that never began, so it is only counted.
+    // We only count torn writes rather than simulating them. A torn write fails its checksum and is
+    // discarded on restart, so the effect is the same as if the write had never started.
     if (lostWrites > 0 && this.#random.chance(0.5)) this.#world.reached.tornWrites += 1;
   }
 
@@ -150,7 +163,7 @@ export class Disk {
     this.#flush = this.#world.after(durationMs + this.flushDelayMs, () => this.#onFlushed(count));
   }
 
-  /** Completes the first `count` operations. */
+  /** Finishes a flush that covers the first `count` pending operations. */
   #onFlushed(count: number): void {
     if (this.#world.nowMs < this.stalledUntilMs) {
       this.#flush = this.#world.at(this.stalledUntilMs, () => this.#onFlushed(count));
@@ -169,7 +182,7 @@ export class Disk {
     if (this.#pending.length > 0) this.#startFlush();
   }
 
-  /** Rejects the pending operations, and all later operations until the disk is opened again. */
+  /** Fails all pending operations, and keeps failing new ones until the disk is reopened. */
   #fail(isFull: boolean): void {
     this.nextFailure = undefined;
     const reason = isFull ? "no space left on the disk" : "input/output error";
@@ -192,7 +205,8 @@ export class Disk {
   }
 
   /**
-   * Persists a random prefix of the pending operations. Drops the rest, and returns their number.
+   * Persists a random prefix of the pending operations and discards the rest. Returns the number
+   * discarded.
    */
   #keepPrefix(): number {
     const kept = this.#random.integer(this.#pending.length + 1);

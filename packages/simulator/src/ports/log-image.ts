@@ -1,5 +1,5 @@
-// The content of a disk as plain data: the log, the latest snapshot and the metadata. A disk has
-// two images: the visible content, and the content that would survive a power loss.
+// An in-memory image of a disk's contents: the log, the latest snapshot and the metadata. Each disk
+// has two images, one for what reads see and one for what would survive a power failure.
 
 import type {
   ChecksummedSnapshot,
@@ -13,7 +13,6 @@ import type {
 import type { LogContent } from "@quorate/contracts/adapter-kit";
 import { configurationOf } from "../checkers/configurations.ts";
 
-/** A snapshot with its content. */
 export type SnapshotImage = { readonly stored: ChecksummedSnapshot; readonly content: Uint8Array };
 
 export type PlacedConfiguration = { readonly index: number; readonly configuration: Configuration };
@@ -23,13 +22,16 @@ export type DiskOperation =
   | { readonly kind: "initialise"; readonly identity: StoreIdentity }
   | { readonly kind: "write"; readonly write: LogWrite }
   | { readonly kind: "compact"; readonly base: EntryId }
-  /** Replaces the snapshot atomically. */
+  /** Atomically replaces the current snapshot. */
   | { readonly kind: "snapshot"; readonly snapshot: SnapshotImage }
   | MetadataWrite
-  /** Changes nothing. It completes when all earlier operations are durable. */
+  /** A no-op that completes once all earlier operations are durable. */
   | { readonly kind: "barrier" };
 
-/** Both images of a disk apply this operation. The first one parses the metadata for both. */
+/**
+ * A metadata write is applied to both of a disk's images, so the first one caches the result in
+ * `parsed` to avoid parsing the JSON twice.
+ */
 type MetadataWrite = {
   readonly kind: "metadata";
   readonly metadata: string;
@@ -37,7 +39,8 @@ type MetadataWrite = {
 };
 
 /**
- * The metadata of `@quorate/node`. A node begins a new generation at every start and every minute.
+ * The metadata that `@quorate/node` stores. A node begins a new generation every time it starts,
+ * and once a minute after that.
  */
 type StoreMetadata = {
   readonly clusterId?: string;
@@ -47,7 +50,7 @@ type StoreMetadata = {
     readonly incarnation: string;
     readonly generation: number;
   }[];
-  /** Set if a peer has recognised the store as an older copy. */
+  /** Set once a peer has detected that this store was rolled back to an older copy. */
   readonly rejection?: object;
 };
 
@@ -57,31 +60,31 @@ export class LogImage implements LogContent {
   base: EntryId = { index: 0, term: 0 };
   snapshot: SnapshotImage | undefined;
   metadata: string | undefined;
-  /** The content of `metadata`. */
   parsedMetadata: StoreMetadata = {};
-  /** The cluster id in the metadata. It is "none" before the first start. */
+  /** The cluster ID from the metadata, or "none" if the node has never started. */
   clusterId = "none";
   entries: Entry[] = [];
   /**
-   * The snapshots that have been stored after the base. A compaction can wait behind a slow write
-   * until a newer snapshot, with another configuration, has replaced its own.
+   * All snapshots stored after the log's base. The latest one isn't enough, because a compaction
+   * can be held up by a slow write until its snapshot has been replaced by a newer one with a
+   * different configuration.
    */
   laterSnapshots: readonly ChecksummedSnapshot[] = [];
-  /** The configuration as of the base, or the compacted entry that contains it. */
+  /** The configuration in effect at the log's base, or the compacted entry that contains it. */
   #baseConfiguration: Entry | Configuration | undefined;
   /**
-   * A cache for `configuration`, which every turn reads. Entries are decoded only on request,
-   * because a storage must accept any bytes.
+   * Caches `configuration`, which is read on every iteration of the node's loop. It's computed
+   * lazily because a storage adapter must accept arbitrary bytes, which may not decode.
    */
   #newest: { readonly found: PlacedConfiguration | undefined } | undefined;
 
-  /** The newest configuration in the log or its base. Undefined if the store has none yet. */
+  /** The latest configuration in the log or at its base, or undefined if there isn't one yet. */
   get configuration(): PlacedConfiguration | undefined {
     this.#newest ??= { found: this.#findNewest() };
     return this.#newest.found;
   }
 
-  /** The generation in the metadata. It is 0 before the first start. */
+  /** The generation from the metadata, or 0 if the node has never started. */
   get generation(): number {
     return this.parsedMetadata.history?.generation ?? 0;
   }
@@ -98,7 +101,7 @@ export class LogImage implements LogContent {
     return this.entries.at(-1)?.term ?? this.base.term;
   }
 
-  /** Returns true if the log has the entry, or if the snapshot covers its index. */
+  /** Returns true if the entry is in the log or its index is covered by the snapshot. */
   holds(index: number, term: number): boolean {
     return (
       index <= (this.snapshot?.stored.index ?? 0) ||
@@ -111,12 +114,12 @@ export class LogImage implements LogContent {
     return this.entries[index - this.base.index - 1];
   }
 
-  /** Returns the term of an entry or of the base. Returns undefined for any other index. */
+  /** Returns the term at `index`, or undefined if that index is neither in the log nor its base. */
   termAt(index: number): number | undefined {
     return index === this.base.index ? this.base.term : this.entryAt(index)?.term;
   }
 
-  /** Returns an independent copy. */
+  /** Returns a copy that can be modified without affecting this image. */
   copy(): LogImage {
     const image: LogImage = Object.assign(new LogImage(), this, { entries: this.entries.slice() });
     image.#baseConfiguration = this.#baseConfiguration;
@@ -179,7 +182,7 @@ function parseMetadata(metadata: string): StoreMetadata {
   try {
     return JSON.parse(metadata) as StoreMetadata;
   } catch {
-    // A storage must accept any string as metadata.
+    // A storage adapter must accept any string as metadata, even if it isn't JSON.
     return {};
   }
 }

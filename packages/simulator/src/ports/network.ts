@@ -1,5 +1,5 @@
-// The network between the nodes of a cluster. It loses, duplicates, replays, delays and reorders
-// messages. Each direction of a link can be cut or slowed down.
+// A simulated network that drops, duplicates, replays, delays and reorders messages between nodes.
+// Links can be cut or throttled independently in each direction.
 
 import type { Codec, Message, NodeId, Transport, TransportReceiver } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/raft";
@@ -11,40 +11,41 @@ import { AddressBook } from "./address-book.ts";
 import type { Process } from "./process.ts";
 import { FaultCounter, received, type Sent } from "./wire.ts";
 
-/** The bounds of the usual delay of a message. */
+/** The range of normal message latency, when no fault applies. */
 const MIN_DELAY_MS = 0.2;
 const MAX_DELAY_MS = 3;
-/** How many old messages of each type are kept for replay. That covers a few seconds. */
+/** How many past messages of each type to keep for replay. This is a few seconds' worth. */
 const REMEMBERED_MESSAGES = 256;
-/** A message that would wait longer than this at a slow link is dropped. */
+/** A slow link drops any message that would be queued for longer than this. */
 const MAX_QUEUE_MS = 2_000;
 
-/** A process that uses the network. */
+/** A process that's attached to the network. */
 type Endpoint = {
   readonly process: Process;
   readonly maxMessageBytes: number;
-  /** The codec of the node's build. */
+  /** The codec used by the build that this node is running. */
   readonly codec: Codec | undefined;
-  /** Called for every message that arrives, before the node receives it. */
+  /** Called for every incoming message, just before it's delivered to the node. */
   readonly onReceive: (message: Message) => void;
-  /** Called for every message that the process sends before it crashes. */
+  /** Called for every outgoing message, unless the process has already crashed. */
   readonly onSend: (message: Message) => void;
 };
 
-/** An endpoint whose transport is open. */
+/** An endpoint whose transport has been started. */
 type Listener = Endpoint & { readonly receiver: TransportReceiver; readonly book: AddressBook };
 
 type Link = {
   cuts: number;
   lastArrivalSentMs: number;
-  /** How long a slow link takes for one message; 0 for a link that is not slow. */
+  /** How long each message occupies a slow link, or 0 if the link is running at full speed. */
   messageMs: number;
-  /** The time until which a slow link is busy with earlier messages. */
+  /** When a slow link will finish sending the messages that are already queued. */
   busyUntilMs: number;
 };
 
 /**
- * A `hold` fault in progress. `arrive` is set once a message is held, and delivers that message.
+ * An active `hold` fault. Once it has intercepted a message, `arrive` is set to a function that
+ * delivers the message.
  */
 type Hold = ActionOf<"hold"> & { arrive?: () => void };
 
@@ -53,17 +54,26 @@ export class Network {
   readonly #random: SeededRandom;
   readonly #longestDelayMs: number;
   readonly #counter: FaultCounter;
-  /** The links by sender and receiver. Nested maps avoid building a string for each message. */
+  /**
+   * Links keyed by sender and then by receiver. Nesting the maps avoids building a string key for
+   * every message.
+   */
   readonly #links = new Map<NodeId, Map<NodeId, Link>>();
   readonly #listeners = new Map<NodeId, Listener>();
-  /** The listener of each process that has not left. A suspended process needs it for `rejoin`. */
+  /**
+   * The listener for each process that hasn't left the network, kept so that a suspended process
+   * can `rejoin`.
+   */
   readonly #listenerOf = new WeakMap<Process, Listener>();
-  /** The latest incarnation of each server. */
+  /** Each server's most recent incarnation. */
   readonly #incarnations = new Map<NodeId, string>();
-  /** Old messages for replay, by type. So rare types are replayed as often as heartbeats. */
+  /**
+   * Past messages to replay. They're grouped by type so that rare messages are replayed as often as
+   * heartbeats.
+   */
   readonly #remembered = new Map<string, Sent[]>();
   readonly #holds = new Set<Hold>();
-  /** An additional delay of every message from or to a node, in ms. */
+  /** Extra latency for all messages to or from each node, in milliseconds. */
   readonly #latenciesMs = new Map<NodeId, number>();
   #sent = 0;
   #failures = 0;
@@ -75,10 +85,10 @@ export class Network {
     this.#counter = new FaultCounter(world.reached);
   }
 
-  /** Returns the transport for one process of a node. */
+  /** Creates a transport for one of a node's processes. */
   transport(nodeId: NodeId, endpoint: Endpoint): Transport {
     const { process, maxMessageBytes, codec, onSend } = endpoint;
-    /** Undefined while the transport is not open. */
+    /** Only set while the transport is open. */
     let identity: TransportReceiver["identity"] | undefined;
     const book = new AddressBook();
     return {
@@ -113,7 +123,9 @@ export class Network {
     };
   }
 
-  /** Lets a reverted process listen again. Its old connections no longer exist. */
+  /**
+   * Reattaches a process after its VM has been reverted. Any connections it had before are lost.
+   */
   rejoin(nodeId: NodeId, process: Process): void {
     const listener = this.#listenerOf.get(process);
     if (listener === undefined) return;
@@ -122,7 +134,7 @@ export class Network {
     this.#connect();
   }
 
-  /** Removes the listener of a process, and closes its connections. */
+  /** Detaches a process from the network and closes its connections. */
   leave(nodeId: NodeId, process: Process): void {
     this.#listenerOf.delete(process);
     if (this.#listeners.get(nodeId)?.process !== process) return;
@@ -131,8 +143,8 @@ export class Network {
   }
 
   /**
-   * Cuts links, and returns a function that restores them. A link that was cut twice must be
-   * restored twice.
+   * Cuts the given links and returns a function that restores them. Cuts are counted, so a link
+   * that's been cut twice has to be restored twice.
    */
   cut(names: readonly LinkName[]): () => void {
     this.#disconnect(names);
@@ -144,19 +156,22 @@ export class Network {
     };
   }
 
-  /** Sets the time for which each message occupies these links. 0 makes them fast again. */
+  /**
+   * Throttles the given links so that each message takes `messageMs` to send. Pass 0 to restore
+   * full speed.
+   */
   slow(names: readonly LinkName[], messageMs: number): void {
     for (const name of names) this.#link(...endsOf(name)).messageMs = messageMs;
   }
 
-  /** Delays every message from or to a node by `delayMs`, without limiting their rate. */
+  /** Adds `delayMs` of latency to every message to or from a node, without limiting throughput. */
   setLatency(nodeId: NodeId, delayMs: number): void {
     this.#latenciesMs.set(nodeId, delayMs);
   }
 
   /**
-   * Holds the next matching message until its receiver changes its role, term or leader. A random
-   * delay would rarely end at that moment. Returns a function that releases the message.
+   * Holds back the next matching message until the receiver's role, term or leader changes, since a
+   * random delay would rarely hit that exact moment. Returns a function that releases the message.
    */
   hold(action: ActionOf<"hold">): () => void {
     const hold = { ...action };
@@ -164,7 +179,10 @@ export class Network {
     return () => this.#release(hold);
   }
 
-  /** Releases the messages that were waiting for a change that this turn of the node has made. */
+  /**
+   * Called after each iteration of a node's loop to release any held messages that were waiting for
+   * the state change it made.
+   */
   onTurn(id: NodeId, before: NodeStatus | undefined, status: NodeStatus): void {
     for (const hold of this.#holds) {
       if (hold.arrive && hold.node === id && before?.[hold.until] !== status[hold.until]) {
@@ -173,7 +191,10 @@ export class Network {
     }
   }
 
-  /** Restores all links and releases all messages. Messages that are late stay late. */
+  /**
+   * Restores all links and releases all held messages. Messages already in flight keep their
+   * existing delays.
+   */
   heal(): void {
     for (const links of this.#links.values()) {
       for (const link of links.values()) {
@@ -186,11 +207,14 @@ export class Network {
   }
 
   #release(hold: Hold): void {
-    // The message arrives after the turn that released it.
+    // Schedule the delivery so that the loop iteration that released the message finishes first.
     if (this.#holds.delete(hold) && hold.arrive) this.#world.after(0, hold.arrive);
   }
 
-  /** Establishes and reports the missing links. A link needs both directions, as with TCP. */
+  /**
+   * Establishes any missing connections and notifies the nodes. As with TCP, a connection requires
+   * the link to work in both directions.
+   */
   #connect(): void {
     for (const [id, { book, process, receiver }] of this.#listeners) {
       const isReachable = (peer: NodeId): boolean => {
@@ -204,8 +228,8 @@ export class Network {
   }
 
   /**
-   * Ends connections. Every second call notifies the peers. The others are silent, like a power
-   * loss.
+   * Closes the given connections. Peers are only notified on every other call. The rest of the time
+   * the connections die silently, as they would in a power failure.
    */
   #disconnect(names: readonly LinkName[]): void {
     for (const [from, to] of names.map(endsOf)) {

@@ -1,29 +1,27 @@
-// One process of a node, from its start to its crash. A process can be paused, and it can crash at
-// any moment. After a crash in the middle of a turn, the remaining effects of that turn are
-// dropped.
+// Simulates one run of a node's process, from startup to crash. The process can be paused, and can
+// crash at any point. If it crashes partway through an event loop iteration (a *turn*), the turn's
+// remaining side effects are discarded.
 
 import type { ScheduledEvent, World } from "../world/world.ts";
 
-/** The shortest time between two iterations of an event loop. */
+/** The minimum time between event loop iterations. */
 const TURN_MS = 0.05;
 
-/** The node's loop. `delayMs` returns by how much its next turn is late. */
+/** Hooks for the node's main loop. `delayMs` returns how long to delay the next iteration. */
 type Loop = { readonly afterTurn: () => void; readonly delayMs: () => number };
 
 export class Process {
   readonly world: World;
   isAlive = true;
   isPaused = false;
-  /** True if the whole machine is suspended. Messages to it are dropped. */
+  /** True if the whole host is suspended, in which case incoming messages are dropped. */
   isSuspended = false;
-  /**
-   * The number of messages and disk operations that the process may still start before it crashes.
-   */
+  /** How many more messages and disk operations the process can issue before it crashes. */
   effectsLeft: number = Infinity;
-  /** The virtual time at which the latest synchronous work ends. */
+  /** The virtual time at which the most recent `compute` call finishes blocking the process. */
   #busyUntilMs = 0;
   readonly #loop: Loop;
-  /** Work that has arrived during a pause. */
+  /** Callbacks that came due while the process was paused. */
   readonly #held: (() => void)[] = [];
 
   constructor(world: World, loop: Loop) {
@@ -31,17 +29,26 @@ export class Process {
     this.#loop = loop;
   }
 
-  /** The virtual time as this process sees it. It is ahead of the world during `compute`. */
+  /**
+   * The current virtual time from this process's point of view. `compute` moves it ahead of the
+   * rest of the simulation.
+   */
   get nowMs(): number {
     return Math.max(this.world.nowMs, this.#busyUntilMs);
   }
 
-  /** Lets time pass within synchronous code. All other work of the process waits until its end. */
+  /**
+   * Simulates synchronous work that takes `ms` milliseconds, blocking everything else in the
+   * process until it's done.
+   */
   compute(ms: number): void {
     this.#busyUntilMs = this.nowMs + ms;
   }
 
-  /** Runs `work` after `delayMs`. A pause delays the work, and a crash drops it. */
+  /**
+   * Runs `work` after `delayMs`. It's postponed if the process is paused, and never runs if the
+   * process crashes.
+   */
   post(delayMs: number, work: () => void): ScheduledEvent {
     const busyMs = this.nowMs - this.world.nowMs;
     return this.world.after(busyMs + delayMs, () => {
@@ -52,7 +59,7 @@ export class Process {
     });
   }
 
-  /** Like `post`, for work that settles a promise. */
+  /** Like `post`, but for callbacks that settle a promise. */
   postResult(delayMs: number, settle: () => void): void {
     this.post(delayMs, () => {
       settle();
@@ -61,8 +68,8 @@ export class Process {
   }
 
   /**
-   * Defers work to the next iteration of the event loop. `work` returns whether it was a turn of
-   * the node's loop.
+   * Defers `work` to the next event loop iteration. `work` should return true if it ran the node's
+   * main loop, so that `afterTurn` is called.
    */
   postTurn(work: () => boolean): void {
     this.post(TURN_MS + this.#loop.delayMs(), () => {
@@ -72,7 +79,9 @@ export class Process {
     });
   }
 
-  /** Passes the result of a call to a client. If the process crashes first, no callback runs. */
+  /**
+   * Delivers the result of a call to a client. Neither callback runs if the process crashes first.
+   */
   reply<T>(call: Promise<T>, onValue: (value: T) => void, onError: (error: unknown) => void): void {
     const end = (deliver: () => void): void => {
       if (this.isAlive) deliver();
@@ -84,14 +93,20 @@ export class Process {
     this.world.promisesSettled();
   }
 
-  /** Counts a message or a disk operation. Returns false if the process has crashed before it. */
+  /**
+   * Call this before sending a message or issuing a disk operation. It counts down `effectsLeft`,
+   * and returns false if the process has crashed.
+   */
   mayAct(): boolean {
     this.effectsLeft -= 1;
     if (this.effectsLeft < 0) this.isAlive = false;
     return this.isAlive;
   }
 
-  /** Ends a pause. The work that has waited runs first, in order. */
+  /**
+   * Resumes a paused process. Callbacks that came due during the pause run first, in their original
+   * order.
+   */
   resume(): void {
     this.isPaused = false;
     this.isSuspended = false;

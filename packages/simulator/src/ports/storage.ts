@@ -1,5 +1,5 @@
-// The log storage and the snapshot store of one process, on a simulated disk. A snapshot replaces
-// the previous snapshot in one flush, so a crash never leaves a partial snapshot.
+// Implements a process's log storage and snapshot store on top of a simulated disk. Snapshots are
+// replaced in a single flush, so a crash never leaves a partial snapshot.
 
 import {
   type ChecksummedSnapshot,
@@ -24,10 +24,12 @@ import type { Disk } from "./disk.ts";
 import type { DiskOperation, SnapshotImage } from "./log-image.ts";
 import type { Process } from "./process.ts";
 
-/** The duration of a read, and of the write of a snapshot chunk. */
+/** How long it takes to perform a read or to write a snapshot chunk. */
 const READ_MS = 0.2;
 
-/** The access of a process to its disk. `onSubmit` sees every operation before it takes effect. */
+/**
+ * A process's handle to its disk. `onSubmit` is called with each operation before it takes effect.
+ */
 export type Handle = {
   readonly process: Process;
   readonly disk: Disk;
@@ -37,7 +39,7 @@ export type Handle = {
 export function simulatedStorage(handle: Handle): LogStorage {
   const { process, disk } = handle;
   let closing: Promise<void> | undefined;
-  /** Runs a call synchronously, and converts an exception to a rejection. */
+  /** Runs `call` synchronously, turning any exception into a rejected promise. */
   const whileOpen = <T>(call: () => Promise<T>): Promise<T> => {
     try {
       rejectIfClosed(closing !== undefined);
@@ -144,7 +146,7 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
   };
 }
 
-/** Returns a reader of the latest snapshot, or undefined if the disk has none. */
+/** Opens a reader for the latest snapshot, or returns undefined if there isn't one. */
 function openReader(
   disk: Disk,
   whileUsable: <T>(work: () => T) => Promise<T>,
@@ -166,7 +168,7 @@ function openReader(
   };
 }
 
-/** Only a durable snapshot can be read. */
+/** Returns the durable snapshot, since a snapshot can't be read until it has been flushed. */
 function readableOn({ snapshotCorruption, durable }: Disk): SnapshotImage | undefined {
   if (snapshotCorruption === "corrupted") throw snapshotCorrupt();
   return snapshotCorruption === "missing" ? undefined : durable.snapshot;
@@ -190,7 +192,9 @@ function rejectStale({ visible }: Disk, { index }: SnapshotPosition): void {
   throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message });
 }
 
-/** Resolves when the operation is durable. Never settles if the process crashes first. */
+/**
+ * Resolves once the operation is durable. The promise never settles if the process crashes first.
+ */
 function submit({ process, disk, onSubmit }: Handle, operation: DiskOperation): Promise<void> {
   const { promise, resolve, reject } = Promise.withResolvers<void>();
   if (!process.mayAct()) return promise;
@@ -201,7 +205,7 @@ function submit({ process, disk, onSubmit }: Handle, operation: DiskOperation): 
   return promise;
 }
 
-/** Runs `work` in the process after the time of a read. */
+/** Runs `work` in the process after the simulated read latency. */
 function afterReadDelay<T>(process: Process, work: () => T): Promise<T> {
   const { promise, resolve, reject } = Promise.withResolvers<T>();
   process.postResult(READ_MS, () => {

@@ -1,6 +1,6 @@
-// A message in flight. If the builds have codecs, the sender's codec encodes the message and the
-// receiver's codec decodes it. This file also counts the faults that hit snapshot chunks and
-// bundles of forwarded commands.
+// Models messages in flight. If the builds provide codecs, each message is encoded with the
+// sender's codec and decoded with the receiver's. This file also counts the network faults that
+// affect snapshot chunks and batches of forwarded commands.
 
 import { type Codec, codeOf, type Message } from "@quorate/contracts";
 import type { SnapshotRequest } from "@quorate/core";
@@ -8,7 +8,7 @@ import { decodeBundle } from "@quorate/raft/internal";
 import { isSameBytes } from "../checkers/checker.ts";
 import type { ReachedCounters } from "../world/reached.ts";
 
-/** A message with the identity and the codec of its sender. */
+/** A message, along with its sender's identity and codec. */
 export type Sent = {
   readonly message: Message;
   readonly incarnation: string;
@@ -17,7 +17,7 @@ export type Sent = {
 };
 
 /**
- * Returns the message as the receiver decodes it. Returns undefined if its codec rejects the bytes.
+ * Returns the message as decoded by the receiver, or undefined if the receiver's codec rejects it.
  */
 export function received(
   sent: Sent,
@@ -36,8 +36,9 @@ export function received(
 }
 
 /**
- * Replaces the decoded data of an entry or a call by the array that was sent, if they are equal.
- * The checkers identify a command by its array, because two commands may have the same bytes.
+ * Swaps the decoded payload of each entry or call for the sender's original array, provided the
+ * bytes match. The checkers track commands by array identity, because two different commands can
+ * have the same bytes.
  */
 function withSameData(read: Message, sent: Message): Message {
   if (read.type === "callRequest" && sent.type === "callRequest") {
@@ -51,20 +52,23 @@ function withSameData(read: Message, sent: Message): Message {
   return { ...read, entries };
 }
 
-/** Returns the commands that a message forwards to a leader, as views of its data. */
+/**
+ * Returns the commands that a message is forwarding to the leader, as views into the message's
+ * buffer.
+ */
 export function bundledCommandsOf(message: Message): readonly Uint8Array[] {
   const bundle = message.type === "callRequest" ? decodeBundle(message.data) : undefined;
   return bundle?.commands.map(({ data }) => data) ?? [];
 }
 
 /**
- * Counts the bundles of several commands that are lost or repeated, and the snapshot chunks that
- * are lost, duplicated, or mixed with those of another snapshot.
+ * Counts multi-command batches that are lost or duplicated, and snapshot chunks that are lost,
+ * duplicated or interleaved with chunks from another snapshot.
  */
 export class FaultCounter {
   readonly #arrivedBundles = new WeakSet<ArrayBufferLike>();
   readonly #counters: ReachedCounters;
-  /** The transfer that each receiver has seen last. */
+  /** The most recent snapshot transfer seen by each receiver. */
   readonly #transfers = new Map<
     string,
     { readonly name: string; readonly offsets: Set<number>; isWhole: boolean }
@@ -103,7 +107,7 @@ export class FaultCounter {
   }
 }
 
-/** Probes are not counted: they have no data, and every transfer repeats them. */
+/** Excludes probes, which are empty snapshot requests that get repeated in every transfer. */
 function isChunk(message: Message): message is SnapshotRequest {
   return message.type === "snapshotRequest" && message.data.byteLength > 0;
 }

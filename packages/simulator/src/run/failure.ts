@@ -1,31 +1,40 @@
-// The error of a failed run. Its message has the violated property, the latest events, the state of
-// each node, and a call that repeats the run.
+// The error thrown when a run fails. Its message includes the violated property, the most recent
+// events, the state of each node, and code that reproduces the run.
 
 import type { TimedAction } from "../faults/action.ts";
 import type { Settings } from "../options/options.ts";
 import type { HistoryEvent } from "../workload/history.ts";
 import { scenarioText } from "./scenario.ts";
 
-/** The error with which a simulation rejects if a property is violated. */
+/** The error that a simulation rejects with when a property is violated. */
 export class SimulationFailure extends Error {
   override readonly name = "SimulationFailure";
   readonly code = "QUORATE_SIMULATION_FAILED";
   readonly seed: number;
-  /** The name of the property, for example `election safety`. */
+  /** The name of the violated property, for example `election safety`. */
   readonly property: string;
-  /** The description of the violation, without the trace and the instructions in `message`. */
+  /**
+   * A description of the violation. Unlike `message`, it doesn't include the trace or the steps to
+   * reproduce it.
+   */
   readonly finding: string;
-  /** Virtual time of the violation in ms. */
+  /** The virtual time of the violation, in milliseconds. */
   readonly atMs: number;
-  /** All settings of the run. */
+  /** The complete settings for the run. */
   readonly settings: Settings;
-  /** The latest events, oldest first. */
+  /** The most recent events, oldest first. */
   readonly trace: readonly string[];
-  /** The operations of the clients so far, on the latest cluster id that they reached. */
+  /**
+   * The client operations up to the failure. If the cluster was replaced during the run, this only
+   * covers the last cluster that clients reached.
+   */
   readonly history: readonly HistoryEvent[];
-  /** The faults that were injected so far, as a script for another run. */
+  /** The faults injected up to the failure. Pass these as the `script` option to replay them. */
   readonly script: readonly TimedAction[];
-  /** A smaller run that violates the same property. Undefined if the run was not shrunk. */
+  /**
+   * Settings for a smaller run that violates the same property, or undefined if the run wasn't
+   * shrunk.
+   */
   readonly shrunk: Settings | undefined;
   readonly #details: FailureDetails;
 
@@ -45,7 +54,7 @@ export class SimulationFailure extends Error {
   }
 
   /**
-   * Returns a copy of this failure with a smaller run.
+   * Returns a copy of this failure with `shrunk` set to the given settings.
    *
    * @internal
    */
@@ -55,12 +64,12 @@ export class SimulationFailure extends Error {
 }
 
 type FailureDetails = Omit<SimulationFailure, keyof Error | "code" | "seed" | "withShrunk"> & {
-  /** A description of each node. */
+  /** A human-readable summary of each node's state. */
   readonly nodes: readonly string[];
-  /** Names of the builds in the cluster. */
+  /** The names of the builds running in the cluster. */
   readonly builds: readonly string[];
   readonly isApplication?: boolean;
-  /** The error of the user's check. */
+  /** The error thrown by a user-supplied check, if any. */
   readonly cause?: unknown;
 };
 
@@ -83,7 +92,10 @@ function describeFailure(details: FailureDetails): string {
   return paragraphs.join("\n\n");
 }
 
-/** Formats a call of `simulate` that repeats the run. Names the builds if there are several. */
+/**
+ * Generates a `simulate` call that reproduces the run. If the run used more than one build, their
+ * names are listed in a comment.
+ */
 function describeSettings(settings: Settings, builds: readonly string[]): string {
   const faults = Object.fromEntries(
     Object.entries(settings.faults).filter(([, strength]) => strength > 0),
@@ -96,7 +108,9 @@ function describeSettings(settings: Settings, builds: readonly string[]): string
   return lines.join("\n");
 }
 
-/** Formats an option as one line of source code. A script gets one line for each action. */
+/**
+ * Formats an option as a line of source code, or as one line per action in the case of a script.
+ */
 function describeField(name: string, value: unknown): string {
   if (name !== "script" || !Array.isArray(value)) return `  ${name}: ${inSource(value)},`;
   return [`  script: [`, ...value.map((action) => `    ${inSource(action)},`), `  ],`].join("\n");

@@ -1,5 +1,6 @@
-// The course of one run. It starts a cluster, injects faults, and ends them. Then it checks that
-// the cluster serves clients again, even while a minority is down, and that replicas become equal.
+// Drives a single run. It starts a cluster, injects faults for a while, and then heals them.
+// Afterwards it checks that the cluster serves clients again, even with a minority of nodes down,
+// and that the replicas converge.
 
 import { snapshotBytes } from "@quorate/contracts/internal";
 import { isSameBytes } from "../checkers/checker.ts";
@@ -17,44 +18,54 @@ import type { HistoryEvent } from "../workload/history.ts";
 import { corruptionIn, type ReachedCounters } from "../world/reached.ts";
 import { SimulationFailure } from "./failure.ts";
 
-/** The interval at which a run checks the condition that it waits for, in ms. */
+/** How often to poll while waiting for a condition, in milliseconds. */
 const POLL_MS = 20;
 
-/** A run in which every property held. */
+/** The result of a run in which no property was violated. */
 export type SimulationResult = {
   readonly seed: number;
-  /** All settings of the run, including defaults and the choices of the seed. */
+  /** The complete settings for the run, including defaults and values chosen from the seed. */
   readonly settings: Settings;
-  /** Virtual time that passed, in ms. */
+  /** Total elapsed virtual time, in milliseconds. */
   readonly simulatedMs: number;
-  /** The time from the last fault until clients were served again, in ms. */
+  /** How long it took to serve clients again after the last fault, in milliseconds. */
   readonly recoveryMs: number;
-  /** With `lastingDelay`, the time from the leader's crash until the next commit, in ms. */
+  /**
+   * The time from the leader's crash to the next commit, in milliseconds. Only set if the run had a
+   * `lastingDelay`.
+   */
   readonly slowElectionMs: number | undefined;
-  /** Number of events in virtual time. */
+  /** The number of events that were simulated. */
   readonly events: number;
-  /** A hash of all events and their times. It is equal for equal runs. */
+  /** A hash of every event and its time. Identical runs have the same hash. */
   readonly traceHash: string;
-  /** The number of committed entries, in all cluster ids together. */
+  /** The number of committed entries, summed over every cluster that existed during the run. */
   readonly committed: number;
   readonly operations: {
     readonly invoked: number;
-    /** Completed by the state machine. */
+    /** Operations that the state machine returned a result for. */
     readonly ok: number;
-    /** Rejected with the guarantee that they have no effect. */
+    /** Operations that were rejected and are guaranteed to have had no effect. */
     readonly failed: number;
     readonly unknown: number;
   };
-  /** How often each fault was injected. */
+  /** How many times each kind of fault was injected. */
   readonly faults: Readonly<Record<FaultKind, number>>;
-  /** How often rare situations occurred. */
+  /** How many times the run reached each rare situation. */
   readonly reached: ReachedCounters;
-  /** The injected faults with their times, except those of single messages, flushes and turns. */
+  /**
+   * The injected faults and their times, excluding faults that affect an individual message, flush
+   * or loop iteration.
+   */
   readonly script: readonly TimedAction[];
-  /** The operations on the first cluster id, except those that were rejected without effect. */
+  /**
+   * The client operations on the run's first cluster, excluding any that were rejected and had no
+   * effect.
+   */
   readonly history: readonly HistoryEvent[];
   /**
-   * The history of each later cluster id. A restored cluster does not start with an empty state.
+   * One history for each cluster that replaced the first. Note that a restored cluster doesn't
+   * start from an empty state.
    */
   readonly laterHistories: readonly (readonly HistoryEvent[])[];
 };
@@ -64,22 +75,28 @@ type Run = {
   readonly nemesis: Nemesis;
   readonly clients: Clients;
   /**
-   * Set only for an application. It runs after the last fault, and ends the application's calls.
+   * Only set by `simulateApplication`. Runs after the last fault to finish the application's
+   * outstanding calls.
    */
   readonly endApplication?: (until: RunUntil) => Promise<void>;
 };
 
 type Limit = {
   readonly limitMs: number;
-  /** Default: liveness. */
+  /** The property to report if the limit is exceeded. Defaults to `liveness`. */
   readonly property?: string;
   readonly finding: () => string;
 };
 
-/** Runs until the condition holds. Fails with `finding` if that takes longer than `limitMs`. */
+/**
+ * Runs the simulation until `condition` is true. Fails with the message from `finding` if that
+ * takes longer than `limitMs`.
+ */
 export type RunUntil = (condition: () => boolean, limit: Limit) => Promise<void>;
 
-/** Runs to the end. Throws a {@link SimulationFailure} if a property does not hold. */
+/**
+ * Runs the simulation to completion. Throws a {@link SimulationFailure} if a property is violated.
+ */
 export async function execute(run: Run): Promise<SimulationResult> {
   const { cluster, nemesis, clients } = run;
   const { world, settings } = cluster;
@@ -94,7 +111,8 @@ export async function execute(run: Run): Promise<SimulationResult> {
   retireOutsiders(cluster);
   world.trace.note("heal", "all");
 
-  // Liveness: within `recoveryMs`, clients are served again. Then the replicas become equal.
+  // Check liveness: the cluster must serve clients again within `recoveryMs`, and then the replicas
+  // must converge.
   const healedMs = world.nowMs;
   const until: RunUntil = (condition, limit) => runUntil(run, condition, limit);
   await run.endApplication?.(until);
@@ -135,8 +153,9 @@ export async function execute(run: Run): Promise<SimulationResult> {
 }
 
 /**
- * Checks that the cluster serves while a minority is down, unless the run has no crashes. `probe`
- * is called when that minority has crashed, and returns the condition to wait for.
+ * Checks that the cluster keeps serving while a minority of nodes is down. `probe` is called once
+ * those nodes have crashed, and returns the condition to wait for. The check is skipped if crash
+ * faults are disabled.
  */
 export async function serveDuringOutage(
   cluster: Cluster,
@@ -158,7 +177,10 @@ export async function serveDuringOutage(
   for (const victim of victims) victim.heal();
 }
 
-/** A read needs no commit, so the leader must also commit an entry if it has any to commit. */
+/**
+ * Serving a client isn't enough to show progress, because reads don't commit anything. If the
+ * leader has new entries, we also wait for it to commit one.
+ */
 function probeClients({ cluster, clients }: Run): () => boolean {
   const beganMs = cluster.world.nowMs;
   const knownIndex = Math.max(...membersOf(cluster).map(({ status }) => status?.lastIndex ?? 0));
@@ -170,8 +192,8 @@ function probeClients({ cluster, clients }: Run): () => boolean {
 }
 
 /**
- * Checks that a new leader commits while the delay lasts, and that the replicas converge
- * afterwards. Returns the time until that commit, in ms.
+ * Checks that a new leader commits an entry despite the `lastingDelay`, and that the replicas
+ * converge once the delay ends. Returns how long the commit took, in milliseconds.
  */
 async function electUnderLastingDelay(run: Run): Promise<number | undefined> {
   const { cluster } = run;
@@ -223,12 +245,12 @@ function isConverged(cluster: Cluster): boolean {
     ({ id, incarnation, status }) =>
       status?.lastApplied === leader.lastIndex &&
       status.lastIndex === leader.lastIndex &&
-      // A member with a new disk must be readmitted.
+      // A member whose disk was replaced must also have been readmitted.
       isCurrent(leader.configuration, id, incarnation),
   );
 }
 
-/** Returns the members of the leader's configuration that are not lost. */
+/** Returns the members of the leader's configuration, excluding any that are permanently lost. */
 export function membersOf({ machines, leader, initialVoters }: Cluster): readonly Machine[] {
   return machines.filter(
     ({ id, isLost }) => isMember(leader?.configuration ?? initialVoters, id) && !isLost,
@@ -236,15 +258,17 @@ export function membersOf({ machines, leader, initialVoters }: Cluster): readonl
 }
 
 /**
- * Shuts down the removed servers that could disrupt the cluster. A server that has missed its
- * removal starts elections for ever. Without pre-vote and the leader lease, the operator must stop
- * it (thesis 4.2.3). With either protection it keeps running, and must not disrupt the cluster.
+ * Shuts down removed servers that could disrupt the cluster. A server that never learned of its
+ * removal keeps starting elections forever, so the operator has to stop it if both pre-vote and the
+ * leader lease are disabled (thesis 4.2.3). If either is enabled, we leave the server running to
+ * check that it causes no disruption.
  */
 function retireOutsiders({ machines, leader, lives }: Cluster): void {
   if (lives.current === undefined) return;
   if (machines.every(({ settings }) => settings?.raft.leaderLease !== false)) return;
   const present = machines.filter(({ isLost }) => !isLost);
-  // Until a change is committed, removed members are still needed, possibly the leader itself.
+  // The cluster still needs the members being removed, which may include the leader, until the
+  // membership change commits.
   const isSettled =
     leader?.status !== undefined && leader.status.configurationIndex <= leader.status.commitIndex;
   const sources = isSettled ? [leader] : [lives.current, ...lives.holders];

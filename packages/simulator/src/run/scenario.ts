@@ -1,18 +1,21 @@
-// A scenario is the settings of a run, as the text of a file.
+// Reads and writes scenarios, which are a run's settings serialized for saving to a file.
 
 import { invalidOption } from "../options/invalid-option.ts";
 import type { Settings } from "../options/options.ts";
 
 const VERSION = 1;
 
-/** Returns a run as one line of JSON, the format of `quorate-simulate --script`. */
+/**
+ * Serializes a run's settings as a single line of JSON, in the format that `quorate-simulate
+ * --script` reads.
+ */
 export function scenarioText(settings: Settings): string {
   return JSON.stringify({ version: VERSION, settings });
 }
 
 /**
- * Parses the result of `scenarioText`. Throws `QUORATE_OPTIONS_INVALID` if the string is not a
- * scenario. `simulate` validates the single settings.
+ * Parses the output of `scenarioText`. Throws `QUORATE_OPTIONS_INVALID` if the text isn't a
+ * scenario. Individual settings are validated later by `simulate`.
  */
 export function parseScenario(text: string): Settings {
   const { version, settings } = parse(text) ?? {};

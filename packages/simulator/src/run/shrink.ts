@@ -1,5 +1,5 @@
-// Shrinks a failed run: removes faults, kinds of faults and clients as long as the same property is
-// violated.
+// Shrinks a failed run by removing individual faults, whole kinds of fault and clients, for as long
+// as the run still violates the same property.
 
 import { faultKinds, isRate, noFaults, strengths } from "../faults/fault-options.ts";
 import type { Settings } from "../options/options.ts";
@@ -7,16 +7,19 @@ import type { Settings } from "../options/options.ts";
 type Scripted = Settings & Required<Pick<Settings, "script">>;
 
 type Search = {
-  /** Runs the settings, and returns true if they violate the same property. */
+  /**
+   * Runs a simulation with these settings, and returns true if it violates the same property as the
+   * original run.
+   */
   readonly fails: (settings: Settings) => Promise<boolean>;
   readonly maxRuns: number;
 };
 
-/** Tries smaller settings in at most `maxRuns` runs. Returns the smallest that still fail. */
+/** Returns the smallest settings found that still fail, using at most `maxRuns` runs. */
 export async function shrink(failed: Scripted, { fails, maxRuns }: Search): Promise<Settings> {
   let best = failed;
   let runs = 0;
-  /** Keeps a change if the run still fails with it. */
+  /** Tries a change to the settings, and keeps it if the run still fails. */
   const attempt = async (change: Partial<Scripted>): Promise<boolean> => {
     if (runs >= maxRuns) return false;
     runs += 1;
@@ -24,7 +27,9 @@ export async function shrink(failed: Scripted, { fails, maxRuns }: Search): Prom
     if (stillFails) best = { ...best, ...change };
     return stillFails;
   };
-  /** Tries to remove each half of the script, then each quarter, down to single actions. */
+  /**
+   * Tries removing each half of the script, then each quarter, and so on down to single actions.
+   */
   const shortenScript = async (): Promise<void> => {
     let size = best.script.length;
     do {
@@ -37,7 +42,8 @@ export async function shrink(failed: Scripted, { fails, maxRuns }: Search): Prom
     } while (size > 1);
   };
 
-  // The script replaces the random faults. It must reproduce the failure before it is shortened.
+  // First replace the random faults with the recorded script. There's no point in shortening the
+  // script unless it reproduces the failure.
   const withoutRates = strengths((kind) => (isRate(kind) ? 0 : failed.faults[kind]));
   const isReproduced = await attempt({ faults: withoutRates });
   if (!isReproduced) return failed;

@@ -1,9 +1,9 @@
-// The simulated clients. Each client sends one operation at a time to the node that it considers
-// the leader, and records the result. It retries an operation only if that is `retryable`, because
-// the first attempt may still take effect.
+// Simulated clients. Each client sends one operation at a time to the node it believes is the
+// leader, and records the result. Operations are only retried if they're marked `retryable`,
+// because the first attempt may still take effect.
 //
-// Like a real client, a client keeps the first cluster id that it meets. Another id ends its call
-// and its session, and a client with a new number replaces it.
+// Like a real client, a simulated client sticks to the first cluster ID it sees. If it encounters a
+// different one, its call and session end, and it's replaced by a client with a new number.
 
 import { isQuorateError } from "@quorate/contracts";
 import type { Proposed, Queried } from "@quorate/raft";
@@ -17,18 +17,21 @@ import type { HistoryEvent } from "./history.ts";
 import { LeaseReaders } from "./lease-readers.ts";
 import type { Json, Operation, Workload } from "./operation.ts";
 
-/** The timeout that a client passes to the node. */
+/** The timeout that clients pass to the node with each call. */
 const CALL_TIMEOUT_MS = 1_000;
-/** How long a client waits for any response. */
+/** How long a client waits for a response before giving up on an attempt. */
 const TIMEOUT_MS = 1_500;
-/** For how long a client retries an operation. */
+/** How long a client keeps retrying an operation. */
 const RETRY_MS = 6_000;
-/** The longest pause between two attempts. */
+/** The maximum backoff between attempts. */
 const PAUSE_MS = 100;
-/** The longest time for which a forwarded write waits for others. */
+/** The longest that a forwarded write is held back so that it can arrive together with others. */
 const GATHER_MS = 150;
 
-/** A client. `process` is its number in the history, which changes after an unknown outcome. */
+/**
+ * A simulated client. `process` identifies it in the history, and changes whenever an operation
+ * ends with an unknown outcome.
+ */
 type Client = {
   number: number;
   readonly random: SeededRandom;
@@ -42,18 +45,21 @@ type Call = {
   readonly operation: Operation<unknown, unknown, unknown>;
   readonly number: number;
   readonly begunMs: number;
-  /** The highest index that any client had seen when the call began, by cluster id. */
+  /** The highest index that any client had seen when this call started, keyed by cluster ID. */
   readonly seenBefore: Readonly<Record<string, number>>;
-  /** The first event of the call in the history. */
+  /** The call's `invoke` event in the history. */
   readonly invocation: HistoryEvent;
-  /** Set if an attempt had an unknown outcome. */
+  /** Set if any attempt ended with an unknown outcome. */
   isUnknown?: true;
-  /** The only cluster in which the call may take effect. Undefined until the client has met one. */
+  /**
+   * The only cluster in which this call is allowed to take effect. Undefined until the client first
+   * reaches a cluster.
+   */
   clusterId: string | undefined;
   hasMetOtherCluster?: true;
 };
 
-/** One attempt of a call. `respond` sends a reply back to the client. */
+/** A single attempt at a call. `respond` sends the reply back to the client. */
 type Attempt = {
   readonly call: Call;
   readonly command: ClientCommand;
@@ -61,12 +67,12 @@ type Attempt = {
 };
 
 /**
- * The result of the state machine with its index, an unknown outcome, or a rejection that certainly
- * had no effect.
+ * The outcome of an attempt: the state machine's result and log index, `info` if the outcome is
+ * unknown, or `rejected` if the attempt definitely had no effect.
  */
 type Reply = { readonly result: unknown; readonly index: number } | "info" | "rejected";
 
-/** The end of a call. `index` is set only if the state machine has responded. */
+/** How a call ended. `index` is only set if the state machine returned a result. */
 type Ending = {
   readonly type: "ok" | "fail" | "info" | "rejected";
   readonly value?: Json | undefined;
@@ -75,7 +81,7 @@ type Ending = {
 
 export class Clients {
   readonly counts = { invoked: 0, ok: 0, failed: 0, unknown: 0 };
-  /** If true, the clients start no more operations. */
+  /** Set this to stop clients from starting new operations. */
   isClosing = false;
   readonly #cluster: Cluster;
   readonly #workload: Workload<unknown, unknown, unknown>;
@@ -86,12 +92,15 @@ export class Clients {
   #processes: number;
   /** The next unused client number. */
   #numbers: number;
-  /** The events of the history in order, with their calls. Calls without effect are removed. */
+  /**
+   * The history's events in order, each mapped to its call. Calls that are rejected without taking
+   * effect are removed.
+   */
   readonly #events = new Map<HistoryEvent, Call>();
-  /** The highest index in any response to a client, by cluster id. */
+  /** The highest index returned to any client, keyed by cluster ID. */
   #knownIndexes: Readonly<Record<string, number>> = {};
   #latestSuccessBegunMs = -1;
-  /** Where and when the next forwarded writes arrive. */
+  /** The target node and arrival time for the next batch of forwarded writes. */
   #gathering: { readonly target: Machine; readonly atMs: number } | undefined;
 
   constructor(
@@ -115,7 +124,7 @@ export class Clients {
     this.#leaseReaders = new LeaseReaders(cluster, shared, source.fork());
   }
 
-  /** The history of each cluster id, in the order in which clients reached them. */
+  /** One history per cluster ID, in the order that clients first reached each cluster. */
   get histories(): readonly (readonly HistoryEvent[])[] {
     const histories = new Map<string, HistoryEvent[]>();
     for (const [event, { clusterId }] of this.#events) {
@@ -129,8 +138,8 @@ export class Clients {
   }
 
   /**
-   * Returns true if an operation that began at `atMs` or later got a response, or if no clients
-   * exist.
+   * Returns true if an operation that started at or after `atMs` has received a result. Always true
+   * if there are no clients.
    */
   wereServedSince(atMs: number): boolean {
     return this.#clients.length === 0 || this.#latestSuccessBegunMs >= atMs;
@@ -144,8 +153,9 @@ export class Clients {
 
   #think(client: Client): void {
     const { world, settings } = this.#cluster;
-    // Shorten the pauses after the last fault, so that the recovery time measures the cluster. With
-    // long pauses, a client could spend that time on a few servers that are not members.
+    // Cut the think time after the last fault, so that the recovery time reflects the cluster
+    // rather than the clients. Otherwise a client could spend the whole time trying just a few
+    // servers that aren't members.
     const isRecovering = world.nowMs >= settings.durationMs;
     const maxMs = isRecovering ? Math.min(settings.thinkMs, PAUSE_MS) : settings.thinkMs;
     world.after(client.random.between(0, maxMs), () => {
@@ -183,7 +193,7 @@ export class Clients {
     const { world, machines } = this.#cluster;
     const { client, operation, number } = call;
     const isWrite = "command" in operation;
-    // Each attempt has its own copy, because checkers identify commands by their array.
+    // Copy the command for each attempt, because the checkers track commands by array identity.
     const bytes = isWrite
       ? { data: operation.command.slice(), retryable: operation.retryable }
       : { data: new Uint8Array() };
@@ -219,7 +229,10 @@ export class Clients {
     world.after(TIMEOUT_MS, () => end(isWrite ? "info" : "rejected"));
   }
 
-  /** Writes that reach a follower in the same turn share a call. By chance, few would. */
+  /**
+   * Delays a write so that it reaches a follower at the same moment as other writes. Followers only
+   * batch writes that arrive in the same loop iteration, which would rarely happen by chance.
+   */
   #arriveWithOthers(client: Client, onArrival: () => void): void {
     const { world } = this.#cluster;
     if (this.#gathering === undefined || this.#gathering.atMs <= world.nowMs) {
@@ -230,7 +243,7 @@ export class Clients {
     world.after(this.#gathering.atMs - world.nowMs, onArrival);
   }
 
-  /** Handles a request that has arrived at a machine. */
+  /** Handles a client request once it reaches the target host. */
   #serve(target: Machine, attempt: Attempt): void {
     const { world, inspector, forwarding } = this.#cluster;
     const { call, command, respond } = attempt;
@@ -269,7 +282,10 @@ export class Clients {
     process.reply(node.query(operation.query, options), onQueried, onError);
   }
 
-  /** Returns true for a call that goes to a random node, which may forward it to its leader. */
+  /**
+   * Returns true if the call should be sent to a random node, which may then forward it to the
+   * leader.
+   */
   #mayForward(call: Call): boolean {
     const { operation, number } = call;
     if (!("command" in operation)) return number % 3 === 0 || this.#isLeaseRead(call);
@@ -283,7 +299,7 @@ export class Clients {
   #onError(attempt: Attempt, error: unknown): void {
     const { machines, world } = this.#cluster;
     const { client, operation } = attempt.call;
-    // `instanceof` would not work, because the node's build may have its own error class.
+    // We can't use `instanceof` here, because each build may have its own copy of the error class.
     if (!isQuorateError(error)) {
       this.#reportMistake(attempt.call, error);
       attempt.respond("rejected");
@@ -305,12 +321,14 @@ export class Clients {
     respond("rejected");
   }
 
-  /** Reports an error that the state machine's `query` or the workload's `record` has thrown. */
+  /**
+   * Reports an error thrown by user code: the state machine's `query` or the workload's `record`.
+   */
   #reportMistake({ number }: Call, error: unknown): void {
     this.#cluster.report("workload", `operation ${number} failed: ${String(error)}`);
   }
 
-  /** Handles a reply that has arrived at the client, or the timeout of an attempt. */
+  /** Called when an attempt's reply reaches the client, or when the attempt times out. */
   #onReply(call: Call, reply: Reply): void {
     const { world, machines } = this.#cluster;
     const { client, operation } = call;
@@ -332,7 +350,7 @@ export class Clients {
 
   #interpret(call: Call, { result, index }: Extract<Reply, object>): Ending {
     try {
-      // An operation without `record` must have a result that is JSON.
+      // If an operation doesn't define `record`, its result is required to be JSON.
       const { type, value } = call.operation.record?.(result) ?? {
         type: "ok",
         value: result as Json,
@@ -358,8 +376,9 @@ export class Clients {
       this.counts.unknown += 1;
       world.reached.unknownOutcomes += 1;
       this.#events.set(this.#eventOf(call, type, call.operation.value), call);
-      // The operation may still take effect, so it stays open in the history. A process has at most
-      // one open operation, so the client continues as a new process.
+      // The operation may still take effect, so it stays open in the history. A process can only
+      // have one operation open at a time, so the client has to continue under a new process
+      // number.
       client.process = this.#processes;
       this.#processes += 1;
     } else {
@@ -377,7 +396,8 @@ export class Clients {
   }
 
   /**
-   * Records the index of a response. Copies the record, because open calls refer to the old one.
+   * Records the index from a response. The object is copied rather than mutated because calls in
+   * progress still reference the old one as `seenBefore`.
    */
   #learnIndex(clusterId: string, index: number): void {
     if (index <= (this.#knownIndexes[clusterId] ?? 0)) return;
@@ -385,7 +405,8 @@ export class Clients {
   }
 
   /**
-   * Ends the session of a client by giving it a new number. Workloads keep sessions by that number.
+   * Ends a client's session by giving it a new number, since workloads key their sessions by client
+   * number.
    */
   #replace(client: Client): void {
     this.#cluster.world.reached.callersOutlived += 1;
@@ -406,7 +427,10 @@ export class Clients {
   }
 }
 
-/** Binds a call to the first cluster id that it meets. Returns false for any other cluster id. */
+/**
+ * Pins a call to the first cluster ID it reaches. Returns false if the call is already pinned to a
+ * different cluster.
+ */
 function joinCluster(call: Call, clusterId: string): boolean {
   call.clusterId ??= clusterId;
   if (call.clusterId !== clusterId) call.hasMetOtherCluster = true;

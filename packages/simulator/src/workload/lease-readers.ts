@@ -1,8 +1,9 @@
-// Readers that keep leases in use. A lease lasts 25 ms, so the clients alone would rarely find one.
+// Extra readers that exercise lease reads. A lease only lasts 25 ms, so the regular clients read
+// too infrequently to hit one very often.
 //
-// A reader picks any machine, whether it is a member or not, and repeats a query of the clients
-// there in a burst. The checkers see its reads. The history does not, because so many reads would
-// make its check slow.
+// Each reader picks a random node, which needn't be a member, and sends it a burst of reads that
+// repeat a client's query. The checkers verify these reads, but they're left out of the history
+// because there are enough of them to make linearizability checking slow.
 
 import type { Queried } from "@quorate/raft";
 import type { Cluster } from "../cluster/cluster.ts";
@@ -13,9 +14,9 @@ const READS_IN_BURST = 30;
 const MAX_PAUSE_MS = 16;
 const TIMEOUT_MS = 200;
 
-/** The knowledge that the readers share with the clients. */
+/** State shared between the lease readers and the regular clients. */
 type Shared = {
-  /** Returns the highest index in any response, by cluster id. */
+  /** Returns the highest index seen in any response, keyed by cluster ID. */
   readonly knownIndexes: () => Readonly<Record<string, number>>;
   readonly learnIndex: (clusterId: string, index: number) => void;
   readonly isClosing: () => boolean;
@@ -33,12 +34,12 @@ export class LeaseReaders {
     this.#random = random;
   }
 
-  /** Makes the readers repeat this query. The first query starts them. */
+  /** Sets the query that the readers repeat. The first call also starts the readers. */
   repeat(query: unknown): void {
     const isFirst = this.#latest === undefined;
     this.#latest = { query };
     if (!isFirst) return;
-    // Negative numbers distinguish the readers from the clients in a finding.
+    // Readers get negative numbers so that failure reports can distinguish them from clients.
     for (let reader = 1; reader <= this.#cluster.settings.leaseReaders; reader++) {
       this.#beginBurst(-reader);
     }
@@ -58,7 +59,10 @@ export class LeaseReaders {
     world.after(this.#random.between(0, settings.thinkMs), next);
   }
 
-  /** Does not wait for the result, so that a burst continues across a fault. */
+  /**
+   * Sends a read without waiting for the result, so that a fault doesn't stall the rest of the
+   * burst.
+   */
   #send(client: number, target: Machine): void {
     const { world, inspector } = this.#cluster;
     if (target.running?.node === undefined) return;
@@ -72,7 +76,8 @@ export class LeaseReaders {
         this.#shared.learnIndex(target.clusterId, index);
       };
       const options = { consistency: "lease", timeoutMs: TIMEOUT_MS } as const;
-      // Faults reject many reads. The clients report the errors that a query itself causes.
+      // Ignore errors, since faults cause many reads to fail. If the query itself throws, the
+      // regular clients will report it.
       process.reply(node.query(this.#latest?.query, options), onQueried, () => {});
     };
     if (process.isPaused) process.post(0, serve);

@@ -1,6 +1,7 @@
-// The operations of clients: commands and queries, with their records in the history.
+// Types for the commands and queries that clients send, and for how they're recorded in the
+// history.
 
-/** A JSON value, as histories carry it. */
+/** A JSON value that can be recorded in a history. */
 export type Json =
   | null
   | boolean
@@ -9,47 +10,52 @@ export type Json =
   | readonly Json[]
   | { readonly [name: string]: Json };
 
-/** The entry that ends an operation in the history. */
+/** How an operation's completion is recorded in the history. */
 export type Recorded = {
   /**
-   * `fail`: the state machine rejected the operation, without effect. `info`: the state machine no
-   * longer has the result.
+   * Use `fail` if the state machine rejected the operation and it had no effect, or `info` if the
+   * state machine no longer has the result.
    */
   readonly type: "ok" | "fail" | "info";
   readonly value?: Json;
 };
 
 type Description = {
-  /** Name of the operation, for example `write`. */
+  /** The name of the operation, for example `write`. */
   readonly f: string;
-  /** The object that the operation reads or changes. */
+  /** Identifies the object that the operation reads or modifies. */
   readonly key?: string;
-  /** The input of the operation. */
+  /** The operation's input. */
   readonly value?: Json;
 };
 
-/** An operation that changes the replicated state. */
+/** An operation that modifies the replicated state. */
 export type CommandOperation<Result> = Description & {
   readonly command: Uint8Array;
-  /** Converts the result for the history. Default: `ok`, with the result as the value. */
+  /**
+   * Converts the result into a history entry. By default, the operation is recorded as `ok` with
+   * the result as its value.
+   */
   readonly record?: (result: Result) => Recorded;
   /**
-   * Set it if the state machine recognises duplicates. The client then retries the command, at any
-   * node, until it gets a response. All attempts must have the same {@link Retryable.resultText}.
+   * Set this if the state machine deduplicates commands. The client will then retry the command
+   * against any node until it gets a response. Every attempt must produce the same
+   * {@link Retryable.resultText}.
    */
   readonly retryable?: Retryable<Result>;
 };
 
 export type Retryable<Result> = {
   /**
-   * Returns the result as a string. Returns undefined if the state machine has
-   * discarded the result, as it may after an acknowledgement.
+   * Returns the result as a string, or undefined if the state machine has discarded the result,
+   * which it may do once the client has acknowledged it.
    */
   readonly resultText: (result: Result) => string | undefined;
   /**
-   * Returns true if the result means that the client's session has expired. The state machine must
-   * not respond to the operation afterwards. An earlier attempt may have taken effect, so record
-   * the operation as `info`. Default: never.
+   * Returns true if the result indicates that the client's session has expired. From then on, the
+   * state machine must not return a normal result for the operation. An earlier attempt may still
+   * have taken effect, so you should record the operation as `info`. By default, sessions never
+   * expire.
    */
   readonly isExpired?: (result: Result) => boolean;
 };
@@ -57,7 +63,10 @@ export type Retryable<Result> = {
 /** An operation that reads the replicated state. */
 export type QueryOperation<Query, QueryResult> = Description & {
   readonly query: Query;
-  /** Converts the result for the history. Default: `ok`, with the result as the value. */
+  /**
+   * Converts the result into a history entry. By default, the operation is recorded as `ok` with
+   * the result as its value.
+   */
   readonly record?: (result: QueryResult) => Recorded;
 };
 
@@ -65,17 +74,26 @@ export type Operation<Query, QueryResult, Result> =
   | CommandOperation<Result>
   | QueryOperation<Query, QueryResult>;
 
-/** The inputs of a workload. If a workload uses anything else, its runs cannot be repeated. */
+/**
+ * The inputs available to a workload. If the workload depends on anything else, its runs won't be
+ * reproducible.
+ */
 export type WorkloadContext = {
-  /** Returns a random number from 0, inclusive, to 1, exclusive. */
+  /** Returns a seeded random number in the range [0, 1). */
   readonly random: () => number;
-  /** Number of the client, from 0. A client that meets another cluster id gets a new number. */
+  /**
+   * The client's number, starting from 0. A client gets a new number if it encounters a different
+   * cluster ID.
+   */
   readonly client: number;
-  /** The number of the operation in this run, from 1. Use it to create unique values. */
+  /**
+   * The operation's sequence number within the run, starting from 1. Use it to generate unique
+   * values.
+   */
   readonly operation: number;
 };
 
-/** Creates the next operation of a client. */
+/** Generates the next operation for a client to send. */
 export type Workload<Query, QueryResult, Result> = (
   context: WorkloadContext,
 ) => Operation<Query, QueryResult, Result>;

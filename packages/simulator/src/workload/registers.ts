@@ -1,4 +1,4 @@
-// A small key-value state machine and its clients, for simulations of Raft itself.
+// A small key-value state machine and a matching workload, for simulations that test Raft itself.
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
 import { checkArgument, concatBytes, schema } from "@quorate/contracts/adapter-kit";
@@ -8,12 +8,15 @@ type RegisterCommand =
   | { readonly f: "write"; readonly key: string; readonly value: Json }
   | { readonly f: "cas"; readonly key: string; readonly expected: Json; readonly value: Json };
 
-/** The result of a command. A command that cannot be decoded changes nothing. */
+/**
+ * The result of a command. `changed` is false if a compare-and-set didn't match or the command
+ * couldn't be decoded.
+ */
 export type RegisterResult = { readonly changed: boolean };
 
 /**
- * Named registers with write and compare-and-set. A query is a key. The result is `null` for a key
- * that was never written.
+ * A set of named registers that support write and compare-and-set. A query takes a key and returns
+ * its value, or `null` if the key has never been written.
  */
 export class Registers implements StateMachine<string, Json, RegisterResult> {
   readonly zeroCopy = true;
@@ -46,23 +49,27 @@ export class Registers implements StateMachine<string, Json, RegisterResult> {
   }
 }
 
-/** The mix of operations in the register workload. */
+/** Controls the mix of operations in the register workload. */
 export type RegisterOptions = {
-  /** How many registers. Default 3. */
+  /** The number of registers. Defaults to 3. */
   readonly keys?: number;
-  /** Share of reads, 0 to 1. Default 0.4. */
+  /** The fraction of operations that are reads, from 0 to 1. Defaults to 0.4. */
   readonly reads?: number;
-  /** Share of compare-and-sets, 0 to 1; the rest are writes. Default 0.2. */
+  /**
+   * The fraction of operations that are compare-and-sets, from 0 to 1. Defaults to 0.2. The
+   * remaining operations are writes.
+   */
   readonly compareAndSets?: number;
   /**
-   * The share of writes whose bytes are corrupted before they reach a node, 0 to 1. Default 0.02.
+   * The fraction of writes that are corrupted before they reach a node, from 0 to 1. Defaults to
+   * 0.02.
    */
   readonly corrupted?: number;
 };
 
 /**
- * Returns a state machine and a workload for `simulate({ seed, ...registers() })`. The history of
- * such a run fits the model `register` of `@quorate/linearizability`.
+ * Returns a state machine and workload to use as `simulate({ seed, ...registers() })`. You can
+ * check the resulting history against the `register` model from `@quorate/linearizability`.
  */
 export function registers(options: RegisterOptions = {}): {
   readonly stateMachine: () => Registers;
@@ -76,7 +83,7 @@ export function registers(options: RegisterOptions = {}): {
       const key = `k${Math.floor(random() * keys) + 1}`;
       const kind = random();
       if (kind < reads) return { f: "read", key, query: key };
-      // Values are unique, so that a history shows which write a read observed.
+      // Write a unique value each time, so that the history shows which write each read observed.
       const value = operation;
       if (kind < reads + compareAndSets) {
         const expected = Math.max(1, value - 1 - Math.floor(random() * 8));
@@ -93,7 +100,8 @@ export function registers(options: RegisterOptions = {}): {
       const command = encode(write);
       const isWhole = kind <= 1 - corrupted * (1 - reads - compareAndSets);
       if (isWhole) return { ...write, command, record: (): Recorded => ({ type: "ok", value }) };
-      // Cut the command in half. Every server must reject it in the same way.
+      // Truncate the command to check that every server rejects a malformed command in the same
+      // way.
       return {
         ...write,
         command: command.subarray(0, command.byteLength / 2),
@@ -103,7 +111,7 @@ export function registers(options: RegisterOptions = {}): {
   };
 }
 
-/** Records a command as failed if it has changed nothing. */
+/** Returns a `record` function that marks a command as failed if it didn't change anything. */
 function recordWith(fields: Omit<Recorded, "type">): (result: RegisterResult) => Recorded {
   return ({ changed }) => ({ type: changed ? "ok" : "fail", ...fields });
 }

@@ -1,6 +1,7 @@
-// `Map.prototype.getOrInsert`, for the versions of Node and the browsers that lack it.
+// A substitute for `Map.prototype.getOrInsert`, which some Node.js versions and browsers don't
+// support.
 
-/** Returns the value of a key. Stores `value` first if the key has none. */
+/** Returns the value for `key`, first inserting `value` if the key is missing. */
 export function getOrInsert<Key, Value>(
   map: Map<Key, Value>,
   key: Key,

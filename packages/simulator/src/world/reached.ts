@@ -1,168 +1,190 @@
-// The counters for rare situations, in which defects usually appear. They show how much a run has
-// covered.
+// Counters for the rare situations where bugs tend to show up. They measure how much coverage a run
+// achieved.
 
-/** Every rare situation, with a count of 0. */
+/** The initial counters, all set to zero. */
 export const nothingReached = {
-  /** Elections won. */
+  /** A candidate won an election. */
   leaderships: 0,
-  /** Terms without a leader. */
+  /** A term ended without a leader being elected. */
   termsWithoutLeader: 0,
-  /** A leader crashed. */
   leaderCrashes: 0,
-  /** The process of a leader was paused. */
+  /** A leader's process was paused. */
   leaderPauses: 0,
-  /** A leader with uncommitted entries was deposed. */
+  /** A leader was deposed while it had uncommitted entries. */
   deposedWithUncommitted: 0,
-  /** Two servers were leaders at the same time, in different terms. */
+  /** Two servers were leader at the same time, in different terms. */
   twoLeaders: 0,
   /** Conflicting entries were truncated from a log. */
   logsRepaired: 0,
-  /** A leader committed entries of an earlier term together with one of its own. */
+  /** A leader committed entries from an earlier term along with one from its own term. */
   oldTermCommits: 0,
-  /** A crash lost writes that were not durable. */
+  /** Writes were lost in a crash because they hadn't been flushed. */
   lostWrites: 0,
-  /** A crash left a partial write. */
+  /** A crash left a partially written record. */
   tornWrites: 0,
-  /** A message overtook another one. */
+  /** A message was delivered out of order. */
   reorderedMessages: 0,
-  /** Nodes stopped because of a disk error. */
+  /** A node stopped because of a disk error. */
   failStops: 0,
-  /** A proposal was replaced by another entry, and its client received that error. */
+  /**
+   * A proposal was overwritten by another entry, and the client was told that it had been dropped.
+   */
   proposalsDropped: 0,
-  /** A follower forwarded a proposal, and returned its result. */
+  /** A follower forwarded a proposal to the leader and returned the result. */
   proposalsForwarded: 0,
   /** A forwarded proposal ended with an unknown outcome. */
   forwardedUnknown: 0,
-  /** A snapshot replaced the entry of a forwarded proposal before its follower had applied it. */
+  /**
+   * A follower forwarded a proposal, but installed a snapshot covering that entry before it could
+   * apply the entry itself.
+   */
   forwardedInSnapshot: 0,
-  /** A call with several forwarded proposals was lost. */
+  /** A batch of forwarded proposals was lost in transit. */
   bundlesLost: 0,
-  /** Such a call arrived a second time. */
+  /** A batch of forwarded proposals was delivered more than once. */
   bundlesRepeated: 0,
-  /** The leader committed one proposal of such a call, and rejected another. */
+  /** The leader committed one proposal in a forwarded batch but rejected another. */
   bundlesPartlyRejected: 0,
-  /** Clients retried an operation. Only in workloads with retryable operations. */
+  /** A client retried an operation. Only applies to workloads with retryable operations. */
   retries: 0,
   /** An operation ended with an unknown outcome. */
   unknownOutcomes: 0,
-  /** Linearizable reads that were served. */
+  /** A linearizable read was served. */
   readsServed: 0,
-  /** Linearizable reads that were served by a follower. */
+  /** A follower served a linearizable read. */
   readsForwarded: 0,
-  /** Linearizable reads that a leader could not confirm. */
+  /** A linearizable read failed because no leader could confirm it. */
   readsLost: 0,
-  /** Leadership transfers. */
+  /** Leadership was transferred to another server. */
   transfers: 0,
-  /** Completed membership changes. */
+  /** A membership change completed. */
   membershipChanges: 0,
-  /** A leader used a joint configuration. */
+  /** A leader entered a joint configuration. */
   jointConfigurations: 0,
-  /** A leader crashed in a joint configuration. */
+  /** A leader crashed while in a joint configuration. */
   leaderCrashesInJoint: 0,
   /** An uncommitted configuration was truncated from a log. */
   configurationsCutOff: 0,
   /** A leader was removed from the cluster or demoted. */
   leadersRemoved: 0,
-  /** Snapshots that were taken or received. */
+  /** A node took or received a snapshot. */
   snapshots: 0,
-  /** A received snapshot replaced a log that ended before it. */
+  /** A node installed a snapshot that went beyond the end of its log. */
   snapshotsInstalled: 0,
-  /** A received snapshot replaced a log with conflicting entries. */
+  /** A node installed a snapshot that conflicted with entries in its log. */
   snapshotsOverConflict: 0,
-  /** Lease reads that were served without contact with other nodes. */
+  /** A node served a lease read without contacting any other node. */
   leaseReads: 0,
-  /** Those of `leaseReads` that a follower with a vote has served. */
+  /** The subset of `leaseReads` that were served by a voting follower. */
   followerLeaseReads: 0,
-  /** Those of `leaseReads` that a learner or a removed server has served. */
+  /** The subset of `leaseReads` that were served by a learner or a removed server. */
   nonVoterLeaseReads: 0,
-  /** A node refused to start on a corrupted disk. */
+  /** A node refused to start because its disk was corrupted. */
   corruptionRejected: 0,
-  /** A node stopped, or did not start, because a peer recognised its store as an older copy. */
+  /**
+   * A node stopped or refused to start because a peer detected that its store had been rolled back.
+   */
   oldCopiesRejected: 0,
-  /** A node refused to start with the name of another cluster. */
+  /** A node refused to start because it was given the wrong cluster name. */
   identityRejected: 0,
-  /** Nodes that were restarted with an earlier build. Only with several builds. */
+  /** A node was downgraded to an earlier build. Only applies to runs with multiple builds. */
   rollbacks: 0,
-  /** Elections in which no single build had a majority. Only with several builds. */
+  /**
+   * An election took place while no single build had a majority. Only applies to runs with multiple
+   * builds.
+   */
   mixedElections: 0,
-  /** Commits by a leader whose build ran on less than a majority. Only with several builds. */
+  /**
+   * A leader committed while its build wasn't running on a majority of nodes. Only applies to runs
+   * with multiple builds.
+   */
   mixedCommits: 0,
-  /** Messages that a slow link dropped because its queue was full. */
+  /** A slow link dropped a message because its queue was full. */
   cloggedMessages: 0,
-  /** Messages that arrived after their sender had lost its store. */
+  /** A message arrived after its sender had lost its store. */
   lostStoreMessages: 0,
-  /** Lost snapshot chunks. */
   chunksLost: 0,
-  /** Duplicated snapshot chunks. */
   chunksDuplicated: 0,
-  /** Snapshot chunks that arrived among those of another snapshot. */
+  /** A snapshot chunk arrived partway through the transfer of a different snapshot. */
   chunksMixed: 0,
   /** A removed server requested votes. */
   outsiderCampaigns: 0,
-  /** Two leaders of different terms had uncommitted membership changes at the same time. */
+  /** Two leaders from different terms had uncommitted membership changes at the same time. */
   rivalChanges: 0,
-  /** A learner that had received a snapshot was promoted. */
+  /** A learner was promoted after catching up from a snapshot. */
   promotedAfterSnapshot: 0,
-  /** All processes crashed while a membership change was not committed. */
+  /** Every process crashed while a membership change was uncommitted. */
   restartsMidChange: 0,
   /** A state machine threw an error. */
   applyFailures: 0,
   /** A process crashed in the middle of an asynchronous `apply`. */
   crashesInApply: 0,
-  /** A process crashed while its state machine installed a snapshot. */
+  /** A process crashed while its state machine was installing a snapshot. */
   crashesInInstall: 0,
   /**
-   * A client retried an operation after its session had expired. Only in workloads with sessions.
+   * A client retried an operation after its session had expired. Only applies to workloads with
+   * sessions.
    */
   expiredSessions: 0,
-  /** Operations that were rejected with the guarantee that they have no effect. */
+  /** An operation was rejected with a guarantee that it had no effect. */
   definiteRejections: 0,
-  /** A server entered a later term without a leader or a vote, while its leader lease still ran. */
+  /**
+   * A server moved to a later term, without a leader or a vote, before its leader lease had
+   * expired.
+   */
   termsPastPromises: 0,
-  /** A node restarted with other settings. */
+  /** A node restarted with different settings. */
   settingsChanged: 0,
-  /** The leader crashed while disks, links or event loops stayed slow. */
+  /** The leader crashed during a sustained slowdown of disks, links or event loops. */
   lastingDelays: 0,
-  /** The leader stayed down until the other nodes had served their clients. */
+  /** The leader was kept down until the remaining nodes had served client requests. */
   leaderOutages: 0,
-  /** The same for a follower. */
+  /** A follower was kept down until the remaining nodes had served client requests. */
   followerOutages: 0,
-  /** A node restarted with another list of members. */
+  /** A node restarted with a different member list. */
   listsChanged: 0,
-  /** A change of the voters was rejected because a member lists too few of them. */
+  /**
+   * A voter change was rejected because a node's configured member list included too few of the
+   * voters.
+   */
   shortListsRejected: 0,
-  /** A node stopped because most servers in its list belong to another cluster. */
+  /**
+   * A node stopped because most of the servers in its member list belonged to a different cluster.
+   */
   foreignStoresRejected: 0,
-  /** A node was started on a store of an earlier life of the cluster. */
+  /** A node was started on a store left over from an earlier cluster in the same run. */
   storesOfEarlierLives: 0,
-  /** A node refused to start on the store of another node. */
+  /** A node refused to start on another node's store. */
   clonesRejected: 0,
-  /** A machine was reverted to a snapshot with its memory. */
+  /** A VM was reverted to a snapshot that included its memory. */
   machinesReverted: 0,
-  /** All servers of a list lost their disks, and the other nodes still had a quorum. */
+  /** Every voter in a node's member list lost its disk, but the other nodes still had a quorum. */
   initialVotersOutlived: 0,
-  /** All servers of a list lost their disks, and the cluster needed them. */
+  /** Every voter in a node's member list lost its disk, leaving the cluster without a quorum. */
   clustersLost: 0,
-  /** Empty nodes replaced a lost cluster, by themselves or on the operator's command. */
+  /**
+   * Empty nodes bootstrapped a new cluster to replace a lost one, either automatically or because
+   * the operator told them to.
+   */
   clustersBootstrappedAgain: 0,
-  /** A new cluster began with the log or the snapshot of one node. */
+  /** A new cluster was restored from one node's log or snapshot. */
   clustersRestored: 0,
-  /** A client met another cluster id, and ended its session. */
+  /** A client encountered a different cluster ID and ended its session. */
   callersOutlived: 0,
-  /** A process won the ticket of a pair. Only with `witness`. */
+  /** A process won a two-node cluster's ticket. Only applies to runs with `witness`. */
   ticketsWon: 0,
-  /** A process saw its own mark and that of another, before either had won. */
+  /** Two processes raced for a ticket, and one saw both of their marks before either had won. */
   ticketsTied: 0,
-  /** One voter of a pair stayed down until the other had served its clients. */
+  /** One voter in a two-node cluster was kept down until the other had served client requests. */
   pairOutages: 0,
 };
 
-/** How often each rare situation occurred. */
+/** How many times a run reached each rare situation. */
 export type ReachedCounters = typeof nothingReached;
 
 /**
- * Returns the counters that prove faults of the network and the disks. The recovery must not add to
- * them.
+ * Returns the counters that show the effects of network and disk faults. They're captured before
+ * the faults are healed, so that the recovery phase doesn't inflate them.
  */
 export function corruptionIn(reached: ReachedCounters): Partial<ReachedCounters> {
   const {

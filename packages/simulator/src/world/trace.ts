@@ -1,12 +1,11 @@
-// A hash of all events, and the latest events for failure reports. Two runs with the same hash had
-// the same events at the same times.
+// Keeps a running hash of all events, plus the most recent events for use in failure reports. Two
+// runs with the same hash had the same events at the same times.
 
 import { getOrInsert } from "./get-or-insert.ts";
 
-/** How many of the latest events a failure contains. */
+/** How many recent events to keep for failure reports. */
 const KEPT_EVENTS = 120;
 
-/** One event. */
 type Note = Readonly<{
   atMs: number;
   kind: string;
@@ -15,13 +14,13 @@ type Note = Readonly<{
   detail: unknown;
 }>;
 
-/** The events of a run. */
+/** Records the events in a run. */
 export class Trace {
   /** Called for every recorded event. */
   onNote: ((note: Note) => void) | undefined;
   readonly #time: { readonly nowMs: number };
   readonly #codes = new Map<string, number>();
-  /** Oldest first. */
+  /** The most recent events, oldest first. */
   readonly #latest: Note[] = [];
   #low = 0x811c9dc5 | 0;
   #high = 0x2545f491 | 0;
@@ -44,14 +43,14 @@ export class Trace {
     this.onNote?.(note);
   }
 
-  /** Returns the hash as sixteen hexadecimal digits. */
+  /** Returns the hash as 16 hexadecimal digits. */
   hash(): string {
     return [this.#high, this.#low]
       .map((half) => (half >>> 0).toString(16).padStart(8, "0"))
       .join("");
   }
 
-  /** Returns one line for each of the latest events, oldest first. */
+  /** Formats the most recent events, one per line, oldest first. */
   describeLatest(): readonly string[] {
     return this.#latest.map(
       (note) => `${note.atMs.toFixed(3).padStart(11)} ms  ${describeNote(note)}`,
@@ -64,7 +63,7 @@ export class Trace {
   }
 }
 
-/** Formats an event as one line, without its time. */
+/** Formats an event as a single line, without a timestamp. */
 function describeNote({ kind, subject, detail }: Note): string {
   const words =
     typeof detail === "object" && detail !== null
@@ -79,7 +78,7 @@ function describeValue(value: unknown): string {
   return typeof value === "string" ? value : (JSON.stringify(value) ?? "undefined");
 }
 
-/** Describes entries as index:term, without their bytes. */
+/** Formats a log entry as `index:term`, leaving out its data. */
 function describeEntry(item: unknown): string {
   if (typeof item !== "object" || item === null || !("index" in item && "term" in item)) {
     return describeValue(item);

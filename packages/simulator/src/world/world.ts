@@ -1,7 +1,8 @@
-// Virtual time. The world runs one scheduled event at a time, and lets the promises that the event
-// has settled run before the next event. It never waits for real time.
+// The simulation's event loop. It runs scheduled events one at a time in virtual time, and lets the
+// callbacks of any promises that an event settled run before moving on to the next event. It never
+// waits for real time to pass.
 //
-// The world also holds what all parts of a run share: the strengths of the faults, the counters and
+// `World` also holds the state that's shared across a run: the fault intensities, the counters and
 // the trace.
 
 import { type FaultKind, type FaultOptions, noFaults } from "../faults/fault-options.ts";
@@ -10,16 +11,19 @@ import { nothingReached, type ReachedCounters } from "./reached.ts";
 import { Trace } from "./trace.ts";
 
 /**
- * The number of microtask rounds after an event that has settled promises. A longer chain of
- * promises continues after later events. That is still deterministic, because microtasks run in the
- * order in which they were queued.
+ * How many microtask rounds to run after an event that settles promises. A longer promise chain
+ * resumes after later events, which is still deterministic because microtasks run in the order they
+ * were queued.
  */
 const PROMISE_HOPS = 6;
-/** The number of rounds after every event of an application, which has longer chains. */
+/**
+ * How many microtask rounds to run after every event when simulating an application, whose promise
+ * chains are longer.
+ */
 const APPLICATION_HOPS = 40;
 /**
- * The rounds before a long time without events. If all nodes restart together, the rest of their
- * start would otherwise wait for the next fault, perhaps for minutes.
+ * Before a long gap with no events, run extra microtask rounds. Otherwise, if every node restarts
+ * at once, startup could stall until the next fault, which may be minutes away.
  */
 const LULL = { ms: 10_000, hops: 400 };
 
@@ -31,19 +35,19 @@ export type ScheduledEvent = {
 };
 
 export class World {
-  /** Milliseconds since the simulation began. */
+  /** Milliseconds of virtual time since the simulation started. */
   nowMs = 0;
-  /** The number of events so far. */
+  /** The number of events that have run so far. */
   events = 0;
-  /** The current strengths of the faults. */
+  /** The current intensity of each kind of fault. */
   faults: FaultOptions = noFaults;
-  /** How often each fault was injected. */
+  /** How many times each kind of fault has been injected. */
   readonly injected: Record<FaultKind, number> = { ...noFaults };
   readonly reached: ReachedCounters = { ...nothingReached };
   readonly trace: Trace = new Trace(this);
   /**
-   * Sorted by time, the next event last. Events of the same time happen in the order of their
-   * scheduling.
+   * Pending events, sorted so that the next one is at the end. Events with the same time run in the
+   * order they were scheduled.
    */
   readonly #queue: ScheduledEvent[] = [];
   #hopsDue = 0;
@@ -68,29 +72,34 @@ export class World {
     return event;
   }
 
-  /** Returns true, and counts the fault, with the probability that is set for this fault. */
+  /**
+   * Randomly decides whether to inject a fault, based on its configured probability, and counts the
+   * fault if so.
+   */
   strikes(fault: FaultKind, random: SeededRandom): boolean {
     const isHit = random.chance(this.faults[fault]);
     if (isHit) this.injected[fault] += 1;
     return isHit;
   }
 
-  /** Call after settling promises: their callbacks run before the next event. */
+  /** Call this after settling promises, so that their callbacks run before the next event. */
   promisesSettled(hops: number = PROMISE_HOPS): void {
     this.#hopsDue = Math.max(hops, this.#hopsDue, this.#hopsOfEvent);
   }
 
-  /** Assumes from now on that every event settles promises. */
+  /**
+   * From now on, runs microtasks after every event, as if each one had called `promisesSettled`.
+   */
   settleAfterEveryEvent(hops: number = APPLICATION_HOPS): void {
     this.#hopsOfEvent = Math.max(hops, this.#hopsOfEvent);
   }
 
-  /** Ends `run` after the current event. */
+  /** Makes `run` return after the current event. */
   stop(): void {
     this.#isStopped = true;
   }
 
-  /** Runs events until `untilMs`, until `stop` is called, or until none is left. */
+  /** Runs events until virtual time reaches `untilMs`, `stop` is called, or the queue is empty. */
   async run(untilMs: number): Promise<void> {
     this.#isStopped = false;
     await this.#settle();
@@ -103,7 +112,8 @@ export class World {
       this.events += 1;
       this.#hopsDue += this.#hopsOfEvent;
       event.run();
-      // Most events settle no promise, and an `await` costs as much as a whole event.
+      // Skip the `await` when we can. Most events don't settle any promises, and an `await` costs
+      // as much as running an entire event.
       if (this.#hopsDue > 0) await this.#settle();
       if (this.#isBeforeLull) {
         this.promisesSettled(LULL.hops);

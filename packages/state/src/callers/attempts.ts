@@ -1,41 +1,47 @@
-// The attempts of one call under one identity, which is a sequence number or a key. Nodes and
-// clients both derive the `outcome` of their errors from this record.
+// Tracks the attempts to send a call under one identity (a sequence number or an idempotency key).
+// Both nodes and clients use this history to set the `outcome` of their errors.
 //
-// An attempt may take effect from the moment at which it begins. Only a proof removes that doubt:
-// an error with the outcome `none`, or `ruleOut`. So if the end of an attempt is never reported,
-// the outcome is `unknown`, which is always true.
+// An attempt can take effect as soon as it begins, so we assume that it may have until an error
+// with outcome `none` or a call to `ruleOut` proves otherwise. If the end of an attempt is never
+// reported, the outcome stays `unknown`, which is always a safe answer.
 
 import type { Outcome, QuorateError } from "@quorate/contracts";
 import type { PoisonMarks } from "../protocol/request.ts";
 
 export class Attempts<Attempt> {
-  /** 1 if the call comes from a bundle that has already lost a leader. */
+  /**
+   * 1 if the call was previously part of a bundle that got no response from the leader, otherwise
+   * 0.
+   */
   readonly #lostBefore: number;
   #open: Attempt[] = [];
-  /** True if an attempt has ended, and may have taken effect. */
+  /** True if any finished attempt may have taken effect. */
   #hasUndecided = false;
-  /** The number of attempts that a node may have received, and that ended without a response. */
+  /** The number of attempts that may have reached a node but never got a response. */
   #lost = 0;
-  /** True if the latest failed attempt has run on a leader that could not commit it. */
+  /** True if the most recent failed attempt ran on a leader that then couldn't commit it. */
   #wasDropped = false;
   #clearedStarts = 0;
 
-  /** `isRetry` is true if the call was part of a bundle that got no response. */
+  /** Pass `isRetry` if the call was part of a bundle that got no response. */
   constructor(isRetry = false) {
     this.#lostBefore = Number(isRetry);
   }
 
-  /** The attempts that have not ended, oldest first. */
+  /** The attempts that are still in flight, oldest first. */
   get open(): readonly Attempt[] {
     return this.#open;
   }
 
-  /** `none` only if each attempt is proved to have no effect. */
+  /** `none` only if every attempt is known to have had no effect. */
   get outcome(): Outcome {
     return this.#open.length === 0 && !this.#hasUndecided ? "none" : "unknown";
   }
 
-  /** The marks for the next attempt, which show whether the call may have stopped a leader. */
+  /**
+   * The flags to send with the next attempt, which tell the leader whether this call may have
+   * brought down a previous leader.
+   */
   get history(): Required<PoisonMarks> {
     const clearedStarts = this.#clearedStarts;
     const withoutResponse = this.#lostBefore + this.#lost + this.#open.length;
@@ -44,18 +50,21 @@ export class Attempts<Attempt> {
     return { isRetry, wasLostTwice: withoutResponse >= 2, clearedStarts };
   }
 
-  /** Call it before the attempt is handed to anything that could run it. */
+  /** Records a new attempt. Call this before handing the attempt to anything that could run it. */
   begin(attempt: Attempt): void {
-    // Most calls have one attempt, and `push` would reserve room for 17 elements.
+    // Avoid `push`, which makes V8 reserve 17 slots even though most calls only have one attempt.
     this.#open = this.#open.length === 0 ? [attempt] : [...this.#open, attempt];
   }
 
-  /** Ends an attempt that a leader has rejected, or that was taken back before it could run. */
+  /**
+   * Ends an attempt that can't have taken effect, because the leader rejected it or it was
+   * withdrawn before it could run.
+   */
   ruleOut(attempt: Attempt): void {
     this.#end(attempt);
   }
 
-  /** Ends an attempt to which a node has responded with an error. */
+  /** Ends an attempt that a node answered with an error. */
   onFailure(attempt: Attempt, { code, outcome, details }: QuorateError): void {
     if (!this.#end(attempt)) return;
     if (outcome !== "none") this.#hasUndecided = true;
@@ -65,7 +74,9 @@ export class Attempts<Attempt> {
     if (isCount) this.#clearedStarts = Math.max(this.#clearedStarts, clearedStarts);
   }
 
-  /** Ends an attempt without a response. With the outcome `none`, it has reached no node. */
+  /**
+   * Ends an attempt that got no response. An outcome of `none` means that it never reached a node.
+   */
   onLost(attempt: Attempt, { outcome }: QuorateError): void {
     if (!this.#end(attempt) || outcome === "none") return;
     this.#hasUndecided = true;
@@ -73,12 +84,12 @@ export class Attempts<Attempt> {
   }
 
   /**
-   * Forgets all attempts. Call it only if the call is over, or if no attempt under its present
-   * identity can take effect.
+   * Forgets all attempts. This is only safe once the call has finished, or when no attempt under
+   * its current identity can still take effect.
    */
   reset(): void {
-    // The array is emptied in place. A discarded array in V8's old generation would keep its
-    // attempts, and so their call, in memory.
+    // Empty the array in place rather than replacing it. A discarded array in V8's old generation
+    // would keep the attempts and their call alive.
     while (this.#open.length > 0) this.#open.pop();
     this.#hasUndecided = false;
     this.#lost = 0;
@@ -86,7 +97,7 @@ export class Attempts<Attempt> {
     this.#clearedStarts = 0;
   }
 
-  /** Returns false if the attempt has ended before. */
+  /** Returns false if the attempt had already ended. */
   #end(attempt: Attempt): boolean {
     const position = this.#open.indexOf(attempt);
     if (position === -1) return false;

@@ -1,7 +1,7 @@
-// `batch`, with which a caller sends several calls in one request and gets a result for each.
+// Implements `batch`, which sends several calls in one request and returns a result for each.
 //
-// The result of a batch is one value: the bytes of all completions, in order. So sessions, the log
-// and the network treat a batch like a single call.
+// The completions of all the calls are concatenated, in order, into a single result value. This
+// lets sessions, the log and the network treat a batch like any other call.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -13,11 +13,11 @@ import type { Batch, BatchOptions, PlannedCalls } from "./caller-types.ts";
 const optionsSchema = schema.object<BatchOptions>({ atomic: schema.optional(schema.flag) });
 
 /**
- * Returns the function `batch` of a node, a client or a local state.
+ * Creates the `batch` function for a node, client or local state.
  *
- * @param planners The commands of the state, as functions that return their `Call`.
- * @param submit Sends the calls as one request, and resolves with its result. It must reject
- *   unknown options, because a misspelled `atomic` would let a part of the batch take effect.
+ * @param planners The state's commands, as functions that return a `Call` instead of sending it.
+ * @param submit Sends the calls as one request and resolves with its result. It must reject unknown
+ *   options, because a misspelled `atomic` would otherwise let the batch partially apply.
  */
 export function batchCaller<S, Options>(
   planners: PlannedCalls<S>,
@@ -29,11 +29,11 @@ export function batchCaller<S, Options>(
     const calls = checkedCalls(plan(planners));
     if (calls.length === 0) return [];
     const { atomic: isAtomic = false, ...others } = options;
-    const callOptions = others as Options; // `submit` checks them
+    const callOptions = others as Options; // validated by `submit`
     const result = await submit({ calls, isAtomic }, callOptions).catch(rethrowAtCaller);
     return decodeCompletions(result, calls.length).map(settledResultOf);
   };
-  return batch as Batch<S, Options>; // each result has the type of its command
+  return batch as Batch<S, Options>; // each result is typed by its command
 }
 
 function settledResultOf(completion: Completion): PromiseSettledResult<unknown> {
@@ -41,7 +41,7 @@ function settledResultOf(completion: Completion): PromiseSettledResult<unknown> 
   return { status: "fulfilled", value: completion.value };
 }
 
-/** Checks the value that the user's function has returned, and returns a copy of the list. */
+/** Validates the list of calls returned by the user's callback and returns a copy of it. */
 function checkedCalls(returned: unknown): readonly Call[] {
   if (!Array.isArray(returned)) throw invalidPlan();
   const calls: readonly unknown[] = Array.from(returned);

@@ -1,9 +1,9 @@
-// Sends the calls that precede one microtask as one request, called a bundle. Otherwise each
-// call would need its own sequence number, timer, message and stored result, which together cost
-// more than running its command.
+// Coalesces the calls made before the next microtask into a single request, called a bundle.
+// Otherwise each call would need its own sequence number, timer, message and stored result, which
+// together cost more than running the command.
 //
-// Unlike a batch, a bundle is invisible to the user, and its calls stay independent. A call that
-// cannot complete in its bundle is sent again on its own.
+// Unlike a batch, a bundle is invisible to the user and its calls remain independent. If a call
+// can't complete as part of its bundle, it's resent on its own.
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import { encodeBundle, maxBundleCalls } from "../protocol/bundle.ts";
@@ -17,13 +17,13 @@ import {
 import { type CallRequest, traceparentsOf } from "../protocol/request.ts";
 import { unwrap, type CallResult } from "../protocol/result.ts";
 
-/** A single call or a bundle. The sender retries it until it has a result. */
+/** A request containing a single call or a bundle. The sender retries it until it gets a result. */
 export type OutgoingRequest = {
-  /** The command of the first call, for error messages. */
+  /** The first call's command path, used in error messages. */
   readonly path: string;
   readonly body: Uint8Array;
   readonly isBundle: boolean;
-  /** True if an earlier attempt may have stopped a leader. See `PoisonMarks`. */
+  /** True if an earlier attempt may have brought down a leader. See `PoisonMarks`. */
   readonly isRetry: boolean;
   readonly timeoutMs: number;
   readonly traceparents: CallRequest["traceparents"];
@@ -37,48 +37,55 @@ type WaitingCall = {
   readonly reject: (error: unknown) => void;
 };
 
-/** All calls of a bundle have the same timeout. */
+/** A group of calls that are sent together. They must all have the same timeout. */
 type Bundle = {
   readonly calls: WaitingCall[];
   readonly timeoutMs: number;
   sizeBytes: number;
-  /** The error that has prevented sending it. */
+  /** The error that prevented the bundle from being sent, if any. */
   failure?: unknown;
 };
 
-/** A call above this size is sent on its own, because bundling would save little of its cost. */
+/**
+ * Calls larger than this are sent individually, because bundling would save little compared with
+ * their total cost.
+ */
 const MAX_BUNDLE_BYTES = 16 * 1024;
-/** Limits the calls in flight. A session cannot do that, because it counts a bundle as one call. */
+/**
+ * Caps the number of calls in flight. The session's own limit isn't enough, because it counts a
+ * whole bundle as one call.
+ */
 const MAX_CALLS = 10_000;
 /**
- * The bytes of a bundled call are held twice. Beyond this many bytes in flight, further calls are
- * sent on their own.
+ * Bundling keeps two copies of each call in memory, so new calls are sent individually once this
+ * many bytes are in flight.
  */
 const MAX_BYTES = 4 * 1024 * 1024;
 
 export class CallBundler {
   readonly #send: (request: OutgoingRequest) => Promise<CallResult>;
   readonly #clock: Pick<Clock, "now">;
-  /** The bundle that collects calls until the next microtask. */
+  /** The bundle that new calls are added to until the next microtask. */
   #open: Bundle | undefined;
   #callsInFlight = 0;
   #bytesInFlight = 0;
 
-  /** `send` must reject instead of throwing. */
+  /** `send` must report errors by rejecting, never by throwing synchronously. */
   constructor(send: (request: OutgoingRequest) => Promise<CallResult>, clock: Pick<Clock, "now">) {
     this.#send = send;
     this.#clock = clock;
   }
 
   /**
-   * Resolves with the result of the command. Throws `QUORATE_INPUT_INVALID/notPlainData` or
-   * `QUORATE_BUSY`.
+   * Sends a call and resolves with the command's result. Throws
+   * `QUORATE_INPUT_INVALID/notPlainData` or `QUORATE_BUSY`.
    */
   call(call: Call, timeoutMs: number, traceparent?: string): Promise<unknown> {
     if (this.#callsInFlight >= MAX_CALLS) throw tooManyCalls();
     const body = encodeBody(call);
-    // This path keeps no reference to the body, so a rejected call frees its bytes at once. A loop
-    // over many large calls would otherwise exhaust the memory before the first rejection arrives.
+    // Don't hold on to the body here, so that a rejected call can be garbage collected right away.
+    // Otherwise a loop that makes many large calls could run out of memory before it sees the first
+    // rejection.
     if (body.length > MAX_BUNDLE_BYTES || this.#bytesInFlight > MAX_BYTES) {
       this.flush();
       const request = { path: call.path, body, isBundle: false, isRetry: false, timeoutMs };
@@ -93,7 +100,10 @@ export class CallBundler {
     });
   }
 
-  /** Sends the waiting calls now. Call it before any other request, so that the order is kept. */
+  /**
+   * Sends the queued calls immediately. Call this before sending any other request, to preserve
+   * ordering.
+   */
   flush(): void {
     const bundle = this.#open;
     if (bundle === undefined) return;
@@ -107,8 +117,8 @@ export class CallBundler {
         this.#sendBundle(first.path, bundle).catch((error) => this.#rejectAll(bundle.calls, error));
       }
     } catch (error) {
-      // The caller's stack has overflowed, and has no room to reject the calls. The microtask of
-      // the bundle rejects them, or they would wait for ever.
+      // The stack has overflowed, so there's no room to reject the calls here. Leave that to the
+      // bundle's microtask, so that they don't hang forever.
       bundle.failure = error;
     }
   }
@@ -122,8 +132,9 @@ export class CallBundler {
     if (fits) return open;
     this.flush();
     const bundle: Bundle = { calls: [], timeoutMs, sizeBytes: 0 };
-    // This comes first, because it throws if the caller's stack overflows. A bundle that was
-    // already open would then never be sent, and neither would the calls that join it.
+    // Queue the microtask before opening the bundle, because `queueMicrotask` can throw on a stack
+    // overflow. In the other order, we'd be left with an open bundle that collects calls but is
+    // never sent.
     queueMicrotask(() => {
       if (open === undefined) this.flush();
       if (bundle.failure !== undefined) this.#rejectAll(bundle.calls, bundle.failure);
@@ -143,12 +154,13 @@ export class CallBundler {
     try {
       const result = await this.#send(request);
       completions = decodeCompletions(unwrap(result), 0);
-      // A leader runs no call of a bundle that is a retry. One of the calls may have stopped the
-      // previous leader, so each call is sent again on its own, marked as a retry.
+      // The leader doesn't run any calls from a retried bundle, because one of them may have
+      // brought down the previous leader. Each call is then resent individually and marked as a
+      // retry.
       isRetry = completions.length === 0;
     } catch (error) {
-      // A permanent error without effect, such as a missing permission, may concern only one call.
-      // The calls are then sent on their own. Any other error is the result of all calls.
+      // A non-retryable error that had no effect, such as a missing permission, might apply to just
+      // one of the calls, so resend them individually. Any other error fails the whole bundle.
       const mayConcernOne = isQuorateError(error) && error.outcome === "none" && !error.retryable;
       if (!mayConcernOne) {
         this.#rejectAll(calls, error);

@@ -1,19 +1,19 @@
-// The time at which a call with an idempotency key began, in the `elapsedMs` of the cluster.
+// Tracks when a call with an idempotency key began, measured on the cluster's `elapsedMs` clock.
 //
-// A retry may begin within the window of its key, and reach the leader after the key was deleted.
-// It would look like a new call. So each request says when its call began, and the leader rejects
-// it if it has deleted any key that was valid then.
+// A retry can start while its key is still valid but reach the leader after the key has expired,
+// which would make it look like a new call. To prevent that, each request says when the call began,
+// and the leader rejects it if any key that was valid at that time has since been deleted.
 //
-// A caller does not have the clock of the cluster, so it names a time that is certainly not too
-// late: the latest that it has seen. If that time is too early, the rejection helps to correct it.
+// Callers can't read the cluster's clock, so they send a lower bound: the latest time they've seen.
+// If that turns out to be too early, the rejection includes what they need to correct it.
 
 import type { Clock } from "@quorate/contracts";
 import { type Completion, type Rejected, rejectedWith } from "../protocol/completion.ts";
 
 type LateDetails = {
-  /** The time of the rejection. */
+  /** The cluster time at which the call was rejected. */
   readonly elapsedMs: number;
-  /** The leader has every key that was valid at this time or later. */
+  /** The leader still has every key that was valid at or after this time. */
   readonly completeSinceMs: number;
 };
 
@@ -24,7 +24,7 @@ export class CallStart {
   readonly #monotonicMs: number;
   readonly #wallMs: number;
 
-  /** `seenMs` is any `elapsedMs` that the cluster has committed by now, or 0. */
+  /** `seenMs` is any `elapsedMs` value that the cluster has already committed, or 0. */
   constructor(clock: Pick<Clock, "now" | "wallTime">, seenMs: number) {
     this.beganMs = seenMs;
     this.#clock = clock;
@@ -33,22 +33,26 @@ export class CallStart {
   }
 
   /**
-   * Returns true if the call was rejected only because `beganMs` was too early. It is corrected
-   * then, and the caller sends the request again.
+   * Corrects `beganMs` using the details of a rejection. Returns true if the call was only rejected
+   * because `beganMs` was too early, in which case the caller should resend it.
    */
   correctBy(completion: Completion): boolean {
     const details = lateDetailsOf(completion);
     if (details === undefined) return false;
     const clock = this.#clock;
-    // The monotonic clock stops on a suspended machine, and the wall clock can be set back.
+    // Check both clocks, because the monotonic clock stops while the host is suspended and the wall
+    // clock can jump backwards.
     const ageMs = Math.max(clock.now() - this.#monotonicMs, clock.wallTime() - this.#wallMs);
-    // The time of the cluster never runs faster than real time.
+    // This is still a lower bound, because cluster time never advances faster than real time.
     this.beganMs = Math.max(this.beganMs, Math.floor(details.elapsedMs - ageMs));
     return this.beganMs >= details.completeSinceMs;
   }
 }
 
-/** Returns the leader's rejection of a call whose key it may have deleted. */
+/**
+ * Builds the rejection that the leader sends when a call's idempotency key may already have
+ * expired.
+ */
 export function tooLateForKey(details: LateDetails): Rejected {
   const message =
     "the call was delayed for so long that its idempotency key may have expired meanwhile, " +

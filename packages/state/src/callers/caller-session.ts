@@ -1,14 +1,14 @@
-// The caller's part of the guarantee that each call takes effect once. It numbers the calls of a
-// session, and acknowledges their results so that the nodes can discard them. Thesis 6.3.
+// The client side of exactly-once calls (thesis 6.3). Assigns sequence numbers to a session's
+// calls, and acknowledges their results so that the nodes can discard them.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { RequestId, Request, SessionName } from "../protocol/request.ts";
 
-/** The leader's response to the request `openSession`. */
+/** The leader's response to an `openSession` request. */
 export type OpenedSession = SessionName & {
-  /** How far a call may be ahead of the oldest call that is not acknowledged. */
+  /** How far a sequence number may run ahead of the oldest unacknowledged call. */
   readonly maxInFlight: number;
-  /** The session ends when it was not used for this long. */
+  /** The session expires after being idle for this long. */
   readonly timeoutMs: number;
 };
 
@@ -20,15 +20,15 @@ const openedSchema = schema.object<OpenedSession>({
 });
 
 /**
- * An open session of a caller. Each call gets a number from `next`, and keeps that number when it
- * is retried. Call `settle` when the call has ended.
+ * A caller's open session. Get a sequence number for each call from `next`, reuse it for any
+ * retries, and call `settle` when the call finishes.
  */
 export class CallerSession {
   readonly timeoutMs: number;
   readonly maxInFlight: number;
   readonly #opened: OpenedSession;
   /**
-   * True while the caller still needs the result. The index is the call's number modulo
+   * Whether the caller is still waiting for each call's result, indexed by sequence number modulo
    * `maxInFlight`.
    */
   readonly #isWaiting: boolean[] = [];
@@ -45,7 +45,8 @@ export class CallerSession {
   }
 
   /**
-   * Returns the number of a new call, or undefined if it would be too far ahead of the oldest call.
+   * Allocates a request ID for a new call. Returns undefined if its sequence number would be too
+   * far ahead of the oldest unacknowledged call.
    */
   next(): RequestId | undefined {
     const { session, secret, maxInFlight } = this.#opened;
@@ -57,10 +58,10 @@ export class CallerSession {
   }
 
   /**
-   * Returns the request id of a retried call with the latest acknowledgement.
+   * Returns the request ID to use for a retry, updated with the latest acknowledgement.
    *
-   * The leader rejects calls while it stores too many results. If the retries of those calls
-   * carried an old acknowledgement, the leader would never discard the results.
+   * The leader rejects calls while it's storing too many results. If the retries of those calls
+   * carried a stale acknowledgement, it would never be able to discard the results and recover.
    */
   forRetry(requestId: RequestId): RequestId {
     if (requestId.acknowledgedBelow === this.#oldest) return requestId;
@@ -68,12 +69,12 @@ export class CallerSession {
   }
 
   /**
-   * Lets the nodes discard the result of a call, because it has arrived or is no longer needed. A
-   * second call for the same number has no effect.
+   * Allows the nodes to discard a call's result once it has arrived or is no longer needed.
+   * Settling the same sequence number twice has no effect.
    */
   settle(sequence: number): void {
     const { maxInFlight } = this.#opened;
-    // The call is already acknowledged, and a newer call may be using its index.
+    // This call has already been acknowledged, and a newer call may have reused its slot.
     if (sequence < this.#oldest) return;
     this.#isWaiting[sequence % maxInFlight] = false;
     while (this.#oldest < this.#next && !this.#isWaiting[this.#oldest % maxInFlight]) {
@@ -81,13 +82,13 @@ export class CallerSession {
     }
   }
 
-  /** Returns the request that keeps an idle session open and acknowledges its results. */
+  /** Builds the keep-alive request for an idle session, which also acknowledges its results. */
   keepRequest(): Request {
     const { session, secret } = this.#opened;
     return { type: "keepSession", session, secret, acknowledgedBelow: this.#oldest };
   }
 
-  /** Returns the request that ends the session and discards its results. */
+  /** Builds the request that closes the session and discards its results. */
   closeRequest(): Request {
     const { session, secret } = this.#opened;
     return { type: "closeSession", session, secret };

@@ -1,5 +1,5 @@
-// The types of `call`, `batch`, `read`, `watch` and `changes`. They derive the names, inputs and
-// results from the functions of a state, so callers need no generated code.
+// Types for `call`, `batch`, `read`, `watch` and `changes`. Names, inputs and results are all
+// inferred from the state's functions, so there's no need for code generation.
 
 import type { StandardSchema } from "../definition/checked.ts";
 import type { Rejection } from "../definition/rejection.ts";
@@ -7,30 +7,34 @@ import type { ValueOf } from "../definition/table.ts";
 import type { Call } from "../protocol/call.ts";
 import type { QueryOptionName } from "./query-arguments.ts";
 
-/** Options of a watch. */
+/** Options for a watch. */
 export type WatchOptions = {
-  /** Ends the watch. */
+  /** Ends the watch when aborted. */
   readonly signal?: AbortSignal;
   /**
-   * How long the watch tries to become current, in ms, before it throws a retryable error. With
-   * `Infinity` it waits through every outage.
+   * How long the watch may take to get up to date before it throws a retryable error, in
+   * milliseconds. Use `Infinity` to wait out any outage.
    *
-   * Default on a node: 10,000 for the first result, then 4,000. Default on a client: `Infinity`.
+   * On a node, the default is 10,000 for the first result and 4,000 after that. On a client, it's
+   * `Infinity`.
    */
   readonly timeoutMs?: number;
 };
 
-/** The commands of a state as functions for callers. */
+/** A state's commands, as functions that the application can call. */
 export type Calls<S, Options> = {
   readonly [Name in keyof S]: S[Name] extends { readonly commands: infer C }
     ? { readonly [Command in keyof C]: Caller<C[Command], Options> }
     : never;
 };
 
-/** A call for a batch. The property `result` only carries a type, and is absent at run time. */
+/**
+ * A call to include in a batch. The `result` property is only for type inference and doesn't exist
+ * at run time.
+ */
 export type PlannedCall<Result = unknown> = Call & { readonly result?: readonly [Result] };
 
-/** The commands of a state as functions that return calls for a batch. They send nothing. */
+/** A state's commands, as functions that build calls for a batch without sending them. */
 export type PlannedCalls<S> = {
   readonly [Name in keyof S]: S[Name] extends { readonly commands: infer C }
     ? {
@@ -39,22 +43,26 @@ export type PlannedCalls<S> = {
     : never;
 };
 
-/** Options of a batch, besides those of a call. */
+/** Options for a batch, in addition to the usual call options. */
 export type BatchOptions = {
-  /** If one call is rejected, no call has an effect, and the batch rejects. Default false. */
+  /**
+   * If true, a single rejected call rejects the whole batch and none of its calls take effect.
+   * Defaults to false.
+   */
   readonly atomic?: boolean | undefined;
 };
 
 /**
- * Sends up to 1,000 calls as one request. They run in order, with no other command or query in
- * between, and take effect once.
+ * Sends up to 1,000 calls in one request. They run in order, without any other command or query in
+ * between, and take effect exactly once.
  *
- * Resolves like `Promise.allSettled`, with a result for each call. A rejection undoes only its own
- * call, unless the batch is `atomic`.
+ * Like `Promise.allSettled`, this resolves with a result for each call. A rejected call doesn't
+ * affect the others unless the batch is `atomic`.
  *
- * The batch rejects without an effect if a command is unknown, an input fails its schema, or a call
- * of an atomic batch is rejected. The error is that of the call, with its index in `details.step`.
- * It also rejects for the same reasons as a single call, and with `QUORATE_ARGUMENT_INVALID`.
+ * The whole batch is rejected, with no effect, if a command is unknown, an input fails schema
+ * validation, or any call in an atomic batch is rejected. You get the failing call's error, with
+ * its index in `details.step`. A batch can also fail with `QUORATE_ARGUMENT_INVALID`, or for any
+ * reason that a single call can.
  *
  * @example
  * const [hits] = await client.batch((call) => [
@@ -70,14 +78,14 @@ export type Batch<S, Options = unknown> = <const Planned extends readonly Planne
   -readonly [At in keyof Planned]: PromiseSettledResult<NonNullable<Planned[At]["result"]>[0]>;
 }>;
 
-/** The queries of a state as functions for callers. */
+/** A state's queries, as functions that the application can call. */
 export type Reads<S, Options> = {
   readonly [Name in keyof S]: S[Name] extends { readonly queries: infer Q }
     ? { readonly [Query in keyof Q]: QueryCaller<Q[Query], Options> }
     : never;
 };
 
-/** The queries of a state as functions that return every new result. */
+/** A state's queries, as functions that stream each new result. */
 export type Watches<S, Options = WatchOptions> = {
   readonly [Name in keyof S]: S[Name] extends { readonly queries: infer Q }
     ? {
@@ -90,23 +98,32 @@ export type Watches<S, Options = WatchOptions> = {
     : never;
 };
 
-/** Options of a change feed. */
+/** Options for a change feed. */
 export type ChangesOptions = WatchOptions & {
-  /** The cursor of the last item that was processed. Without it, the feed begins with a copy. */
+  /**
+   * The cursor of the last item you processed. If omitted, the feed starts with a full copy of the
+   * table.
+   */
   readonly after?: string | undefined;
 };
 
-/** The writes of one call to one table, or a part of the first copy of that table. */
+/** The writes that one call made to a table, or part of the table's initial copy. */
 export type Change<Value> = {
-  /** Continues the feed after this item, on any node. Undefined until the copy is complete. */
+  /**
+   * Use this cursor to resume the feed after this item, on any node. It's undefined until the
+   * initial copy is complete.
+   */
   readonly cursor: string | undefined;
-  /** Apply the writes in order. `value` is undefined if the key was deleted or has expired. */
+  /**
+   * The writes, in the order they must be applied. `value` is undefined if the key was deleted or
+   * has expired.
+   */
   readonly writes: readonly { readonly key: string; readonly value: Value | undefined }[];
 };
 
 /**
- * The tables of a state as functions that return their committed writes, in order and without a
- * gap. A feed throws `QUORATE_CURSOR_EXPIRED` if it no longer has the writes after its cursor.
+ * A state's tables, as functions that stream their committed writes in order, without gaps. A feed
+ * throws `QUORATE_CURSOR_EXPIRED` if the writes after its cursor are no longer retained.
  */
 export type Changes<S, Options = ChangesOptions> = {
   readonly [Name in keyof S]: S[Name] extends { readonly tables: infer T }
@@ -118,14 +135,17 @@ export type Changes<S, Options = ChangesOptions> = {
     : never;
 };
 
-/** The result that a caller gets from the command or query `F`. A rejection becomes an error. */
+/**
+ * The result that a caller gets from command or query `F`. Rejections are excluded because they
+ * reach the caller as errors.
+ */
 export type ResultOf<F> = F extends (...args: never) => infer Result
   ? Exclude<Result, Rejection>
   : never;
 
 /**
- * The input that a caller passes to the command or query `F`. If `F` comes from `checked`, this is
- * the input of its schema. Otherwise it is the second parameter of `F`.
+ * The input that a caller passes to command or query `F`: the schema's input type if `F` was
+ * created with `checked`, or the second parameter of `F` otherwise.
  */
 export type InputOf<F> = F extends (
   tables: never,
@@ -144,15 +164,16 @@ type SecondParameterOf<F> = F extends (tables: never, ...others: infer Others) =
     : undefined
   : never;
 
-/** The function that calls `F`. Its input is optional if `F` accepts undefined. */
+/** The caller-side function for `F`. The input is optional if `F` accepts undefined. */
 type Caller<F, Options, Result = Promise<ResultOf<F>>> =
   undefined extends InputOf<F>
     ? (input?: InputOf<F>, options?: Options) => Result
     : (input: InputOf<F>, options?: Options) => Result;
 
 /**
- * The function that calls the query `F`. A query without input takes its options first. So if an
- * input could be mistaken for options, the second argument is required, even if it is `{}`.
+ * The caller-side function for query `F`. Queries that don't have an input take their options as
+ * the first argument, so if an input could be mistaken for options, the caller has to pass a second
+ * argument, even if it's just `{}`.
  */
 type QueryCaller<F, Options, Result = Promise<ResultOf<F>>> = [InputOf<F>] extends [void]
   ? ((options?: Options) => Result) & ((input: undefined, options?: Options) => Result)
@@ -160,7 +181,10 @@ type QueryCaller<F, Options, Result = Promise<ResultOf<F>>> = [InputOf<F>] exten
     ? (input: InputOf<F>, options: Options) => Result
     : Caller<F, Options, Result>;
 
-/** True if a value of this type can have only properties that are named like options. */
+/**
+ * True if an `Input` value could consist entirely of properties that share their names with query
+ * options.
+ */
 type ResemblesOptions<Input> = Input extends object
   ? [keyof Input & QueryOptionName] extends [never]
     ? false

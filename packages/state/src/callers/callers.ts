@@ -1,8 +1,8 @@
-// Creates the typed functions through which a program uses a state, such as
+// Creates the typed functions that an application uses to access a state, such as
 // `call.counters.add(input)`. Each function builds a `Call` and passes it to `invoke`.
 //
-// The compiler cannot follow names through `Object.entries`, so the results are cast. Their types
-// in `caller-types.ts` map the same names.
+// TypeScript can't track property names through `Object.entries`, so the results are cast to the
+// mapped types in `caller-types.ts`, which use the same names.
 
 import type { Definition, State } from "../definition/definition.ts";
 import { isReservedName } from "../definition/reserved-names.ts";
@@ -10,10 +10,16 @@ import type { Call } from "../protocol/call.ts";
 import type { Calls, Changes, PlannedCalls, Reads, Watches } from "./caller-types.ts";
 import { withOptionalInput } from "./query-arguments.ts";
 
-/** Runs a call, or sends it to the node that runs it. For a feed, `path` names the table. */
+/**
+ * Runs a call locally or sends it to the node that will. For a change feed, `path` is the table
+ * name.
+ */
 type Invoke<Options> = (call: Call, options: Options | undefined) => unknown;
 
-/** The functions of each kind. Those of `plan` send nothing: they return their call for a batch. */
+/**
+ * The available kinds of function. The `plan` functions return a call for use in a batch instead of
+ * sending it.
+ */
 type Callers<S, Options> = {
   call: Calls<S, Options>;
   plan: PlannedCalls<S>;
@@ -24,7 +30,7 @@ type Callers<S, Options> = {
 
 type Kind = keyof Callers<unknown, unknown>;
 
-/** Returns the commands, queries or public tables of a state as functions. */
+/** Wraps a state's commands, queries or public tables in callable functions. */
 export function callers<S extends State, K extends Kind, Options = never>(
   state: S,
   kind: K,
@@ -40,9 +46,9 @@ export function callers<S extends State, K extends Kind, Options = never>(
 }
 
 /**
- * Like `callers`, for a client. A client does not load the state and has no list of its names, so
- * each function is created at its first use. The compiler checks names and inputs, and so do the
- * nodes.
+ * The client-side version of `callers`. A client doesn't load the state and so doesn't know its
+ * names, which means each function has to be created on first use. Names and inputs are still
+ * checked by the compiler and by the nodes.
  */
 export function lazyCallers<Options>(kind: Kind, invoke: Invoke<Options>): unknown {
   return lazyObject((definition) =>
@@ -62,7 +68,7 @@ function callerOf<Options>(path: string, kind: Kind, invoke: Invoke<Options>): u
   return kind === "read" || kind === "watch" ? withOptionalInput(caller) : caller;
 }
 
-/** Returns a read-only object whose properties are created at their first use. */
+/** Returns a read-only object whose properties are created on first access. */
 function lazyObject(create: (name: string) => unknown): object {
   const properties = new Map<string, unknown>();
   return new Proxy(Object.freeze({}), {
@@ -79,8 +85,8 @@ function lazyObject(create: (name: string) => unknown): object {
 }
 
 /**
- * Adds a printer for Chai and Vitest. Without it, they print an object by calling its method
- * `inspect`, and would so run a command of that name.
+ * Adds a custom formatter for Chai and Vitest. By default they print an object by calling its
+ * `inspect` method, which would run any command that happens to have that name.
  */
 function printable(functions: object): object {
   const print = () => `{ ${Object.keys(functions).join(", ")} }`;

@@ -1,8 +1,9 @@
-// A query without input takes its options as the first argument: `total({ consistency: "stale" })`.
-// A client has only the type of the state, so it recognises options by their names. `QueryCaller`
-// in `caller-types.ts` ensures that a real input is not mistaken for options.
+// A query that doesn't have an input takes its options as the first argument. For example, you can
+// write `total({ consistency: "stale" })`. Clients only know the state's type, so at run time they
+// have to recognize options by their property names. `QueryCaller` in `caller-types.ts` makes sure
+// that a real input is never mistaken for options.
 
-/** The options of reads and watches. */
+/** The names of the options that reads and watches accept. */
 export type QueryOptionName =
   | "consistency"
   | "forward"
@@ -22,16 +23,16 @@ const optionNames: ReadonlySet<string> = new Set<QueryOptionName>([
   "timeoutMs",
 ]);
 
-/** Returns a function that also accepts options in the place of the input. */
+/** Wraps a query so that options can be passed in place of the input. */
 export function withOptionalInput<Options, Result>(
   query: (input: unknown, options: Options | undefined) => Result,
 ): (input?: unknown, options?: Options) => Result {
   return (input, options) => {
     if (options !== undefined || !isOptions(input)) return query(input, options);
-    // A caller without types may have meant the object as input, so its plain data is passed as
-    // input too. A query without input ignores that.
+    // An untyped caller may have meant this object as the input, so pass its plain data along as
+    // the input too. A query that doesn't take an input will simply ignore it.
     const { onStatus: _onStatus, signal: _signal, ...data } = input;
-    return query(data, input as Options); // `query` checks the values
+    return query(data, input as Options); // `query` validates the values
   };
 }
 

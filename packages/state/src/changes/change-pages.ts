@@ -1,5 +1,5 @@
-// The node's side of the change feed. It serves the built-in query for the next page. `page.ts`
-// describes the protocol.
+// The server side of the change feed, which answers the built-in query for the next page. See
+// `page.ts` for the protocol.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import { fingerprintOf } from "../data/hash.ts";
@@ -18,16 +18,16 @@ import {
 type Reading = {
   readonly clusterId: string;
   /**
-   * If no page exists yet, the observer gets a read in the pseudo-table `changesPath`. Its key is
-   * the stored name of the followed table.
+   * If there's no new page yet, the observer is told about a read of the `changesPath`
+   * pseudo-table, with the followed table's stored name as the key.
    */
   readonly observer?: Pick<ReadObserver, "onKey">;
 };
 
-/** A page ends with the first item or record that reaches this size. */
+/** A page is cut off after the item or record that takes it to this size. */
 const PAGE_BYTES = 64 * 1024;
 const CHUNK_BYTES = 1024 * 1024;
-/** The total size of the pages that are kept for further chunks, not counting the latest page. */
+/** The maximum total size of cached multi-chunk pages, not counting the most recent one. */
 const MAX_KEPT_BYTES = 16 * CHUNK_BYTES;
 
 const { object, optional, string, text, wholeNumber } = schema;
@@ -42,8 +42,9 @@ const requestSchema = object<PageRequest>({
 export class ChangePages {
   readonly #engine: TableEngine;
   /**
-   * The recent pages that have several chunks, by fingerprint. A page of a copy can change with
-   * every write. If it were built again for each chunk, a reader might never get all its chunks.
+   * Recent multi-chunk pages, keyed by fingerprint. A page from the initial copy can change with
+   * every write, so if we rebuilt it for each chunk, a reader might never manage to fetch the whole
+   * page.
    */
   readonly #kept = new Map<string, Uint8Array>();
   #keptBytes = 0;
@@ -53,8 +54,8 @@ export class ChangePages {
   }
 
   /**
-   * Returns the next chunk for a reader, or undefined if the reader has all writes of its table.
-   * The engine must have applied every acknowledged write.
+   * Returns the reader's next chunk, or undefined if the reader has caught up with its table. The
+   * engine must already have applied every acknowledged write.
    *
    * Throws `QUORATE_CURSOR_EXPIRED`, `QUORATE_INPUT_INVALID`, `QUORATE_NOT_DEFINED/query` or
    * `QUORATE_RELEASE_OUTDATED`.

@@ -1,6 +1,5 @@
-// A cursor is the position of a reader in the change feed: the id of a cluster and a revision. A
-// revision alone is not enough, because a restored cluster has different writes after the same
-// revision.
+// A cursor marks a reader's position in the change feed. It includes the cluster ID as well as a
+// revision, because a restored cluster can have different writes after the same revision.
 
 import { QuorateError } from "@quorate/contracts";
 import { shortened } from "../engine/failures.ts";
@@ -10,11 +9,10 @@ export function formatCursor(clusterId: string, revision: number): string {
 }
 
 /**
- * Returns the revision of a cursor. The revision in `present` must include every acknowledged
- * write.
+ * Parses a cursor and returns its revision. `present.revision` must cover every acknowledged write.
  *
- * Throws `QUORATE_INPUT_INVALID` if the string is not a cursor, and `QUORATE_CURSOR_EXPIRED` if
- * this cluster cannot have issued the cursor.
+ * Throws `QUORATE_INPUT_INVALID` if the string isn't a cursor, or `QUORATE_CURSOR_EXPIRED` if this
+ * cluster can't have issued it.
  */
 export function revisionOf(
   cursor: string,
@@ -32,7 +30,8 @@ export function revisionOf(
   if (clusterId !== present.clusterId) {
     throw expired(`the cursor is from cluster ${clusterId}, but this is ${present.clusterId}`);
   }
-  // If the reader waited for that revision, it would miss the writes until then.
+  // Reject a cursor from the future. If the reader just waited for that revision, it would miss all
+  // the writes in between.
   if (revision > present.revision) {
     throw expired(`the cursor is at revision ${revision}, the cluster only at ${present.revision}`);
   }

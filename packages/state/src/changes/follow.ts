@@ -1,5 +1,5 @@
-// The reader's side of the change feed. It requests each page with a new watch, and joins the pages
-// to one stream of items. `page.ts` describes the protocol.
+// The reader side of the change feed. Starts a new watch for each page and joins the pages into a
+// single stream of items. See `page.ts` for the protocol.
 
 import { checkArgument, concatBytes, schema } from "@quorate/contracts/adapter-kit";
 import type { Change, ChangesOptions, WatchOptions } from "../callers/caller-types.ts";
@@ -14,10 +14,13 @@ import {
   type PageChunk,
 } from "./page.ts";
 
-/** Watches a query. The first result must include every acknowledged write. */
+/** Starts watching a query. The first result must reflect every acknowledged write. */
 export type StartWatch = (call: Call, options: WatchOptions) => AsyncIterable<unknown>;
 
-/** Resolves with the requested chunk as soon as it exists, or with undefined if the watch ends. */
+/**
+ * Resolves with the requested chunk as soon as it's available, or with undefined if the watch ends
+ * first.
+ */
 type FetchChunk = (request: Omit<PageRequest, "table">) => Promise<PageChunk | undefined>;
 
 const optionsSchema = schema.exactObject<ChangesOptions>({
@@ -27,10 +30,11 @@ const optionsSchema = schema.exactObject<ChangesOptions>({
 });
 
 /**
- * Returns the change feed of a table, such as `shop.orders`. The feed ends when one of its watches
- * ends, and throws the errors of its watches.
+ * Returns the change feed for a table such as `shop.orders`. If an underlying watch ends or throws,
+ * so does the feed.
  *
- * `options` come from the user. If they are wrong, this throws `QUORATE_ARGUMENT_INVALID` at once.
+ * `options` come straight from the user, so this throws `QUORATE_ARGUMENT_INVALID` synchronously if
+ * they're invalid.
  */
 export function followChanges(
   watch: StartWatch,
@@ -55,7 +59,8 @@ async function* itemsAfter(start: Position, fetchChunk: FetchChunk, signal?: Abo
     const page = await fetchPage(position, fetchChunk);
     if (page === undefined) return;
     for (const item of page.items) {
-      // The next watch handles the abort. It returns or throws, depending on the signal's reason.
+      // Let the next watch handle the abort, since it knows whether to return or throw based on the
+      // signal's reason.
       if (signal?.aborted === true) break;
       yield item;
     }
@@ -63,7 +68,7 @@ async function* itemsAfter(start: Position, fetchChunk: FetchChunk, signal?: Abo
   }
 }
 
-/** Joins the chunks of the next page. Resolves with undefined if a watch has ended. */
+/** Fetches and reassembles the next page. Resolves with undefined if a watch ends first. */
 async function fetchPage(position: Position, fetchChunk: FetchChunk): Promise<Page | undefined> {
   let received: Uint8Array[] = [];
   let chunk = await fetchChunk(position);
@@ -79,7 +84,7 @@ async function fetchPage(position: Position, fetchChunk: FetchChunk): Promise<Pa
 
 async function firstChunk(results: AsyncIterable<unknown>): Promise<PageChunk | undefined> {
   for await (const result of results) {
-    if (result !== undefined) return result as PageChunk; // the result of `changesPath`
+    if (result !== undefined) return result as PageChunk; // the `changesPath` result type
   }
   return undefined;
 }

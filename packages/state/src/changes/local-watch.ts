@@ -1,4 +1,4 @@
-// The watch through which `localState` follows its change feed. A cluster uses `watches/` instead.
+// A minimal watch that `localState` uses for its change feed. Real clusters use `watches/` instead.
 
 import { isQuorateError } from "@quorate/contracts";
 import type { TableEngine } from "../engine/table-engine.ts";
@@ -6,13 +6,13 @@ import { ChangePages } from "./change-pages.ts";
 import type { StartWatch } from "./follow.ts";
 
 /**
- * Returns a function that watches the query `changesPath`. `currentEngine` deletes the expired
- * records and returns the engine.
+ * Returns a function that watches the `changesPath` query. `currentEngine` should delete any
+ * expired records before returning the engine.
  */
 export function localWatch(currentEngine: () => TableEngine): StartWatch {
   const engine = currentEngine();
   const pages = new ChangePages(engine);
-  // Each local state has its own id, so that it rejects the cursors of another local state.
+  // Give each local state its own ID so that it rejects cursors issued by other local states.
   const clusterId = Math.random().toString(36).slice(2);
   return async function* ({ input }, { signal }) {
     let wakeUp = Promise.withResolvers<void>();
@@ -22,7 +22,7 @@ export function localWatch(currentEngine: () => TableEngine): StartWatch {
     try {
       for (;;) {
         if (signal?.aborted === true) break;
-        // Deletes the expired records, so that the page includes their deletions.
+        // Expire records first, so that their deletions show up in the page.
         currentEngine();
         yield pages.read(input, { clusterId });
         await wakeUp.promise;

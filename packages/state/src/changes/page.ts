@@ -1,11 +1,12 @@
-// The pages in which the change feed travels from a node to a reader. Start reading here.
+// Defines the pages that carry the change feed from a node to a reader. This is the best place to
+// start reading about the feed.
 //
-// The node has a built-in query that returns the page after a position, or undefined if there is
-// no such page yet (change-pages.ts). The reader watches this query until it gets a page, and
-// starts a new watch when it needs the next page (follow.ts).
+// Each node has a built-in query that returns the page after a given position, or undefined if
+// there isn't one yet (change-pages.ts). The reader watches this query until a page arrives, and
+// starts a new watch when it's ready for the next one (follow.ts).
 //
-// So a feed has the time budget, the failover and the freshness of a watch, and a node buffers
-// nothing for a slow reader.
+// This way the feed gets the same timeouts, failover and freshness as a watch, and the node doesn't
+// have to buffer anything for a slow reader.
 
 import type { Change } from "../callers/caller-types.ts";
 import type { Data } from "../data/plain-data.ts";
@@ -13,12 +14,15 @@ import { Decoder } from "../data/decoder.ts";
 import { bytesOf } from "../data/encoder.ts";
 import type { StoredChange } from "../engine/change-feed.ts";
 
-/** The built-in query for watches. Input: `PageRequest`. Result: `PageChunk` or undefined. */
+/**
+ * The built-in query that feed readers watch. It takes a `PageRequest` and returns a `PageChunk` or
+ * undefined.
+ */
 export const changesPath = "quorate.changes";
 
 /**
- * The position of a reader. Without `cursor`, a copy of the table begins. With `nextKey`, the copy
- * continues at that key.
+ * A reader's position in the feed. Omitting `cursor` starts a new copy of the table, and `nextKey`
+ * resumes an unfinished copy at that key.
  */
 export type Position = {
   readonly cursor?: string | undefined;
@@ -26,31 +30,37 @@ export type Position = {
 };
 
 export type PageRequest = Position & {
-  /** The definition's name in the state, a dot, and the table's name in it: `shop.orders`. */
+  /** The table, qualified by its definition's name in the state, such as `shop.orders`. */
   readonly table: string;
-  /** Continues the page with this fingerprint. The reader already has its bytes before `offset`. */
+  /**
+   * The fingerprint of a partially received page to resume. The reader already has the bytes before
+   * `offset`.
+   */
   readonly page?: string | undefined;
   readonly offset?: number | undefined;
 };
 
-/** A page can be larger than a message, so it travels as chunks of its bytes. */
+/**
+ * Part of an encoded page. Pages are sent in chunks because they can be too large for one message.
+ */
 export type PageChunk = {
   readonly page: string;
   /**
-   * The offset in the page. It is 0 if the requested page is gone and this chunk begins a new page.
+   * The chunk's offset within the page. If the requested page is no longer available, this is 0 and
+   * the chunk starts a new page.
    */
   readonly offset: number;
   readonly bytes: Uint8Array;
   readonly isLast: boolean;
 };
 
-/** A page without items only moves the reader past the writes of other tables. */
+/** A page may be empty, in which case it just advances the reader past writes to other tables. */
 export type Page = {
   readonly items: readonly Change<Data>[];
   readonly next: Position & { readonly cursor: string };
 };
 
-/** A page on the node, with values that are still encoded. */
+/** A page as the node builds it, with the values still encoded. */
 export type StoredPage = Pick<Page, "next"> & {
   readonly items: readonly {
     readonly cursor: string | undefined;
@@ -62,8 +72,8 @@ export type StoredPage = Pick<Page, "next"> & {
 export type KeyChange = { readonly key: string; readonly value: Data | undefined };
 
 /**
- * Returns the bytes of a page. The page is not encoded as one value, because each value in it may
- * already have the maximum depth and size.
+ * Serializes a page. It can't be encoded as a single value, because each of the values it contains
+ * may already be at the depth and size limits.
  */
 export function encodePage({ items, next }: StoredPage): Uint8Array {
   return bytesOf((writer) => {
@@ -82,7 +92,7 @@ export function encodePage({ items, next }: StoredPage): Uint8Array {
   });
 }
 
-/** Reads the bytes of `encodePage`. Throws `QUORATE_INPUT_INVALID/malformedBytes`. */
+/** Decodes the output of `encodePage`. Throws `QUORATE_INPUT_INVALID/malformedBytes`. */
 export function decodePage(bytes: Uint8Array): Page {
   const reader = new Decoder(bytes);
   const next = { cursor: reader.string(), nextKey: optionalString(reader) };

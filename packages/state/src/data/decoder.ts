@@ -1,5 +1,5 @@
-// Reads plain data in the format of `format.ts`. The bytes may come from the network, so the reader
-// checks every length and limits the nesting.
+// Decodes plain data in the format defined in `format.ts`. The input may come from the network, so
+// the decoder checks every length and limits the nesting depth.
 
 import { QuorateError } from "@quorate/contracts";
 import * as format from "./format.ts";
@@ -7,12 +7,17 @@ import { cacheName, findName } from "./name-cache.ts";
 import { type Data, heapBytes, maxDataDepth, setProperty } from "./plain-data.ts";
 import { readUtf8 } from "./utf8.ts";
 
-// V8 inlines the value of a local constant, but loads an imported constant at each use.
+// Copy these into local constants, which V8 can inline. Imported constants are loaded on every use.
 const { SHORT_STRING_LIMIT, tag } = format;
 
-/** Numbers are copied here to be read, which is faster than a new `DataView` for each reader. */
+/**
+ * Scratch space for reading numbers. Copying them here is faster than creating a `DataView` for
+ * each decoder.
+ */
 const scratch = new DataView(new ArrayBuffer(8));
-/** For each length of a short string, a reusable list of arguments for `String.fromCharCode`. */
+/**
+ * Reusable argument arrays for `String.fromCharCode`, one for each possible short string length.
+ */
 const unitLists = Array.from({ length: SHORT_STRING_LIMIT }, (_, length) =>
   Array.from({ length }, () => 0),
 );
@@ -21,8 +26,8 @@ const TOO_DEEP = `more than ${maxDataDepth} levels of nesting`;
 const TOO_SHORT = "the bytes end in the middle of a value";
 
 /**
- * Reads values in the order in which they were written. Throws
- * `QUORATE_INPUT_INVALID/malformedBytes`.
+ * Reads values back in the order they were written. Throws `QUORATE_INPUT_INVALID/malformedBytes`
+ * on invalid input.
  */
 export class Decoder {
   readonly #bytes: Uint8Array;
@@ -31,13 +36,13 @@ export class Decoder {
   #containerBytes = 0;
   #isSkipping = false;
 
-  /** @param maxContainerBytes Limits `containerBytes`, for bytes from an untrusted source. */
+  /** @param maxContainerBytes An upper limit on `containerBytes`, for use with untrusted input. */
   constructor(bytes: Uint8Array, maxContainerBytes: number = Infinity) {
     this.#bytes = bytes;
     this.#maxContainerBytes = maxContainerBytes;
   }
 
-  /** The number of bytes that were read. */
+  /** The number of bytes read so far. */
   get offset(): number {
     return this.#offset;
   }
@@ -46,7 +51,7 @@ export class Decoder {
     return this.#offset === this.#bytes.length;
   }
 
-  /** The approximate memory of the objects and arrays that were read, without their strings. */
+  /** The approximate memory used by the objects and arrays decoded so far, excluding strings. */
   get containerBytes(): number {
     return this.#containerBytes;
   }
@@ -55,7 +60,7 @@ export class Decoder {
     return this.#bytes[this.#advance(1)] ?? 0;
   }
 
-  /** Reads the next value. Only the reader itself passes `depth`. */
+  /** Reads the next value. `depth` is only for the decoder's own recursive calls. */
   value(depth = 0): Data | undefined {
     const first = this.byte();
     if (first < tag.shortObject) return first;
@@ -107,7 +112,7 @@ export class Decoder {
     return value;
   }
 
-  /** Like `string`, but faster for a name that occurs often, such as the name of a table. */
+  /** A faster version of `string` for names that occur often, such as table names. */
   name(): string {
     const bytes = this.#bytes;
     const start = this.#offset + 1;
@@ -121,39 +126,42 @@ export class Decoder {
       return cached;
     }
     const name = this.string();
-    // Only an ASCII string has as many characters as bytes.
+    // Only ASCII names can be cached, and they're the only ones with one byte per character.
     if (name.length === length) cacheName(name);
     return name;
   }
 
-  /** Reads the next value, which must be a whole number of at least `minimum`. */
+  /** Reads the next value, which must be an integer of at least `minimum`. */
   wholeNumber(minimum: number): number {
     const value = this.value();
     if (typeof value === "number" && Number.isSafeInteger(value) && value >= minimum) return value;
     return this.fail(`expected a whole number of at least ${minimum}`);
   }
 
-  /** Reads a count, and then that many items. */
+  /** Reads a count followed by that many items. */
   list<Item>(readItem: () => Item): Item[] {
     const items: Item[] = [];
     for (let count = this.wholeNumber(0); count > 0; count -= 1) items.push(readItem());
     return items;
   }
 
-  /** Reads the bytes of `Encoder.block`. The result shares the memory of the source. */
+  /**
+   * Reads a block written by `Encoder.block`. The result is a view of the source buffer, not a
+   * copy.
+   */
   block(): Uint8Array {
     const length = this.wholeNumber(0);
     const start = this.#advance(length);
     return this.#bytes.subarray(start, start + length);
   }
 
-  /** Reads all remaining bytes. The result shares the memory of the source. */
+  /** Reads all the remaining bytes. The result is a view of the source buffer, not a copy. */
   rest(): Uint8Array {
     const start = this.#advance(this.#bytes.length - this.#offset);
     return this.#bytes.subarray(start);
   }
 
-  /** Checks and skips the next value. It fills no objects and builds no short strings. */
+  /** Validates and skips the next value, without populating objects or building short strings. */
   skip(): void {
     this.#isSkipping = true;
     this.value();
@@ -164,7 +172,7 @@ export class Decoder {
     this.#advance(this.wholeNumber(0));
   }
 
-  /** Throws if bytes are left. Call it after the last value. */
+  /** Throws if there are any unread bytes. Call this after reading the last value. */
   end(): void {
     const leftBytes = this.#bytes.length - this.#offset;
     if (leftBytes > 0) this.fail(`${leftBytes} bytes follow the last value`);
@@ -186,7 +194,7 @@ export class Decoder {
     const object: Record<string, Data> = {};
     for (let at = 0; at < count; at += 1) {
       const name = this.name();
-      const value = this.value(depth + 1) as Data; // a nested value is never undefined
+      const value = this.value(depth + 1) as Data; // nested values can't be undefined
       if (!this.#isSkipping) setProperty(object, name, value);
     }
     return object;
@@ -194,11 +202,13 @@ export class Decoder {
 
   #array(count: number, depth: number): Data {
     if (depth >= maxDataDepth) this.fail(TOO_DEEP);
-    // Each item has at least one byte, so a false count is rejected before it costs memory.
+    // Every item takes at least one byte, so we can reject a bogus count before allocating memory
+    // for it.
     if (count > this.#bytes.length - this.#offset) this.fail(TOO_SHORT);
     this.#addContainerBytes(heapBytes.container + count * heapBytes.slot);
-    // The first `push` reserves 17 slots, which would multiply the memory of nested single items.
-    if (count === 1) return [this.value(depth + 1) as Data]; // a nested value is never undefined
+    // V8 reserves 17 slots on the first `push`, which would make nested single-element arrays use
+    // several times as much memory.
+    if (count === 1) return [this.value(depth + 1) as Data]; // nested values can't be undefined
     const array: Data[] = [];
     for (let at = 0; at < count; at += 1) array.push(this.value(depth + 1) as Data);
     return array;
@@ -207,13 +217,13 @@ export class Decoder {
   #byteArray(length: number): Uint8Array {
     const start = this.#advance(length);
     this.#addContainerBytes(heapBytes.bytes);
-    // The source may be a `Buffer`, whose `slice` does not copy.
+    // Don't use `slice`, because it doesn't make a copy if the source is a `Buffer`.
     return new Uint8Array(this.#bytes.subarray(start, start + length));
   }
 
   #string(length: number): string {
     const start = this.#advance(length);
-    // For a short ASCII string, this loop is faster than a call of the platform's decoder.
+    // For short ASCII strings, this loop is faster than calling the native decoder.
     const units = length < SHORT_STRING_LIMIT ? unitLists[length] : undefined;
     if (units !== undefined) {
       let allBits = 0;
@@ -235,21 +245,24 @@ export class Decoder {
   #float(): number {
     const value = this.#numberView(8).getFloat64(0);
     if (Number.isNaN(value)) this.fail("NaN is not plain data");
-    return value + 0; // turns -0 into 0
+    return value + 0; // normalizes -0 to 0
   }
 
   #count(): number {
     return this.#numberView(4).getUint32(0);
   }
 
-  /** Reads the bytes of a number. The view is valid until any reader reads another number. */
+  /**
+   * Copies a number's bytes into the scratch buffer. The returned view is only valid until any
+   * decoder reads another number.
+   */
   #numberView(length: number): DataView {
     const start = this.#advance(length);
     for (let at = 0; at < length; at += 1) scratch.setUint8(at, this.#bytes[start + at] ?? 0);
     return scratch;
   }
 
-  /** Moves past `length` bytes, and returns the offset at which they begin. */
+  /** Consumes `length` bytes and returns their starting offset. */
   #advance(length: number): number {
     const start = this.#offset;
     if (length > this.#bytes.length - start) this.fail(TOO_SHORT);
@@ -265,7 +278,7 @@ export class Decoder {
   }
 }
 
-/** Reads the bytes of `encodeValue`. Each call returns a new copy of the value. */
+/** Decodes the output of `encodeValue`. Every call returns a fresh copy of the value. */
 export function decodeValue(bytes: Uint8Array): Data {
   return new Decoder(bytes).data();
 }

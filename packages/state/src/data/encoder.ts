@@ -1,28 +1,35 @@
-// Writes plain data in the format of `format.ts`. Every write of a command passes through here.
+// Encodes plain data in the format defined in `format.ts`. This is a hot path, since every write
+// that a command makes goes through it.
 
 import { BytePool } from "@quorate/contracts/adapter-kit";
 import * as format from "./format.ts";
 import type { Data } from "./plain-data.ts";
 import { writeUtf8 } from "./utf8.ts";
 
-// V8 inlines the value of a local constant, but loads an imported constant at each use.
+// Copy these into local constants, which V8 can inline. Imported constants are loaded on every use.
 const { SHORT_COUNT_LIMIT, SHORT_STRING_LIMIT, tag } = format;
 
 const INITIAL_BYTES = 1024;
-/** `clear` releases a buffer that has grown beyond this size. */
+/** `clear` frees the buffer if it has grown beyond this size. */
 const MAX_KEPT_BYTES = 4 * 1024 * 1024;
-/** V8 stores a typed array of up to this size on its heap, without a separate buffer. */
+/**
+ * V8 stores typed arrays up to this size directly on the heap, without allocating a separate
+ * buffer.
+ */
 const MAX_ON_HEAP_BYTES = 64;
 
 const pool = new BytePool();
 
-/** Appends values to a growing buffer. It does not check them: use `copyData` first. */
+/**
+ * Appends values to a growable buffer. Values aren't validated, so pass them through `copyData`
+ * first.
+ */
 export class Encoder {
   #bytes: Uint8Array<ArrayBuffer> = new Uint8Array(INITIAL_BYTES);
   #view: DataView = new DataView(this.#bytes.buffer);
   #length = 0;
 
-  /** The number of bytes that were written since the writer was last emptied. */
+  /** The number of bytes written since the encoder was last cleared. */
   get length(): number {
     return this.#length;
   }
@@ -54,20 +61,20 @@ export class Encoder {
     for (const value of values) this.value(value);
   }
 
-  /** Appends bytes as they are, without their length. */
+  /** Appends raw bytes without a length prefix. */
   raw(bytes: Uint8Array): void {
     this.#reserve(bytes.length);
     this.#bytes.set(bytes, this.#length);
     this.#length += bytes.length;
   }
 
-  /** Appends bytes with their length, for `Decoder.block`. */
+  /** Appends bytes with a length prefix, to be read by `Decoder.block`. */
   block(bytes: Uint8Array): void {
     this.#number(bytes.length);
     this.raw(bytes);
   }
 
-  /** Discards the written bytes. */
+  /** Discards everything written so far. */
   clear(): void {
     this.#length = 0;
     if (this.#bytes.length > MAX_KEPT_BYTES) {
@@ -80,12 +87,15 @@ export class Encoder {
     this.#length = length;
   }
 
-  /** Returns the written bytes without a copy. They are valid until the writer changes. */
+  /**
+   * Returns the written bytes without copying them. The view is only valid until the encoder is
+   * next modified.
+   */
   view(): Uint8Array {
     return new Uint8Array(this.#view.buffer, 0, this.#length);
   }
 
-  /** Returns a copy of the written bytes, and empties the writer. */
+  /** Returns a copy of the written bytes and clears the encoder. */
   take(): Uint8Array {
     const taken = this.#bytes.slice(0, this.#length);
     this.clear();
@@ -93,8 +103,8 @@ export class Encoder {
   }
 
   /**
-   * Like `take`, for bytes that are discarded soon. The result may share its buffer with other
-   * results, because allocating a buffer takes longer than encoding a call.
+   * Like `take`, but for short-lived data. The result may share a pooled buffer with other results,
+   * because allocating a new buffer takes longer than encoding a call.
    */
   takePooled(): Uint8Array {
     if (this.#length <= MAX_ON_HEAP_BYTES) return this.#takeShort();
@@ -103,7 +113,7 @@ export class Encoder {
     return taken;
   }
 
-  /** For a few bytes, this loop is several times as fast as `slice`. */
+  /** For small arrays, copying in a loop is several times faster than `slice`. */
   #takeShort(): Uint8Array {
     const bytes = this.#bytes;
     const taken = new Uint8Array(this.#length);
@@ -127,8 +137,8 @@ export class Encoder {
 
   #string(value: string): void {
     if (value.length < SHORT_STRING_LIMIT && this.#tryShortString(value)) return;
-    // A UTF-16 code unit takes at most three bytes. With that much room, the string can be encoded
-    // in place, before its length in bytes is known.
+    // A UTF-16 code unit takes at most three bytes in UTF-8. Reserving that much space lets us
+    // encode the string in place and fill in its byte length afterwards.
     const maxBytes = 3 * value.length;
     const isLong = maxBytes > 0xffff;
     this.#reserve(5 + maxBytes);
@@ -144,8 +154,8 @@ export class Encoder {
   }
 
   /**
-   * Copies a short string byte by byte, which is faster than a call of the platform's encoder.
-   * Returns false and appends nothing if the string is not ASCII.
+   * Copies a short string byte by byte, which is faster than calling the native encoder. Returns
+   * false without appending anything if the string isn't ASCII.
    */
   #tryShortString(value: string): boolean {
     this.#reserve(1 + SHORT_STRING_LIMIT);
@@ -190,7 +200,7 @@ export class Encoder {
     } else {
       this.#taggedCount(tag.object32, count);
     }
-    // Inside of `for in`, V8 reads a property without looking up its name.
+    // Use `for...in`, because V8 can then read each property without looking it up by name.
     for (const name in object) {
       if (!Object.prototype.hasOwnProperty.call(object, name)) continue;
       this.#string(name);
@@ -203,7 +213,10 @@ export class Encoder {
     this.#view.setUint32(start, count);
   }
 
-  /** Appends a tag and room for a body. Returns the offset of the body. May replace `#view`. */
+  /**
+   * Appends a tag, reserves space for the body and returns the body's offset. This may replace
+   * `#view`.
+   */
   #tagged(typeTag: number, bodyBytes: number): number {
     this.#reserve(1 + bodyBytes);
     this.#bytes[this.#length] = typeTag;
@@ -221,8 +234,9 @@ export class Encoder {
   }
 
   #replaceBuffer(bytes: Uint8Array<ArrayBuffer>): void {
-    // A stack overflow or the time limit of a command can interrupt any call or loop, so there must
-    // be none between the two assignments. Otherwise later numbers would go into the old buffer.
+    // Keep the two assignments together. A stack overflow or a command's time limit can interrupt
+    // any function call or loop, and if that happened between them, later numbers would be written
+    // to the old buffer.
     const view = new DataView(bytes.buffer);
     this.#bytes = bytes;
     this.#view = view;
@@ -232,17 +246,17 @@ export class Encoder {
 const sharedWriter = new Encoder();
 
 /**
- * Returns the bytes that `write` writes. They may share a buffer with other results. `write` must
- * not call `bytesOf` or `encodeValue`, because both use the same writer.
+ * Returns the bytes produced by `write`, which may share a buffer with other results. `write` must
+ * not call `bytesOf` or `encodeValue`, because they all use the same encoder.
  */
 export function bytesOf(write: (writer: Encoder) => void): Uint8Array {
-  // An error or a time limit may have interrupted the previous use.
+  // Clear any leftovers, in case the previous use was interrupted by an error or a time limit.
   sharedWriter.clear();
   write(sharedWriter);
   return sharedWriter.takePooled();
 }
 
-/** Returns the bytes of a value. They may share a buffer with other results. */
+/** Encodes a value. The returned bytes may share a buffer with other results. */
 export function encodeValue(value: Data): Uint8Array {
   sharedWriter.clear();
   sharedWriter.value(value);

@@ -1,21 +1,23 @@
-// The bytes of plain data, as `encoder.ts` writes them and `decoder.ts` reads them. The format is a
-// subset of MessagePack in which each value has only one form.
+// Defines the binary format for plain data, as written by `encoder.ts` and read by `decoder.ts`.
+// It's a subset of MessagePack in which every value has exactly one encoding.
 //
-// No library is used, because the log and the checksums depend on the exact bytes. The limit on
-// nesting, the encoding of strings and the order of properties must never change with an update.
-// msgpackr, which encodes the messages between nodes, would also change values: it reads the key
-// `__proto__` as `__proto_`.
+// We don't use a library because the log and the checksums depend on the exact bytes, so a
+// dependency update must never change the nesting limit, string encoding or property order.
+// msgpackr, which we use for messages between nodes, would also alter some values: it decodes the
+// `__proto__` key as `__proto_`.
 
-/** The first byte of a value. A whole number from -32 to 127 is its own first byte. */
+/**
+ * The first byte of each encoded value. Integers from -32 to 127 are stored directly in this byte.
+ */
 export const tag = {
-  /** The number of properties is added to this tag. */
+  /** The property count is added to this tag. */
   shortObject: 0x80,
-  /** The number of items is added to this tag. */
+  /** The item count is added to this tag. */
   shortArray: 0x90,
-  /** The length of the ASCII string is added to this tag. */
+  /** The ASCII string's length is added to this tag. */
   shortString: 0xa0,
   nil: 0xc0,
-  /** MessagePack does not use this byte. */
+  /** This byte is unused in standard MessagePack. */
   undefined: 0xc1,
   false: 0xc2,
   true: 0xc3,
@@ -27,12 +29,12 @@ export const tag = {
   string32: 0xdb,
   array32: 0xdd,
   object32: 0xdf,
-  /** The bytes from this value on are the numbers -32 to -1. */
+  /** Bytes from this value upwards represent the integers -32 to -1. */
   negativeNumber: 0xe0,
 } as const;
 
-/** A short object or array has fewer properties or items than this. */
+/** Objects and arrays with fewer entries than this use the short encoding. */
 export const SHORT_COUNT_LIMIT = 16;
 
-/** A short string has fewer characters than this, and all of them are ASCII. */
+/** ASCII strings with fewer characters than this use the short encoding. */
 export const SHORT_STRING_LIMIT = 32;

@@ -1,13 +1,20 @@
-// The hash of records, pages, requests and results: two 32-bit lanes, mixed in the manner of
-// MurmurHash3. It detects accidental differences, not attacks. Snapshots and effects contain its
-// values, so a change of this file changes their format.
+// The hash function for records, pages, requests and results. It mixes two 32-bit lanes in the
+// style of MurmurHash3, which is enough to detect accidental differences but isn't
+// cryptographically secure. Hashes are stored in snapshots and effects, so changing the algorithm
+// changes both formats.
 
-/** Values are copied here to be read in words, which costs less than a `DataView` of each value. */
+/**
+ * Values are copied into a scratch buffer to be read a word at a time, which is cheaper than
+ * creating a `DataView` for each one.
+ */
 const SCRATCH_BYTES = 8192;
 const scratchBytes = new Uint8Array(SCRATCH_BYTES);
 const scratch = new DataView(scratchBytes.buffer);
 
-/** Returns the length and the hash of bytes, which take less memory than a copy for comparisons. */
+/**
+ * Returns the length and hash of `bytes`, so that they can be compared later without keeping a full
+ * copy in memory.
+ */
 export function fingerprintOf(bytes: Uint8Array): string {
   const hash = new Hash();
   hash.addBytes(bytes);
@@ -15,12 +22,12 @@ export function fingerprintOf(bytes: Uint8Array): string {
   return `${bytes.length} ${first} ${second}`;
 }
 
-/** A hash of 64 bits that is the same on every platform. */
+/** A 64-bit hash that gives the same result on every platform. */
 export class Hash {
   #first = 0x243f6a88;
   #second = 0x13198a2e;
 
-  /** Adds an integer of 32 bits. */
+  /** Adds a 32-bit integer to the hash. */
   add(word: number): void {
     this.#first = mixFirst(this.#first, word);
     this.#second = mixSecond(this.#second, word);
@@ -48,7 +55,7 @@ export class Hash {
   }
 
   addScratch(sizeBytes: number): void {
-    // The loop uses local variables, which stay in registers, instead of the fields.
+    // Copy the fields into local variables so that they stay in registers during the loop.
     let first = this.#first;
     let second = this.#second;
     let offset = 0;
@@ -79,7 +86,10 @@ function rotate(word: number, bits: number): number {
   return (word << bits) | (word >>> (32 - bits));
 }
 
-/** Spreads each bit over the lane, so that the changes of two records do not cancel in a sum. */
+/**
+ * Spreads each bit across the whole lane, so that changes to two records don't cancel out when
+ * their hashes are summed.
+ */
 function avalanche(lane: number): number {
   const once = Math.imul(lane ^ (lane >>> 16), 0x85ebca6b);
   const twice = Math.imul(once ^ (once >>> 13), 0xc2b2ae35);

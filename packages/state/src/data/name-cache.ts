@@ -1,20 +1,24 @@
-// A cache of the short ASCII names that readers have decoded recently. The same few names of
-// tables, commands and properties occur in every request, and finding a name here is faster than
-// building a new string. Each name has one possible slot, and replaces the name that was there.
+// Caches recently decoded short ASCII names. The same few table, command and property names appear
+// in every request, and looking one up is faster than building a new string. The cache is
+// direct-mapped: each name has only one possible slot and evicts whatever was there.
 
 import * as format from "./format.ts";
 
-// V8 inlines the value of a local constant, but loads an imported constant at each use.
+// Copy this into a local constant, which V8 can inline. Imported constants are loaded on every use.
 const { SHORT_STRING_LIMIT } = format;
 
 const SLOTS = 256;
 
-/** The name in each slot. An empty string marks an empty slot. */
+/** The name cached in each slot, or an empty string if the slot is unused. */
 const names: string[] = Array.from({ length: SLOTS }, () => "");
-/** The bytes of the name in each slot. Comparing bytes is faster than calling `charCodeAt`. */
+/**
+ * The raw bytes of each cached name, because comparing bytes is faster than calling `charCodeAt`.
+ */
 const nameBytes = new Uint8Array(SLOTS * SHORT_STRING_LIMIT);
 
-/** Returns the cached name that consists of the `length` bytes from `start`, or undefined. */
+/**
+ * Returns the cached name that matches the `length` bytes at `start`, or undefined on a cache miss.
+ */
 export function findName(bytes: Uint8Array, start: number, length: number): string | undefined {
   const slot = slotOf(bytes[start] ?? 0, bytes[start + length - 1] ?? 0, length);
   const name = names[slot];
@@ -26,12 +30,12 @@ export function findName(bytes: Uint8Array, start: number, length: number): stri
   return name;
 }
 
-/** Adds a name to the cache. It must be a short ASCII string that is not empty. */
+/** Adds a name to the cache. The name must be a short, non-empty ASCII string. */
 export function cacheName(name: string): void {
   const { length } = name;
   const slot = slotOf(name.charCodeAt(0), name.charCodeAt(length - 1), length);
-  // The time limit of a command can interrupt the loop. The slot is emptied first, because the old
-  // name would otherwise be returned for the bytes of the new name.
+  // Clear the slot first, because a command's time limit can interrupt the loop. Otherwise a lookup
+  // of the new name's bytes could return the old name.
   names[slot] = "";
   for (let at = 0; at < length; at += 1) {
     nameBytes[slot * SHORT_STRING_LIMIT + at] = name.charCodeAt(at);
@@ -40,8 +44,8 @@ export function cacheName(name: string): void {
 }
 
 /**
- * Returns the JavaScript engine's unique copy of a string. Maps and objects compare such keys by
- * identity, which is faster than comparing their characters.
+ * Returns the JavaScript engine's interned copy of a string. Maps and objects can compare interned
+ * keys by identity, which is faster than comparing their characters.
  */
 export function interned(name: string): string {
   return Object.keys({ [name]: true })[0] ?? name;

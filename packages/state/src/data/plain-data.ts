@@ -1,9 +1,13 @@
-// Plain data: the values that tables, inputs and results may hold. A value is accepted only if its
-// bytes reproduce it exactly, and if it needs a limited amount of memory when it is decoded.
+// Defines plain data, the kind of value allowed in tables, inputs and results. A value is only
+// accepted if it survives encoding and decoding unchanged, and if the decoded form fits within a
+// memory limit.
 
 import { QuorateError } from "@quorate/contracts";
 
-/** Plain data. A number is not `NaN`, a bigint has 64 bits, and a string is well-formed Unicode. */
+/**
+ * A plain data value. Numbers can't be `NaN`, bigints must fit in 64 bits, and strings must be
+ * well-formed Unicode.
+ */
 export type Data =
   | null
   | boolean
@@ -14,53 +18,53 @@ export type Data =
   | readonly Data[]
   | { readonly [name: string]: Data };
 
-/** The levels of nesting that data may have. Deeper data could exhaust the stack of a reader. */
+/** The maximum nesting depth. Anything deeper could overflow the stack during decoding. */
 export const maxDataDepth = 128;
-/** The most memory that one value may need, as `heapBytesOf` measures it. */
+/** The maximum memory that a single value may use, as measured by `heapBytesOf`. */
 export const maxDataBytes: number = 16 * 1024 * 1024;
 
 /**
- * The approximate memory of decoded values in V8. Limits use these sizes, because a single encoded
- * byte can become an object.
+ * Approximate sizes of decoded values in V8. Limits are based on these rather than on encoded
+ * sizes, because a single encoded byte can expand into a whole object.
  */
 export const heapBytes = { slot: 8, string: 24, container: 56, bytes: 184 } as const;
 
 /**
- * Matches half a surrogate pair. It is faster than `String.isWellFormed`, which calls into the
- * runtime of V8.
+ * Matches a lone surrogate. This regex is faster than `String.isWellFormed`, which calls into the
+ * V8 runtime.
  */
 const halfPair = /\p{Surrogate}/u;
 /**
- * For each length, the latest property name that was well-formed. Comparing a name with it is
- * faster than testing `halfPair` again.
+ * The most recently validated property name of each length. Comparing against it is faster than
+ * running `halfPair` again.
  */
 const checkedNames = Array.from({ length: 32 }, () => "");
 
-/** Returns false for a string with half a surrogate pair, which UTF-8 cannot encode. */
+/** Returns false if the string contains a lone surrogate, which UTF-8 can't encode. */
 export function isWellFormed(value: string): boolean {
   return !halfPair.test(value);
 }
 
 /**
- * Returns a copy of plain data, or undefined for undefined. Properties that are undefined are left
- * out, and -0 becomes 0. The copy has no getters, so encoding it runs no code of the user.
+ * Returns a deep copy of plain data, or undefined if `value` is undefined. Undefined properties are
+ * dropped and -0 becomes 0. The copy doesn't have any getters, so encoding it can't run user code.
  *
- * Throws `QUORATE_INPUT_INVALID/notPlainData` with the path of the first value that is not plain
+ * Throws `QUORATE_INPUT_INVALID/notPlainData` with the path to the first value that isn't plain
  * data.
  */
 export function copyData(value: unknown): Data | undefined {
-  // Each call has its own copier, because a getter of the value may call this function again.
+  // Use a new copier each time, because a getter on the value could re-enter this function.
   return value === undefined ? undefined : new DataCopier().copy(value, 0);
 }
 
-/** Returns the approximate memory of plain data. Throws like `copyData`. */
+/** Estimates how much memory a plain data value uses. Throws the same errors as `copyData`. */
 export function heapBytesOf(value: unknown): number {
   const copier = new DataCopier();
   copier.copy(value ?? null, 0);
   return copier.sizeBytes;
 }
 
-/** Returns true if both values hold the same data, whatever the order of their properties. */
+/** Returns true if the two values are deeply equal, ignoring property order. */
 export function isSameData(one: Data | undefined, other: Data | undefined): boolean {
   if (one === other) return true;
   if (typeof one !== "object" || one === null) return false;
@@ -75,7 +79,10 @@ export function isSameData(one: Data | undefined, other: Data | undefined): bool
   );
 }
 
-/** Adds a property, even if it is named `__proto__`. An assignment would set the prototype. */
+/**
+ * Sets an own property, even one named `__proto__`, where a plain assignment would change the
+ * prototype instead.
+ */
 export function setProperty(target: Record<string, Data>, name: string, value: Data): void {
   if (name === "__proto__") {
     const descriptor = { value, enumerable: true, configurable: true, writable: true };
@@ -85,10 +92,10 @@ export function setProperty(target: Record<string, Data>, name: string, value: D
   }
 }
 
-/** Checks, copies and measures one value. */
+/** Validates, copies and measures a value in a single pass. */
 class DataCopier {
   #sizeBytes = 0;
-  /** The index or property name that is being copied at each depth, for error messages. */
+  /** The index or property name being copied at each depth, used in error messages. */
   readonly #path: (string | number)[] = [];
 
   get sizeBytes(): number {
@@ -100,7 +107,7 @@ class DataCopier {
     switch (typeof value) {
       case "number":
         if (Number.isNaN(value)) throw this.#invalid("NaN", depth);
-        return value + 0; // turns -0 into 0
+        return value + 0; // normalizes -0 to 0
       case "string":
         if (!isWellFormed(value)) throw this.#invalid("a string with half a surrogate pair", depth);
         this.#grow(heapBytes.string + value.length, depth);
@@ -149,7 +156,8 @@ class DataCopier {
       throw this.#invalid(`an instance of ${object.constructor.name}`, depth);
     }
     const copy: Record<string, Data> = {};
-    // `for in` is several times as fast as `Object.entries`, which allocates each pair.
+    // `for...in` is several times faster than `Object.entries`, which allocates an array for each
+    // property.
     for (const name in object) {
       const value = object[name];
       if (value === undefined || !Object.prototype.hasOwnProperty.call(object, name)) continue;
@@ -160,7 +168,7 @@ class DataCopier {
     return copy;
   }
 
-  /** Checks and measures the name of a property like any other string. */
+  /** Validates and measures a property name in the same way as any other string. */
   #checkName(name: string, depth: number): void {
     const isShort = name.length < checkedNames.length;
     if (isShort && checkedNames[name.length] === name) {
@@ -196,6 +204,7 @@ class DataCopier {
 function isPlainObject(object: object): object is Readonly<Record<string, unknown>> {
   const prototype: unknown = Object.getPrototypeOf(object);
   if (prototype === Object.prototype || prototype === null) return true;
-  // An object of another realm has that realm's `Object.prototype`, which has no prototype.
+  // Plain objects from another realm inherit from that realm's `Object.prototype`, which we
+  // recognize by its null prototype.
   return Object.getPrototypeOf(prototype) === null;
 }

@@ -1,25 +1,31 @@
-// Formats a value as a short string for people. Unlike JSON, the string distinguishes bytes and
-// bigints from strings, and its length is bounded whatever the value is.
+// Formats a value as a short, human-readable string. Unlike JSON, the output distinguishes byte
+// arrays and bigints from strings, and its length is bounded no matter how large the value is.
 
 import type { Data } from "./plain-data.ts";
 
-/** The longest preview, in UTF-16 code units, without the ellipsis that marks a cut. */
+/**
+ * The maximum preview length in UTF-16 code units, not counting the ellipsis added on truncation.
+ */
 const MAX_LENGTH = 2000;
 
-/** Returns a string such as `{ "id": 7n, "hash": <0a ff> }`. It ends with `…` if it was cut. */
+/** Returns a string such as `{ "id": 7n, "hash": <0a ff> }`, ending in `…` if it was truncated. */
 export function previewOf(value: Data): string {
   let preview = "";
   for (const piece of piecesOf(value)) {
     preview += piece;
     if (preview.length > MAX_LENGTH) {
-      // The cut may split a surrogate pair, and such a string cannot be sent to a client.
+      // Truncating can split a surrogate pair, and a string with a lone surrogate can't be sent to
+      // a client.
       return `${preview.slice(0, MAX_LENGTH).toWellFormed()}…`;
     }
   }
   return preview;
 }
 
-/** The pieces are made on demand, so the part of a value after the cut costs no time. */
+/**
+ * Generates the preview lazily, so that no time is spent on the part of the value that gets
+ * truncated.
+ */
 function* piecesOf(value: Data | undefined): Generator<string> {
   if (typeof value === "string") yield quote(value);
   else if (typeof value === "bigint") yield `${value}n`;

@@ -1,8 +1,8 @@
-// Converts between strings and UTF-8 inside of an existing buffer.
+// Encodes and decodes UTF-8 strings within an existing buffer.
 //
-// For short strings, the methods of Node's `Buffer` take a third of the time of `TextEncoder`,
-// because they need no view and no result object. They are used if the runtime has them and they
-// accept a plain `Uint8Array`.
+// For short strings, the Node.js `Buffer` methods are three times faster than `TextEncoder` because
+// they don't allocate a view or a result object. We use them when they're available and work on a
+// plain `Uint8Array`.
 
 type BufferMethods = {
   readonly utf8Write: (this: Uint8Array, value: string, start: number, maxBytes: number) => number;
@@ -14,24 +14,27 @@ const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 const native = findBufferMethods();
 
 /**
- * Writes a string at `start`, and returns the number of bytes written. `bytes` must have room for
- * three bytes for each code unit of the string.
+ * Writes a string at `start` and returns the number of bytes written. `bytes` must have room for
+ * three bytes per UTF-16 code unit.
  */
 export function writeUtf8(bytes: Uint8Array, value: string, start: number): number {
   if (native !== undefined) return native.utf8Write.call(bytes, value, start, 3 * value.length);
   return encoder.encodeInto(value, bytes.subarray(start)).written;
 }
 
-/** Reads a string. `end` is exclusive. Throws a `TypeError` if the bytes are not UTF-8. */
+/**
+ * Decodes the string from `start` up to but not including `end`. Throws a `TypeError` if it isn't
+ * valid UTF-8.
+ */
 export function readUtf8(bytes: Uint8Array, start: number, end: number): string {
   const value = native?.utf8Slice.call(bytes, start, end);
-  // `Buffer` replaces invalid bytes with U+FFFD. Only the strict decoder can distinguish that from
-  // a valid string that contains this character.
+  // `Buffer` replaces invalid bytes with U+FFFD. If that character appears, fall back to the strict
+  // decoder to find out whether the input was invalid or really did contain it.
   if (value !== undefined && !value.includes("\ufffd")) return value;
   return decoder.decode(bytes.subarray(start, end));
 }
 
-/** Returns the methods of `Buffer` if they exist and convert a difficult sample correctly. */
+/** Returns the `Buffer` methods if they exist and correctly round-trip a tricky test string. */
 function findBufferMethods(): BufferMethods | undefined {
   try {
     const { prototype } = Reflect.get(globalThis, "Buffer");

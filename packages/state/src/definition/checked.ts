@@ -1,10 +1,11 @@
-// `checked`, which attaches a schema to a command. Any library that implements Standard Schema can
-// provide the schema. The leader applies it in `engine/input.ts`.
+// Implements `checked`, which attaches an input schema to a command. The schema can come from any
+// library that implements Standard Schema. The leader validates inputs against it in
+// `engine/input.ts`.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Returnable, Context } from "./definition.ts";
 
-/** A schema as Standard Schema version 1 describes it: https://standardschema.dev */
+/** A schema that conforms to Standard Schema version 1: https://standardschema.dev */
 export type StandardSchema<Input = unknown, Output = Input> = {
   readonly "~standard": {
     readonly version: 1;
@@ -23,20 +24,20 @@ export type SchemaIssue = {
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
 };
 
-/** The type of a value that has passed the schema. */
+/** The type of a value after schema validation. */
 type SchemaOutput<S extends StandardSchema> = NonNullable<S["~standard"]["types"]>["output"];
 
 const schemasByCommand = new WeakMap<object, StandardSchema>();
 
 /**
- * Returns the command with a schema for its input. The leader checks the input, and the command
- * gets the output of the schema, including its defaults. The schema must be synchronous.
- * A query can be checked too: the node that runs it applies the schema.
+ * Adds input validation to a command. The leader validates the input against the schema and passes
+ * the schema's output, including any defaults, to the command. The schema must be synchronous. You
+ * can also use this on a query, in which case the node that runs the query does the validation.
  *
  * If the input is invalid, the caller gets `QUORATE_INPUT_INVALID` with `details.issues`.
  *
- * The parameter `schema` of the returned function is never passed. It only carries the type of the
- * caller's input, which differs from the type of the command's input if the schema has defaults.
+ * The returned function's `schema` parameter is never passed. It only exists to carry the caller's
+ * input type, which differs from the command's input type when the schema has defaults.
  *
  * @example
  * const order = v.object({ item: v.string(), count: v.optional(v.number(), 1) });
@@ -46,18 +47,19 @@ export function checked<T, Result extends Returnable, S extends StandardSchema>(
   inputSchema: S,
   command: (tables: T, input: SchemaOutput<S>, context: Context) => Result,
 ): (tables: T, input: SchemaOutput<S>, context: Context, schema?: S) => Result {
-  // The schema itself is not checked to be an object, because in some libraries it is a function.
+  // Don't require the schema itself to be an object, because some libraries use functions as
+  // schemas.
   const standard = inputSchema?.["~standard"];
   checkArgument(schema.port("a Standard Schema", "validate"), 'inputSchema["~standard"]', standard);
   checkArgument(schema.callback, "command", command);
-  // A new function, because the same command may be used with several schemas.
+  // Wrap the command in a new function, so that the same command can be used with several schemas.
   const run = (tables: T, input: SchemaOutput<S>, context: Context) =>
     command(tables, input, context);
   schemasByCommand.set(run, inputSchema);
   return run;
 }
 
-/** Returns the schema of a command that `checked` has returned, and otherwise undefined. */
+/** Returns the schema that `checked` attached to a command, or undefined if there isn't one. */
 export function schemaOf(command: object): StandardSchema | undefined {
   return schemasByCommand.get(command);
 }

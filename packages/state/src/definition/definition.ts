@@ -1,28 +1,32 @@
-// `defineState`, with which an author declares one part of a replicated state: its tables, the
-// commands that change them, and the queries that read them.
+// Implements `defineState`, which declares one part of a replicated state: its tables, the commands
+// that modify them and the queries that read them.
 
 import { QuorateError } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { ReadableTables, Tables, ValueOf, WritableTables } from "./table.ts";
 
-/** The third argument of a command or query. */
+/** The third argument passed to every command and query. */
 export type Context = {
   /**
-   * Counts the calls that write. A command gets the number that its call will have if it writes. A
-   * query gets the last committed number. The revision only grows, and it skips many numbers when a
-   * cluster is restored.
+   * A counter that increases with every call that writes. A command sees the revision that its call
+   * will get if it writes, and a query sees the last committed revision. Revisions never decrease,
+   * but they jump far ahead when a cluster is restored.
    */
   readonly revision: number;
-  /** The wall clock of the node that runs the function, in ms since 1970. It can go backwards. */
+  /**
+   * The wall-clock time on the node running the function, in milliseconds since the Unix epoch. It
+   * can go backwards.
+   */
   readonly now: number;
   /**
-   * The time for which the cluster has had a leader, in ms. Use it for timeouts: it never runs
-   * faster than real time, even if a clock is set. A query on a follower gets an estimate.
+   * The total time that the cluster has had a leader, in milliseconds. Use this for timeouts,
+   * because it never advances faster than real time, even if a system clock is adjusted. Queries on
+   * a follower get an estimate.
    */
   readonly elapsedMs: number;
 };
 
-/** The values that a command or query may return. A promise does not compile. */
+/** The values that a command or query may return. Returning a promise is a compile error. */
 export type Returnable =
   | string
   | number
@@ -33,7 +37,7 @@ export type Returnable =
   | void
   | (object & { readonly then?: "commands and queries are synchronous" });
 
-// The input has the type `never`, so that a function with any input meets the constraint.
+// `input` is typed as `never` so that functions with any input type satisfy the constraint.
 type CommandsOf<T extends Tables> = {
   readonly [name: string]: (
     tables: WritableTables<T>,
@@ -53,41 +57,43 @@ type Functions = {
 };
 
 /**
- * A step of a migration. It takes effect once, when `migrate()` is called. Its name and the stored
- * name of its table identify it, so keep both, and add new steps at the end.
+ * A migration step, which is applied exactly once when you call `migrate()`. A step is identified
+ * by its name and its table's stored name, so don't change either, and always add new steps at the
+ * end.
  */
 export type Migration<T extends Tables = Tables> = (
   | { [Name in keyof T & string]: RewriteStep<Name, ValueOf<T[Name]>> }[keyof T & string]
   | DropStep
 ) & {
   /**
-   * True if earlier releases must not use the migrated data. Once the step has begun, a node
-   * that lacks it rejects commands and queries. So keep the step in all later releases.
+   * Set this if older releases must not use the migrated data. Once the step has started, any node
+   * whose release doesn't include it will reject commands and queries, so keep the step in all
+   * future releases.
    */
   readonly breaking?: boolean;
 };
 
 type RewriteStep<Name, Value> = {
-  /** The name of the table in `tables`. */
+  /** The table's key in `tables`. */
   readonly table: Name;
-  /** Returns the new value of a record. The record keeps its time to live. */
+  /** Returns a record's new value. The record keeps its existing TTL. */
   each(this: void, value: Value, key: string): Value;
   readonly drop?: undefined;
 };
 
 type DropStep = {
-  /** Deletes all records of the table that `table(name)` declared in an earlier release. */
+  /** Deletes every record in a table that an earlier release declared with `table(name)`. */
   readonly drop: string;
   readonly table?: undefined;
 };
 
 /**
- * A step that `defineState` has checked. Its type is independent of the tables, so that a
- * definition can be spread into a definition with more tables.
+ * A step that `defineState` has already checked. Its type doesn't depend on the tables, so that one
+ * definition can be spread into another that has more tables.
  */
 type CheckedMigration = (RewriteStep<never, never> | DropStep) & { readonly breaking?: boolean };
 
-/** Tables, commands and queries that belong together. */
+/** A group of related tables, commands and queries. */
 export type Definition<
   T extends Tables = Tables,
   C extends Functions = Functions,
@@ -97,10 +103,11 @@ export type Definition<
   readonly commands: C;
   readonly queries: Q;
   readonly migrations: { readonly [step: string]: CheckedMigration };
-  /** The commands for which a service requires the role `admin`. */
+  /** The commands that a service only allows callers with the `admin` role to run. */
   readonly adminCommands: readonly string[];
   /**
-   * Set by `@quorate/locks`, whose locks and jobs appear in metrics, pages and commands.
+   * Set by `@quorate/locks` so that its locks and jobs show up in metrics, the dashboard and the
+   * CLI.
    *
    * @internal
    */
@@ -108,12 +115,13 @@ export type Definition<
   onRestore?(tables: WritableTables<T>, restoredAt: number, context: Context): void;
 };
 
-/** A replicated state: definitions by name. */
+/** A replicated state, made up of named definitions. */
 export type State = NotOneDefinition & { readonly [name: string]: Definition };
 
 /**
- * Catches a definition that is passed in place of a state, and puts the remedy into the compiler's
- * error. It recognises a definition by `adminCommands`, which every definition has.
+ * Catches the mistake of passing a single definition where a state is expected, and includes the
+ * fix in the compiler error. It detects this by looking for `adminCommands`, which every definition
+ * has.
  */
 type NotOneDefinition = {
   readonly adminCommands?: {
@@ -122,20 +130,23 @@ type NotOneDefinition = {
 };
 
 /**
- * Defines replicated state: tables, commands that change them, and queries that read them. Commands
- * and queries are synchronous functions of tables, input and context.
+ * Defines replicated state: a set of tables, the commands that modify them and the queries that
+ * read them. Commands and queries are synchronous functions that take the tables, an input and a
+ * context.
  *
- * A command runs on the leader, and the other nodes copy its writes. It can run several times,
- * and only one run takes effect, so it must change nothing but its tables. It may read the clock
- * and use random numbers. A command that returns a rejection or throws has no effect.
+ * A command runs on the leader, and its writes are replicated to the other nodes. It may run more
+ * than once, although only one run takes effect, so it must not have side effects outside its
+ * tables. It's free to read the clock and use random numbers. If it throws or returns a rejection,
+ * its writes are discarded.
  *
- * `migrations` are steps that `migrate()` runs in the order of their declaration.
+ * `migrations` lists the steps that `migrate()` runs, in declaration order.
  *
- * `onRestore` runs once in a cluster that was restored from a backup or recovered from one node,
- * before the first command. `restoredAt` is the time of the restoring machine, in ms since 1970.
- * The hook may exceed the limits of the state. If it throws, the cluster rejects writes.
+ * `onRestore` runs once, before the first command, after a cluster has been restored from a backup
+ * or recovered from a single node. `restoredAt` is the time on the host that did the restore, in
+ * milliseconds since the Unix epoch. The hook isn't subject to the state's limits. If it throws,
+ * the cluster rejects writes.
  *
- * Throws `QUORATE_OPTIONS_INVALID` for a part of the definition that is wrong or unknown.
+ * Throws `QUORATE_OPTIONS_INVALID` if the definition has an invalid or unknown property.
  *
  * @example
  * const counters = defineState({
@@ -156,8 +167,8 @@ export function defineState<
   Q extends QueriesOf<T> = NoFunctions,
 >(definition: {
   readonly tables: T;
-  // A type parameter with a default gives no types to the parameters of the user's functions. The
-  // intersections provide those types.
+  // TypeScript won't infer the parameter types of the user's functions from a type parameter that
+  // has a default, so we supply them through these intersections.
   readonly commands?: C & CommandsOf<T>;
   readonly queries?: Q & QueriesOf<T>;
   readonly migrations?: { readonly [step: string]: Migration<NoInfer<T>> };
@@ -177,12 +188,12 @@ export function defineState<
     value: adminCommands,
     hint: "name commands of this definition",
   });
-  return Object.freeze(complete) as Definition<T, C, Q>; // an omitted part has no functions
+  return Object.freeze(complete) as Definition<T, C, Q>; // omitted sections are empty
 }
 
 /**
- * Throws `QUORATE_STATE_INVALID` unless the value is an object of definitions. `name` is the
- * argument or option that has the value.
+ * Throws `QUORATE_STATE_INVALID` unless `state` is an object whose values are definitions. `name`
+ * is the argument or option to mention in the error.
  */
 export function checkState(state: unknown, name = "state"): void {
   const hint = "name each definition, as in { counters: defineState(…), locks: locks.state }";

@@ -1,32 +1,33 @@
-// Rejections. A command returns a rejection for an expected failure, such as "out of stock", and
-// then has no effect. The code and the details are part of the command's type, so callers get them
-// typed.
+// A command returns a rejection to report an expected failure, such as "out of stock", and discard
+// its writes. The rejection's code and details are part of the command's return type, so they're
+// typed for callers too.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
-// The symbol is registered, because a definition may come from a library that has its own copy of
-// this package.
+// Use the global symbol registry, because a definition may come from a library that has its own
+// copy of this package.
 const mark: unique symbol = Symbol.for("quorate.rejection") as never;
 
-/** A rejection as a command returns it. */
+/** The value that a command returns to reject a call. */
 export type Rejection<Code extends string = string, Details = unknown> = {
   readonly [mark]: true;
   readonly code: Code;
   readonly details: Details;
 };
 
-/** The rejections that the running command has made, and has not passed to `isRejection`. */
+/** Rejections that the running command has created but hasn't yet checked with `isRejection`. */
 let unchecked: Rejection[] | undefined;
 
 /**
- * Ends a command without effect. Its writes are undone, and its caller gets an error with `code`.
+ * Rejects the current call. The command's writes are rolled back and the caller gets an error with
+ * the given `code`.
  *
- * Return the rejection, so that its type reaches the callers. A helper function may also throw it.
- * A command that makes a rejection and then returns a result fails, unless it has passed it to
- * `isRejection`.
+ * Return the rejection from your command so that callers can see its type. Helper functions may
+ * also throw it. If a command creates a rejection but goes on to return a normal result, the call
+ * fails, unless the command has checked the rejection with `isRejection`.
  *
- * @param details Plain data for the caller, who gets it from `rejectionOf`.
+ * @param details Plain data that the caller can retrieve with `rejectionOf`.
  * @example
  * if (stock === 0) return rejection("OUT_OF_STOCK", { item });
  */
@@ -42,7 +43,10 @@ export function rejection(code: string, details?: unknown): Rejection {
   return made;
 }
 
-/** Returns true for a rejection, such as the result of a command that was called as a function. */
+/**
+ * Returns true if `value` is a rejection. Use this to check the result when one command calls
+ * another directly.
+ */
 export function isRejection(value: unknown): value is Rejection {
   if (typeof value !== "object" || value === null || !(mark in value)) return false;
   unchecked = unchecked?.filter((made) => made !== value);
@@ -50,10 +54,10 @@ export function isRejection(value: unknown): value is Rejection {
 }
 
 /**
- * Runs a command, and returns its result or its rejection, whether that was returned or thrown.
+ * Runs a command and returns its result, or the rejection that it returned or threw.
  *
- * Throws if the command has overlooked a rejection. A transfer that overlooks the rejection of its
- * debit would otherwise commit its credit alone.
+ * Throws if the command ignored a rejection. Otherwise, for example, a transfer that didn't notice
+ * its debit had been rejected would still commit the credit.
  */
 export function resultOrRejection(command: () => unknown): unknown {
   unchecked = [];
@@ -72,13 +76,13 @@ export function resultOrRejection(command: () => unknown): unknown {
   }
 }
 
-/** The code and the details of a rejection, as its caller gets them. */
+/** A rejection's code and details, as seen by the caller. */
 export type RejectionDetails<R> =
   R extends Rejection<infer Code, infer Details>
     ? { readonly code: Code; readonly details: Details }
     : never;
 
-/** The rejections of a state's or a definition's commands. */
+/** All the rejections that the commands in a state or definition can return. */
 export type RejectionsOf<S> = S extends { readonly commands: infer C }
   ? {
       [Name in keyof C]: C[Name] extends (...args: never) => infer Result
@@ -88,8 +92,8 @@ export type RejectionsOf<S> = S extends { readonly commands: infer C }
   : { [Name in keyof S]: RejectionsOf<S[Name]> }[keyof S];
 
 /**
- * Returns the code and the details if a call failed because its command rejected it. Returns
- * undefined for every other error.
+ * Returns the rejection's code and details if a call failed because the command rejected it, or
+ * undefined for any other error.
  *
  * @example
  * const rejected = rejectionOf<typeof shop>(error);
@@ -103,7 +107,7 @@ export function rejectionOf<S>(error: unknown): RejectionsOf<S> | undefined {
   return { code, details: details.rejection } as RejectionsOf<S>; // see `rejectionError`
 }
 
-/** Returns the error that a caller gets when the command has rejected its call. */
+/** Builds the error that a caller sees when a command rejects its call. */
 export function rejectionError(code: string, details: unknown): QuorateError {
   const reason = details === undefined ? code : `${code} ${describe(details)}`;
   return new QuorateError({

@@ -1,18 +1,18 @@
-// Names that other programs look up on any object. A client creates a function for every name that
-// is read from it. If it did so for these names, a logger, a test runner or a framework would send
-// calls just by inspecting the client.
+// Lists the property names that other software probes for on arbitrary objects. A client creates a
+// function for any property that's read from it, so without these exceptions, a logger, test runner
+// or framework could send calls just by inspecting the client.
 
 const probedNames = new Set([
-  // The language: `await` and `JSON.stringify`.
+  // Used by `await` and `JSON.stringify`.
   "then",
   "toJSON",
-  // The matchers and printers of Jest and Vitest.
+  // Used by Jest and Vitest matchers and formatters.
   "asymmetricMatch",
   "_isMockFunction",
   "nodeType",
   "tagName",
   "hasAttribute",
-  // The lifecycle of a provider in NestJS.
+  // NestJS provider lifecycle hooks.
   "onModuleInit",
   "onModuleDestroy",
   "onApplicationBootstrap",
@@ -20,10 +20,13 @@ const probedNames = new Set([
   "onApplicationShutdown",
 ]);
 
-/** The markers of Vue, React, Immutable.js and module loaders, such as `__v_raw` and `$$typeof`. */
+/**
+ * Matches the marker properties used by Vue, React, Immutable.js and module loaders, such as
+ * `__v_raw` and `$$typeof`.
+ */
 const markerPattern = /^(?:__|\$\$|@@)/;
 
-/** Returns true if no definition, table, command or query may have this name. */
+/** Returns true if `name` can't be used for a definition, table, command or query. */
 export function isReservedName(name: string): boolean {
   return probedNames.has(name) || markerPattern.test(name) || name in Object.prototype;
 }

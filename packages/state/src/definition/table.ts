@@ -1,17 +1,17 @@
-// `table`, which declares a table, and the types through which commands and queries use a table.
-// `engine/table-handle.ts` implements those types.
+// Provides the `table` function for declaring tables, and the interfaces that commands and queries
+// use to access them. The interfaces are implemented in `engine/table-handle.ts`.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Data } from "../data/plain-data.ts";
 
 declare const valueType: unique symbol;
 
-/** The types of the values that a table can hold. Instead of storing undefined, delete the key. */
+/** The types of value that a table can hold. You can't store undefined; delete the key instead. */
 export type Storable = string | number | bigint | boolean | object | null;
 
 /**
- * The constraint for the values of a table. Unlike `Data`, it accepts interfaces. With a date, a
- * map, a set or any other object with methods, the table fails to compile.
+ * The type constraint for table values. Unlike `Data`, it accepts interfaces. Using a `Date`,
+ * `Map`, `Set` or any other object with methods is a compile error.
  */
 export type PlainData<Value> = Data | (Storable & NoFunction & PlainProperties<Value>);
 
@@ -26,108 +26,120 @@ type PlainProperty<Property> = unknown extends Property
       : PlainProperties<Property>;
 
 /**
- * A table of a replicated state. Definitions that use the same `Table` object share its records.
+ * A table in a replicated state. Definitions that use the same `Table` object share its records.
  */
 export type Table<Value extends Storable> = {
-  /** The name in the log and in snapshots. */
+  /** The name under which the table is stored in the log and in snapshots. */
   readonly name: string;
-  /** True if only commands and queries can read the table. It has no change feed and no rows. */
+  /**
+   * True if only commands and queries can read the table. A private table doesn't have a change
+   * feed, and its rows can't be browsed.
+   */
   readonly isPrivate?: boolean;
-  /** Only carries the type of the values. The property does not exist at run time. */
+  /** Carries the value type for inference. This property doesn't exist at run time. */
   readonly [valueType]?: Value;
 };
 
-/** A table of a library whose records are not for its users. */
+/** A table that a library uses internally and doesn't expose to its users. */
 type PrivateTable<Value extends Storable> = Table<Value> & { readonly isPrivate: true };
 
-/** The tables of a definition, by the names that its functions use. */
+/** A definition's tables, keyed by the names that its commands and queries use for them. */
 export type Tables = { readonly [name: string]: Table<Storable> };
 
 /**
- * A table in a query. Each read returns a new copy, so changing a value does not change the table.
+ * The read-only view of a table that queries get. Every read returns a fresh copy, so modifying a
+ * value doesn't affect the table.
  */
 export type ReadableTable<Value> = {
-  /** The number of keys. */
+  /** The number of keys in the table. */
   readonly size: number;
-  /** Returns the value of a key, or undefined. */
+  /** Returns the value for a key, or undefined if the key doesn't exist. */
   get(key: string): Value | undefined;
-  /** Returns true if the key has a value. */
+  /** Returns true if the key exists. */
   has(key: string): boolean;
   /**
-   * Returns the time until a record expires, in ms, or undefined if it is absent or has no `ttlMs`.
-   * Returns 0 for a record whose deletion is due, but has not been written.
+   * Returns the number of milliseconds until a record expires, or undefined if it doesn't exist or
+   * was set without `ttlMs`. Returns 0 if the record has expired but hasn't been deleted yet.
    */
   remainingMs(key: string): number | undefined;
-  /** Returns all keys with their values, in the order of `page`. Decodes the whole table. */
+  /**
+   * Iterates over all keys and values, in the same order as `page`. Note that this decodes the
+   * whole table.
+   */
   entries(): IterableIterator<readonly [key: string, value: Value]>;
   /**
-   * Returns keys in ascending order of their UTF-16 code units, with their values. The time does
-   * not grow with the table. A page ends at `limit` entries or about 1 MiB.
+   * Returns a page of keys and values, sorted by UTF-16 code units in ascending order. The cost
+   * doesn't grow with the size of the table. A page holds up to `limit` entries or about 1 MiB.
    *
-   * Throws `QUORATE_INPUT_INVALID`, so a query may pass its input on unchecked.
+   * Throws `QUORATE_INPUT_INVALID` if the request is invalid, so a query can safely pass its input
+   * straight through.
    */
   page(request?: PageRequest): Page<Value>;
 };
 
-/** The length of the longest key, in UTF-16 code units. */
+/** The maximum key length, in UTF-16 code units. */
 export const maxKeyLength = 4096;
 
-/** The largest `limit` of a page. */
+/** The maximum `limit` for a page. */
 export const maxPageEntries = 1000;
 
-/** Selects a page of a table. */
+/** Specifies which page of a table to return. */
 export type PageRequest = {
-  /** Selects the keys that begin with this string. Default: all keys. */
+  /** Only return keys that start with this prefix. Defaults to all keys. */
   readonly prefix?: string | undefined;
-  /** Selects the keys after this key, which need not exist. Pass `next` of the previous page. */
+  /**
+   * Only return keys that sort after this one, which doesn't have to exist. To continue a listing,
+   * pass the previous page's `next`.
+   */
   readonly after?: string | undefined;
-  /** The largest number of entries, 1 to 1000. Default 100. */
+  /** The maximum number of entries to return, from 1 to 1000. Defaults to 100. */
   readonly limit?: number | undefined;
 };
 
-/** Consecutive keys of a table. */
+/** A range of consecutive entries from a table. */
 export type Page<Value> = {
   readonly entries: readonly (readonly [key: string, value: Value])[];
-  /** The `after` of the next page. Absent on the last page. */
+  /** Pass this as `after` to get the next page. Omitted on the last page. */
   readonly next?: string;
 };
 
-/** Options of a write. */
+/** Options for `set`. */
 export type SetOptions = {
   /**
-   * The time to live, 0 or more, in ms of `context.elapsedMs`. The leader then deletes the record,
-   * which stays visible until that deletion commits. Without this option, the record does not
-   * expire, even if it had a time to live before.
+   * The record's time to live in milliseconds (0 or more), measured by `context.elapsedMs`. When it
+   * expires, the leader deletes the record, but it stays visible until that deletion commits. If
+   * you omit this option, the record never expires, even if it previously had a TTL.
    */
   readonly ttlMs?: number | undefined;
 };
 
-/** A table in a command. */
+/** The writable view of a table that commands get. */
 export type WritableTable<Value> = ReadableTable<Value> & {
   /**
-   * Stores a copy of a value: plain data of at most 128 levels and 16 MiB of memory.
+   * Stores a copy of a value. The value must be plain data that's nested at most 128 levels deep
+   * and uses at most 16 MiB of memory.
    *
-   * Throws `QUORATE_INPUT_INVALID/notPlainData` if the value is not plain data or the key is longer
-   * than 4,096 code units, `QUORATE_STATE_FULL` if the state would exceed `maxStateBytes`, and
-   * `QUORATE_TOO_LARGE` if the writes of the call would exceed `maxEffectBytes`.
+   * Throws `QUORATE_INPUT_INVALID/notPlainData` if the value isn't plain data or the key is longer
+   * than 4,096 code units, `QUORATE_STATE_FULL` if the state would exceed `maxStateBytes`, or
+   * `QUORATE_TOO_LARGE` if the call's writes would exceed `maxEffectBytes`.
    */
   set(key: string, value: Value, options?: SetOptions): void;
-  /** Removes a key. Returns true if it had a value. */
+  /** Deletes a key. Returns true if it existed. */
   delete(key: string): boolean;
 };
 
-/** The tables that a query gets. */
+/** The tables passed to a query. */
 export type ReadableTables<T> = { readonly [Name in keyof T]: ReadableTable<ValueOf<T[Name]>> };
 
-/** The tables that a command gets. */
+/** The tables passed to a command. */
 export type WritableTables<T> = { readonly [Name in keyof T]: WritableTable<ValueOf<T[Name]>> };
 
-/** The type of the values of a table. */
+/** Extracts a table's value type. */
 export type ValueOf<T> = T extends Table<infer Value> ? Value : never;
 
 /**
- * Declares a table. `name` identifies its records in every release, so it must not change when the
- * variable does. Names that begin with `quorate.` are reserved.
+ * Declares a table. `name` identifies the table's records across releases, so keep it the same even
+ * if you rename the variable. Names starting with `quorate.` are reserved.
  *
  * @example
  * const stock = table<{ readonly count: number }>("stock");
@@ -137,7 +149,10 @@ export function table<Value extends PlainData<Value>>(name: string): Table<Value
   return Object.freeze({ name });
 }
 
-/** Declares a table that only commands and queries can read. It has no change feed and no rows. */
+/**
+ * Declares a table that only commands and queries can read. It doesn't have a change feed, and its
+ * rows can't be browsed.
+ */
 export function privateTable<Value extends PlainData<Value>>(name: string): PrivateTable<Value> {
   return Object.freeze({ name, isPrivate: true });
 }

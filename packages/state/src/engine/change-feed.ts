@@ -1,8 +1,8 @@
-// The latest committed writes, from which readers of the change feed get their pages. They are
-// stored outside of the heap, as chunks of items in the format of `effects.ts`.
+// Retains the most recent committed writes, which are used to build pages for change feed readers.
+// The writes are stored off-heap in chunks, using the item format from `effects.ts`.
 //
-// The items and the borders of the chunks depend only on the committed effects, so all nodes have
-// the same feed and write the same snapshots.
+// Both the items and the chunk boundaries depend only on the committed effects, so every node has
+// an identical feed and writes identical snapshots.
 
 import { QuorateError } from "@quorate/contracts";
 import { Decoder } from "../data/decoder.ts";
@@ -10,66 +10,69 @@ import type { Encoder } from "../data/encoder.ts";
 import { readWrite, skipWrite } from "./effects.ts";
 
 /**
- * The new value of a key as it is stored, or undefined if the key was deleted. The bytes are valid
- * until the next commit. They stay encoded, because the decoded values of one call could take a
- * gigabyte of the heap.
+ * A key's new value in encoded form, or undefined if the key was deleted. The bytes are only valid
+ * until the next commit. We leave them encoded because the decoded values from a single call could
+ * take up a gigabyte of heap.
  */
 export type StoredChange = { readonly key: string; readonly value: Uint8Array | undefined };
 
 export type ChangesRequest = {
-  /** The stored name of the table. */
+  /** The table's stored name. */
   readonly table: string;
-  /** Selects the calls after this revision. */
+  /** Only calls after this revision are returned. */
   readonly revision: number;
-  /** The result ends with the first item that reaches this size. */
+  /** The result is cut off after the item that takes it to this size. */
   readonly maxBytes: number;
 };
 
 export type ChangesPage = {
-  /** One item for each call that wrote the table, oldest first. */
+  /** One item for each call that wrote to the table, oldest first. */
   readonly items: readonly {
     readonly revision: number;
     readonly writes: readonly StoredChange[];
   }[];
-  /** The revision up to which the feed was read. Pass it to the next request. */
+  /** The revision that the feed has been read up to. Pass it in the next request. */
   readonly revision: number;
-  /** True if the feed has later calls. This is possible even if `items` is empty. */
+  /** True if the feed contains later calls, which can happen even when `items` is empty. */
   readonly hasMore: boolean;
 };
 
-/** Holds whole items from `start` (inclusive) to `end` (exclusive). */
+/** A buffer holding complete items from `start` (inclusive) to `end` (exclusive). */
 export type Chunk = {
   bytes: Uint8Array;
   start: number;
   end: number;
   lastRevision: number;
-  /** True if a snapshot may still read the written bytes, so they must never change. */
+  /**
+   * True if a snapshot may still be reading this chunk, in which case its bytes must never be
+   * overwritten.
+   */
   isCaptured: boolean;
 };
 
 export type ChunkHeader = Pick<Chunk, "start" | "lastRevision">;
 
 const CHUNK_BYTES = 32 * 1024;
-/** Enough buffers for the writes of a full batch. */
+/** Enough buffers to hold a full batch of writes. */
 const MAX_SPARE_BUFFERS = 8;
-/** A larger buffer is not kept, because `feedBytes` does not count spare buffers. */
+/** Larger buffers aren't kept for reuse, because spare buffers don't count towards `feedBytes`. */
 const MAX_SPARE_BYTES = 1024 * 1024 + CHUNK_BYTES;
-/** The share of a buffer that the items of a chunk should fill. */
+/** The minimum fraction of its buffer that a chunk should fill. */
 const MIN_FILL = 0.9;
-/** Limits the time that one request spends on skipping the items of other tables. */
+/** Limits how long one request can spend skipping over items for other tables. */
 const MAX_SCAN_BYTES = 512 * 1024;
 
 export class ChangeFeed {
-  /** The revision of the latest call that wrote, or 0. */
+  /** The revision of the most recent call that wrote anything, or 0 if there hasn't been one. */
   lastRevision = 0;
   readonly #chunks: Chunk[] = [];
   #sizeBytes = 0;
   /**
-   * The buffers of dropped chunks, for reuse. Allocating a new buffer for each chunk would cause
-   * frequent full garbage collections.
+   * Buffers from dropped chunks, kept for reuse. Allocating a new buffer for every chunk would
+   * trigger frequent full garbage collections.
    */
   readonly #spareBuffers: Uint8Array[] = [];
-  /** For each table, the revision of its latest write that has left the feed. */
+  /** The revision of each table's most recent write that has been trimmed from the feed. */
   readonly #dropped = new Map<string, number>();
 
   append(revision: number, item: Uint8Array): void {
@@ -81,7 +84,7 @@ export class ChangeFeed {
     this.#sizeBytes += item.length;
   }
 
-  /** Drops the oldest items until the others fit into `maxBytes`. */
+  /** Drops the oldest items until the feed fits within `maxBytes`. */
   trim(maxBytes: number): void {
     while (this.#sizeBytes > maxBytes) {
       const [chunk] = this.#chunks;
@@ -102,7 +105,10 @@ export class ChangeFeed {
     }
   }
 
-  /** Throws `QUORATE_CURSOR_EXPIRED` if a later write of the table has left the feed. */
+  /**
+   * Throws `QUORATE_CURSOR_EXPIRED` if any of the table's writes after the requested revision have
+   * already been trimmed.
+   */
   changesAfter(request: ChangesRequest): ChangesPage {
     const { table, maxBytes } = request;
     const dropped = this.#dropped.get(table);
@@ -137,7 +143,7 @@ export class ChangeFeed {
     return { items, revision: Math.max(revision, this.lastRevision), hasMore: false };
   }
 
-  /** Writes everything but the chunks, for a snapshot. */
+  /** Writes the feed's metadata (everything except the chunks) for a snapshot. */
   writeSummary(writer: Encoder): void {
     writer.values(this.lastRevision, this.#sizeBytes);
     writer.value(this.#dropped.size);
@@ -147,8 +153,8 @@ export class ChangeFeed {
   }
 
   /**
-   * Reads the bytes of `writeSummary`. Call it after the last `loadChunk`. It compares the sizes,
-   * because a lost chunk would be a gap that no reader could notice.
+   * Loads the metadata written by `writeSummary`. Call this after the last `loadChunk`. It verifies
+   * the total size, because a missing chunk would leave a gap that readers couldn't detect.
    */
   loadSummary(reader: Decoder): void {
     this.lastRevision = reader.wholeNumber(0);
@@ -162,7 +168,8 @@ export class ChangeFeed {
   }
 
   /**
-   * Returns the current chunks for a snapshot. Later appends and trims do not affect the result.
+   * Captures the current chunks for a snapshot. The result isn't affected by later appends or
+   * trims.
    */
   captureChunks(): readonly Chunk[] {
     for (const chunk of this.#chunks) chunk.isCaptured = true;
@@ -170,8 +177,8 @@ export class ChangeFeed {
   }
 
   /**
-   * Loads a chunk from a snapshot. The items keep their offsets, so this node begins its next
-   * chunk at the same item as the other nodes.
+   * Loads a chunk from a snapshot. The items keep their original offsets so that this node starts
+   * its next chunk at the same item as every other node.
    */
   loadChunk({ start, lastRevision }: ChunkHeader, items: Uint8Array): void {
     const chunk = this.#addChunk(start + items.length);
@@ -188,8 +195,8 @@ export class ChangeFeed {
 
   #addChunk(minBytes: number): Chunk {
     const last = this.#chunks.at(-1);
-    // Shrinks a chunk that was closed early. Otherwise large items could leave half of the memory
-    // unused.
+    // Shrink the previous chunk if it's being closed early. Otherwise large items could cause half
+    // of the allocated memory to be wasted.
     if (last !== undefined && last.end < MIN_FILL * CHUNK_BYTES) {
       last.bytes = last.bytes.slice(0, last.end);
     }
@@ -213,7 +220,7 @@ export class ChangeFeed {
   }
 }
 
-/** Returns the approximate size of a change in a page. */
+/** Estimates how many bytes a change takes up in a page. */
 export function sizeOfChange({ key, value }: StoredChange): number {
   return 32 + key.length + (value?.length ?? 0);
 }

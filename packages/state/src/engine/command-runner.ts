@@ -1,5 +1,6 @@
-// Runs the calls of a request on the leader. A call keeps all of its writes or none. However a
-// command ends, the caller gets a completion: an error of the command becomes a rejection.
+// Runs a request's calls on the leader. Each call is atomic, so either all of its writes are kept
+// or none are. The caller always gets a completion, because any error that a command throws is
+// turned into a rejection.
 
 import { messageOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -29,22 +30,23 @@ import { Transaction, unlimited } from "./transaction.ts";
 
 export type RunnerOptions = {
   readonly limits: StateLimits;
-  /** Called with the error that a command or its schema threw. */
+  /** Called when a command or its schema throws an error. */
   readonly onCommandFailed?: ((failure: CommandFailure) => void) | undefined;
-  /** Called before each run of a command. */
+  /** Called each time a command is about to run. */
   readonly onStart?: ((path: string) => void) | undefined;
-  /** Called after each run of a command, with the size of its writes and its completion. */
+  /** Called after each command runs, with the combined size of its writes and completion. */
   readonly onRun?: ((path: string, effectBytes: number) => void) | undefined;
 };
 
-/** A call whose command exists and whose input is valid. */
+/** A call whose command has been looked up and whose input has been validated. */
 type CheckedCall = {
   readonly path: string;
   readonly run: (transaction: Transaction, context: Context) => unknown;
 };
 
 /**
- * The progress of one request. `revisions` and `effectBytes` are the sums over its finished calls.
+ * Tracks progress through a request. `revisions` and `effectBytes` are running totals for the calls
+ * that have finished.
  */
 type Progress = {
   readonly pending: PendingState;
@@ -53,7 +55,7 @@ type Progress = {
   effectBytes: number;
 };
 
-/** Once the completions of a batch have this size, its remaining calls are rejected. */
+/** Once a batch's completions reach this size, its remaining calls are rejected. */
 const MAX_BATCH_COMPLETION_BYTES = 1024 * 1024;
 const batchFull = rejectedWith(
   "QUORATE_TOO_LARGE",
@@ -62,7 +64,7 @@ const batchFull = rejectedWith(
 );
 
 export class CommandRunner {
-  /** The size of the state when a call was last rejected for lack of space. */
+  /** The state's size the last time a call was rejected because the state was full. */
   sizeBytesAtRejection: number | undefined;
   readonly #release: Release;
   readonly #options: RunnerOptions;
@@ -84,7 +86,10 @@ export class CommandRunner {
     return { completion, revisions: progress.revisions };
   }
 
-  /** Runs every `onRestore` as one call without limits. Returns the revisions used, or throws. */
+  /**
+   * Runs all the `onRestore` hooks as a single call, with no limits. Returns the number of
+   * revisions used, or throws if a hook fails.
+   */
   runRestore(restoredAt: number, pending: PendingState, context: EngineContext): number {
     const transaction = new Transaction(pending, context.elapsedMs, unlimited);
     this.#transaction = transaction;
@@ -107,8 +112,8 @@ export class CommandRunner {
   }
 
   /**
-   * Makes the tables of the latest command unusable. The engine calls this in an undo too, because
-   * a time limit can interrupt a command without running its `finally` blocks.
+   * Invalidates the last command's table handles. The engine also calls this from `undo`, because a
+   * time limit can terminate a command without running any `finally` blocks.
    */
   closeTables(): void {
     if (this.#transaction === undefined) return;
@@ -116,7 +121,7 @@ export class CommandRunner {
     this.#transaction = undefined;
   }
 
-  // Checks all calls first, so that an invalid batch has no effect at all.
+  // Validates every call before running any of them, so that an invalid batch has no effect at all.
   #runBatch(batch: CallBatch<PlainCall>, progress: Progress): EngineRun {
     const calls: CheckedCall[] = [];
     for (const each of batch.calls) {
@@ -135,8 +140,8 @@ export class CommandRunner {
   }
 
   /**
-   * Runs the calls in one transaction, so the change feed gets their writes as one item. Each call
-   * still has its own revision, because commands may use the revision as a unique key.
+   * Runs the calls in a single transaction, so their writes appear as one item in the change feed.
+   * Each call still gets its own revision, because commands may use the revision as a unique key.
    */
   #runAtomically(calls: readonly CheckedCall[], progress: Progress): EngineRun {
     const { pending, context } = progress;
@@ -175,7 +180,8 @@ export class CommandRunner {
     } catch (error) {
       return this.#undoFailed({ path: call.path, error }, transaction.pending);
     } finally {
-      // The effects shrink if a call overwrites a larger value of an earlier call.
+      // The difference can be negative if this call overwrote a larger value written by an earlier
+      // call.
       this.#options.onRun?.(call.path, Math.max(0, transaction.effectBytes - bytesBefore));
     }
   }
@@ -202,7 +208,7 @@ export class CommandRunner {
     }
   }
 
-  /** Runs one call, and keeps or rolls back its writes. Returns the bytes of its completion. */
+  /** Runs a single call, keeps or rolls back its writes, and returns its encoded completion. */
   #runCall(call: CheckedCall, progress: Progress): Uint8Array {
     const { pending } = progress;
     const transaction = this.#begin(progress);
@@ -242,7 +248,10 @@ export class CommandRunner {
     return this.#transaction;
   }
 
-  /** Rolls back the transaction of a command that has thrown, and returns its rejection. */
+  /**
+   * Rolls back the transaction after a command throws, and returns the rejection to send to the
+   * caller.
+   */
   #undoFailed(failure: CommandFailure, pending: PendingState): Rejected {
     this.closeTables();
     pending.rollBackCall();
@@ -259,19 +268,19 @@ export class CommandRunner {
     try {
       this.#options.onCommandFailed?.(failure);
     } catch {
-      // The callback may fail on an unusual error, such as a revoked proxy. The caller must still
-      // get its completion.
+      // The callback might itself throw on an unusual error value, such as a revoked proxy. Ignore
+      // that, because the caller still needs its completion.
     }
     return commandFailed(failure);
   }
 
-  /** Returns a new context for each command, because a command could modify it. */
+  /** Creates a fresh context for each command, in case the command modifies it. */
   #contextOf({ revision, now, elapsedMs }: EngineContext, usedRevisions: number): Context {
     return { revision: revision + usedRevisions, now, elapsedMs };
   }
 }
 
-/** Returns the result for a request that was rejected as a whole. */
+/** Builds the result for a request that was rejected in its entirety. */
 export function rejectedRun(rejected: Rejected): EngineRun {
   const completion = encodeCompletion(rejected);
   return { completion, revisions: 0, dependsOnRelease: dependsOnRelease(rejected) };
@@ -285,7 +294,7 @@ function decodeOrReject(request: Uint8Array): PlainCall | CallBatch<PlainCall> |
   }
 }
 
-/** Runs the command, and returns a copy of its result or its rejection. Throws any other error. */
+/** Runs a command and returns a copy of its result or rejection. Any other error propagates. */
 function completionOf(call: CheckedCall, transaction: Transaction, context: Context): Completion {
   const returned = resultOrRejection(() => {
     const result = call.run(transaction, context);
@@ -293,8 +302,8 @@ function completionOf(call: CheckedCall, transaction: Transaction, context: Cont
     return result;
   });
   if (isRejection(returned)) {
-    // The command may have copied a rejection and changed its code. If the code were not a string,
-    // the completion could not be decoded, and that would stop the caller's node.
+    // The command could have copied a rejection and replaced its code. A non-string code would make
+    // the completion impossible to decode, which would stop the caller's node.
     const { code } = returned;
     checkArgument(schema.text, "the code of the rejection", code);
     return { type: "rejected", code, details: copyData(returned.details) };

@@ -1,5 +1,5 @@
-// The part of the engine that is equal on all nodes: the records and the change feed. Only
-// committed effects and snapshots change it, and no code of the user runs here.
+// The part of the engine that's identical on every node: the records and the change feed. It's only
+// modified by committed effects and snapshots, and never runs user code.
 
 import { Decoder } from "../data/decoder.ts";
 import { type Checksum, RecordStore } from "../store/record-store.ts";
@@ -12,9 +12,13 @@ export class CommittedTables {
   readonly feed: ChangeFeed = new ChangeFeed();
   readonly hashes: RecentHashes = new RecentHashes();
 
-  /** Commits effects that are not empty. Returns the checksum that the leader had after them. */
+  /**
+   * Commits a non-empty batch of effects. Returns the checksum that the leader's state had after
+   * the same effects.
+   */
   commit(effects: Uint8Array, onWrite: (table: string, key: string) => void): Checksum {
-    // `effects` may be a `Buffer`, whose `subarray` is half as fast as that of a `Uint8Array`.
+    // `effects` may be a `Buffer`. Convert it to a plain `Uint8Array`, whose `subarray` is twice as
+    // fast.
     const bytes = new Uint8Array(effects.buffer, effects.byteOffset, effects.length);
     const reader = new Decoder(bytes);
     for (;;) {

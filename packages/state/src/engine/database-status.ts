@@ -1,23 +1,29 @@
-// The status of the database of `@quorate/sqlite`, as health and metrics report it.
+// The status of an `@quorate/sqlite` database, as reported in health checks and metrics.
 
-/** One node's copy of the database. */
+/** The status of one node's copy of the database. */
 export type DatabaseStatus = {
   /** The size of the committed database. */
   readonly sizeBytes: number;
-  /** The changed pages that wait in the write-ahead log for a checkpoint. */
+  /** The size of the modified pages in the write-ahead log that are waiting to be checkpointed. */
   readonly walBytes: number;
-  /** Equal on nodes that have applied the same entries. `stateHash` includes it. */
+  /**
+   * A hash that matches on all nodes that have applied the same entries. It's included in
+   * `stateHash`.
+   */
   readonly hash: string;
-  /** The checkpoints that were stored since the start. */
+  /** The number of checkpoints stored since startup. */
   readonly checkpoints: number;
-  /** The duration of the last of those checkpoints. */
+  /** How long the most recent checkpoint took. */
   readonly lastCheckpointMs?: number | undefined;
-  /** The corrupted pages that were repaired since the start. Absent if there were none. */
+  /** The number of corrupted pages repaired since startup. Omitted if there haven't been any. */
   readonly repairedPages?: number | undefined;
-  /** Only from the leader: the transaction that has the write lock, and its node. */
+  /**
+   * The transaction holding the write lock, and the node it came from. Only the leader reports
+   * this.
+   */
   readonly transaction?: { readonly nodeId: string; readonly openMs: number } | undefined;
-  /** The writes that wait on this node for the write lock. Always 0 on a follower. */
+  /** The number of writes waiting for the write lock on this node. Always 0 on a follower. */
   readonly waitingWrites: number;
-  /** With `QUORATE_STANDBY`: the node that runs the program, if this node knows of one. */
+  /** When `QUORATE_STANDBY` is set, the node that's running the application, if known. */
   readonly activeNodeId?: string | undefined;
 };

@@ -1,16 +1,16 @@
-// The bytes of effects. The leader writes them into the log, and every node commits them.
+// Defines the binary format of effects, which the leader appends to the log and every node commits.
 //
 //   effects   item … · undefined · checksum of the state after the items · feedBytes
 //   item      revision · number of writes · write …
 //   write     table · key · deadline or undefined · block with the value, empty for a deletion
 //
-// An item holds the writes of one call. The change feed keeps the bytes of items unchanged.
+// Each item holds the writes from one call. The change feed stores items in this same format.
 
 import type { Decoder } from "../data/decoder.ts";
 import type { Encoder } from "../data/encoder.ts";
 import type { Checksum, StoredRecord } from "../store/record-store.ts";
 
-/** The new contents of one key. */
+/** A write to a single key. */
 export type Write = {
   readonly table: string;
   readonly key: string;
@@ -20,13 +20,14 @@ export type Write = {
 };
 
 /**
- * The end of the effects. It carries the leader's `feedBytes`, so all nodes keep the same feed.
+ * The trailer that ends a batch of effects. It includes the leader's `feedBytes` limit so that
+ * every node trims its change feed to the same point.
  */
 export type Trailer = { readonly checksum: Checksum; readonly feedBytes: number };
 
 const DELETED = new Uint8Array(0);
 
-/** A write as the leader holds it. A deletion has no record. */
+/** The leader's in-memory form of a write. `record` is undefined for a deletion. */
 type NewWrite = {
   readonly table: { readonly name: string };
   readonly key: string;
@@ -44,12 +45,12 @@ export function writeItem(writer: Encoder, revision: number, writes: readonly Ne
   }
 }
 
-/** Reads the revision of the next item. Returns undefined if the trailer follows. */
+/** Reads the next item's revision, or returns undefined on reaching the trailer. */
 export function readRevision(reader: Decoder): number | undefined {
   return readOptionalNumber(reader);
 }
 
-/** Reads one write. Its value shares the memory of the reader's source. */
+/** Reads one write. The value is a view of the decoder's buffer, not a copy. */
 export function readWrite(reader: Decoder): Write {
   const table = reader.name();
   const key = reader.string();
@@ -58,7 +59,7 @@ export function readWrite(reader: Decoder): Write {
   return { table, key, value: value.length === 0 ? undefined : value, deadlineMs };
 }
 
-/** Skips a write, and returns the name of its table. */
+/** Skips a write and returns its table name. */
 export function skipWrite(reader: Decoder): string {
   const table = reader.name();
   reader.skip();
@@ -73,7 +74,7 @@ export function writeTrailer(writer: Encoder, { checksum, feedBytes }: Trailer):
   writer.value(feedBytes);
 }
 
-/** Reads the end of the effects. Call it after `readRevision` has returned undefined. */
+/** Reads the trailer. Call this once `readRevision` has returned undefined. */
 export function readTrailer(reader: Decoder): Trailer {
   const trailer = { checksum: readChecksum(reader), feedBytes: reader.wholeNumber(0) };
   reader.end();
@@ -89,7 +90,7 @@ export function readChecksum(reader: Decoder): Checksum {
   return [reader.wholeNumber(-(2 ** 31)), reader.wholeNumber(-(2 ** 31))];
 }
 
-/** Returns 16 hexadecimal digits. */
+/** Formats a checksum as 16 hex digits. */
 export function describeChecksum(checksum: Checksum): string {
   return checksum.map((lane) => (lane >>> 0).toString(16).padStart(8, "0")).join("");
 }

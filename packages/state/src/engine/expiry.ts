@@ -1,16 +1,16 @@
-// Deletes the records whose time to live has ended. Only the leader does this, with ordinary
-// writes. So all nodes, watches and change feeds see a record disappear at the same revision.
+// Deletes records whose TTL has expired. Only the leader does this, and it uses ordinary writes, so
+// that every node, watch and change feed sees a record disappear at the same revision.
 
 import type { EngineContext } from "./engine.ts";
 import type { Deadline, PendingState } from "./pending-state.ts";
 
-// A slice ends at the first of these three limits, so that it does not block the event loop.
+// A slice ends as soon as it reaches any of these three limits, to avoid blocking the event loop.
 const SLICE_RECORDS = 1000;
 const SLICE_KEY_UNITS = 128 * 1024;
-/** Freeing a record takes time in proportion to its size, on every node. */
+/** The time that every node spends freeing a record is proportional to its size. */
 const SLICE_BYTES = 8 * 1024 * 1024;
 
-/** Deletes one slice of the records that are due, as one call. Returns the revisions used. */
+/** Deletes one slice of expired records as a single call. Returns the number of revisions used. */
 export function expireSlice(pending: PendingState, { revision, elapsedMs }: EngineContext): number {
   const slice: Deadline[] = [];
   let keyUnits = 0;

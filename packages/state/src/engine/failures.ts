@@ -1,20 +1,20 @@
-// The errors with which the engine itself rejects a call, and the rejection for a command that has
-// thrown. `definition/rejection.ts` has the rejections that commands return.
+// Errors for calls that the engine itself rejects, including calls whose command throws. For the
+// rejections that commands return deliberately, see `definition/rejection.ts`.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Data } from "../data/plain-data.ts";
 import { type Rejected, rejectedWith } from "../protocol/completion.ts";
 
-/** An error that a command threw. It is a defect of the command. */
+/** An error thrown by a command, which indicates a bug in that command. */
 export type CommandFailure = {
-  /** The path of the command, such as `counters.add`. */
+  /** The command's path, such as `counters.add`. */
   readonly path: string;
   readonly error: unknown;
 };
 
 /**
- * An error whose code reaches the caller. Any other error in a command becomes
- * `QUORATE_COMMAND_FAILED`.
+ * An error whose code is passed through to the caller. Any other error thrown inside a command is
+ * reported as `QUORATE_COMMAND_FAILED`.
  */
 export class RejectionError extends QuorateError {
   readonly #completion: Rejected;
@@ -25,8 +25,8 @@ export class RejectionError extends QuorateError {
   }
 
   /**
-   * Returns the rejection if `error` is a `RejectionError`. It avoids `instanceof`, which would run
-   * the traps of a proxy that a command has thrown.
+   * Returns the rejection if `error` is a `RejectionError`. We avoid `instanceof` because a command
+   * could throw a proxy, and the check would trigger its traps.
    */
   static completionOf(error: unknown): Rejected | undefined {
     const isRejected = typeof error === "object" && error !== null && #completion in error;
@@ -36,7 +36,9 @@ export class RejectionError extends QuorateError {
 
 const MAX_QUOTE_LENGTH = 300;
 
-/** Cuts a string of a user for use in a rejection, because rejections are written to the log. */
+/**
+ * Truncates a user-supplied string for use in a rejection, since rejections are written to the log.
+ */
 export function shortened(value: string): string {
   const short = value.length > MAX_QUOTE_LENGTH ? `${value.slice(0, MAX_QUOTE_LENGTH)}…` : value;
   return short.toWellFormed();
@@ -70,7 +72,10 @@ export function unknownName(
   return new RejectionError("QUORATE_NOT_DEFINED", message, { reason });
 }
 
-/** Does not list the known tables, because the application may hide their names from the caller. */
+/**
+ * This error doesn't list the available tables, because the application may want to hide their
+ * names from the caller.
+ */
 export function unknownTable(name: string): RejectionError {
   const message = `the release of the node that responded offers no table ${shortened(name)}`;
   return new RejectionError("QUORATE_NOT_DEFINED", message, { reason: "query" });
@@ -81,12 +86,12 @@ export function commandFailed({ path, error }: CommandFailure): Rejected {
   return rejectedWith("QUORATE_COMMAND_FAILED", message, { path });
 }
 
-/** Throws `QUORATE_STATE_INVALID` if a function of the user has returned a promise. */
+/** Throws `QUORATE_STATE_INVALID` if a user function returned a promise. */
 export function checkSynchronous(returned: unknown, name: string): void {
   if (typeof returned !== "object" || returned === null) return;
   if (!("then" in returned) || typeof returned.then !== "function") return;
-  // The async function continues, and rejects when it next uses a table. An unhandled rejection
-  // would end the process.
+  // The async function keeps running and will reject the next time it touches a table. Swallow that
+  // rejection, because leaving it unhandled would crash the process.
   Promise.resolve(returned).catch(() => {});
   throw new QuorateError({
     code: "QUORATE_STATE_INVALID",

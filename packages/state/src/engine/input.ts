@@ -1,15 +1,19 @@
-// Checks the input of a call, with the schema that `checked` gave to its command or query.
+// Validates a call's input against the schema that `checked` attached to the command or query.
 
 import { type SchemaIssue, schemaOf, type SchemaResult } from "../definition/checked.ts";
 import { checkSynchronous, RejectionError, shortened } from "./failures.ts";
 
-/** A long list can have an issue in every element, and the rejection is written to the log. */
+/**
+ * Caps the number of reported issues, because a long array could have one in every element and the
+ * rejection is written to the log.
+ */
 const MAX_ISSUES = 20;
 
 /**
- * Returns the output of the command's schema, or the unchanged input if the command has no schema.
+ * Validates the input and returns the schema's output. If the command doesn't have a schema, the
+ * input is returned unchanged.
  *
- * Throws `QUORATE_INPUT_INVALID` with the paths and messages of the schema's issues.
+ * Throws `QUORATE_INPUT_INVALID` with the path and message of each validation issue.
  */
 export function checkInput(path: string, command: object, input: unknown): unknown {
   const schema = schemaOf(command);

@@ -1,6 +1,6 @@
-// Runs the steps of migrations. A step is a series of ordinary calls, each for one slice of its
-// table. Each call also writes the progress of the step. So a retried or concurrent call continues
-// with the next slice, and no record is migrated twice.
+// Runs migration steps. Each step runs as a series of ordinary calls that migrate one slice of the
+// table at a time. Every call also records the step's progress, so a retried or concurrent call
+// picks up at the next slice and no record is migrated twice.
 
 import { copyData, type Data } from "../data/plain-data.ts";
 import { decodeValue } from "../data/decoder.ts";
@@ -11,18 +11,21 @@ import { keyAfter } from "./sorted-keys.ts";
 import { checkMayBegin, historyOf, progressTable, statusOf } from "./step-history.ts";
 import { Transaction, unlimited } from "./transaction.ts";
 
-/** The built-in command that runs one slice. Input: `table.step`. Result: `{ isDone }`. */
+/**
+ * The built-in command that migrates one slice. Its input is a `table.step` name, and its result
+ * has an `isDone` flag.
+ */
 export const migratePath = "quorate.migrate";
 
-/** The committed progress of migrations, compared with this node's release. */
+/** The committed progress of migrations, relative to the steps in this node's release. */
 export type MigrationStatus = {
   readonly steps: readonly {
-    /** The stored name of the table, a dot, and the step. */
+    /** The step name, prefixed with the table's stored name and a dot. */
     readonly name: string;
     readonly isBreaking: boolean;
     readonly status: "pending" | "running" | "done";
   }[];
-  /** The breaking steps that have begun, and that this release lacks. */
+  /** Breaking steps that have started but aren't included in this release. */
   readonly missing: readonly string[];
 };
 
@@ -41,8 +44,8 @@ export function migrationStatus({ steps }: Release, store: RecordStore): Migrati
 }
 
 /**
- * Runs the next slice of a step. Throws if the step may not begin, if `each` throws, or if a write
- * exceeds a limit.
+ * Migrates the next slice of a step. Throws if the step isn't allowed to start, if `each` throws,
+ * or if a write exceeds a limit.
  */
 export function runSlice(
   step: Step,
@@ -61,16 +64,21 @@ export function runSlice(
   const isBreaking = step.isBreaking || progress?.isBreaking === true;
   const kind = { isBreaking, isDrop: step.each === undefined };
   const data = nextKey === undefined ? kind : { ...kind, nextKey };
-  // The progress is written without limits, because dropping a table must work in a full state.
+  // Bypass the limits when recording progress, because it must be possible to drop a table even
+  // when the state is full.
   const bookkeeping = new Transaction(pending, elapsedMs, unlimited);
   bookkeeping.set(pending.table(progressTable), step.name, { data, deadlineMs: undefined });
   return { isDone: nextKey === undefined };
 }
 
-/** Returns the key at which the next slice begins, or undefined at the end of the table. */
+/**
+ * Migrates one slice and returns the key where the next one starts, or undefined at the end of the
+ * table.
+ */
 function migrateFrom(firstKey: string, step: Step, transaction: Transaction): string | undefined {
   const table = transaction.pending.table(step.table);
-  // A slice uses only part of `maxEffectBytes`, to leave room for a large last record.
+  // Only use a fraction of `maxEffectBytes`, to leave room in case the slice's last record is
+  // large.
   const maxBytes = Math.min(SLICE_BYTES, transaction.allowance.maxEffectBytes / 8);
   let records = 0;
   let bytes = 0;
@@ -91,8 +99,8 @@ function migrateFrom(firstKey: string, step: Step, transaction: Transaction): st
 }
 
 /**
- * Calls `each` for a record. An error names the step and the key, so that the user finds the
- * record.
+ * Calls `each` on a record. Errors are wrapped with the step name and key so that the user can find
+ * the offending record.
  */
 function newValueOf({ key, value }: StoredRecord, { name, each }: Step): Data {
   try {

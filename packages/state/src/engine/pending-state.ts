@@ -1,19 +1,19 @@
-// The state as the leader's next call sees it: the committed records, and on top of them the writes
-// that are not committed yet. Such a pending write passes through three lists:
+// The state that the leader's next call will see: the committed records, overlaid with the writes
+// that haven't been committed yet. A pending write moves through three lists:
 //
-//   #callWrites   while its command runs; `rollBackCall` can still take it back
+//   #callWrites   while its command is running and `rollBackCall` can still undo it
 //   #unsealed     after `keepCall`
-//   #sealed       after `seal` has put it into an effect batch, until `releaseOldest`
+//   #sealed       after `seal` adds it to an effect batch, until `releaseOldest`
 //
-// This class never changes the committed state. So the engine undoes all pending writes by dropping
-// the object, which is safe even if a time limit has interrupted one of its methods.
+// This class never modifies the committed state, so the engine can undo all pending writes by
+// discarding the instance. That's safe even if a time limit interrupted one of its methods.
 
 import { Encoder } from "../data/encoder.ts";
 import type { Checksum, RecordStore, StoredRecord } from "../store/record-store.ts";
 import { writeItem, writeTrailer } from "./effects.ts";
 import { PendingTable, type PendingWrite } from "./pending-table.ts";
 
-/** A record that has a time to live. */
+/** The expiry time of a record that has a TTL. */
 export type Deadline = {
   readonly table: string;
   readonly key: string;
@@ -29,21 +29,24 @@ const NO_RECORD: Totals = { sizeBytes: 0, checksum: [0, 0] };
 export class PendingState {
   readonly #store: RecordStore;
   readonly #tables = new Map<string, PendingTable>();
-  /** The writes of the running call, one for each key. */
+  /** The running call's writes, at most one per key. */
   #callWrites: PendingWrite[] = [];
-  /** The writes of the calls that were kept since the last seal, oldest first. */
+  /** Writes from the calls kept since the last seal, oldest first. */
   #unsealed: PendingWrite[] = [];
-  /** The batches that wait for their commit, oldest first. */
+  /** Sealed batches that are waiting to be committed, oldest first. */
   readonly #sealed: SealedBatch[] = [];
-  /** The bytes of the next batch. */
+  /** The encoded effects for the next batch. */
   readonly #effects = new Encoder();
   #effectBytesBeforeCall = 0;
-  /** The sums over all records, including every pending write. */
+  /** The total size and checksum of all records, including pending writes. */
   #totals: Totals;
   #totalsBeforeCall: Totals;
-  /** Counts the calls of `write` that a stack overflow has interrupted. */
+  /** The number of `write` calls that were interrupted by a stack overflow. */
   #unfinishedWrites = 0;
-  /** Caches `nextDueMs`. Undefined if a write may have made that deadline later. */
+  /**
+   * The cached `nextDueMs`. It's reset to undefined when a write may have postponed the earliest
+   * deadline.
+   */
   #dueMs: number | undefined;
 
   constructor(store: RecordStore) {
@@ -52,7 +55,7 @@ export class PendingState {
     this.#totalsBeforeCall = this.#totals;
   }
 
-  /** The size of all records, as it will be when all pending writes are committed. */
+  /** The total size that the records will have once all pending writes are committed. */
   get sizeBytes(): number {
     return this.#totals.sizeBytes;
   }
@@ -70,12 +73,13 @@ export class PendingState {
     return table;
   }
 
-  /** Writes a key for the running call. Without a record, it deletes the key. */
+  /** Writes a key as part of the running call, or deletes it if `record` is undefined. */
   write(table: PendingTable, key: string, record: StoredRecord | undefined): void {
     this.#unfinishedWrites += 1;
     let write = table.pendingWrite(key);
     const old = write === undefined ? table.getCommitted(key) : write.record;
-    // Only a write of the running call has `before`. A second write of its key replaces the record.
+    // `before` is only set on the running call's writes. If this call has already written the key,
+    // we reuse that write and just replace its record.
     if (write?.before === undefined) {
       write = { table, key, record, before: { write, tableSize: table.size } };
       this.#callWrites.push(write);
@@ -92,8 +96,8 @@ export class PendingState {
   }
 
   /**
-   * Appends the writes of the running call to the effects. Returns their size in bytes, which is 0
-   * if the call has not written. `keepCall` or `rollBackCall` must follow.
+   * Appends the running call's writes to the effects and returns their size in bytes, or 0 if there
+   * weren't any. Must be followed by `keepCall` or `rollBackCall`.
    */
   appendCallEffects(revision: number): number {
     if (this.#unfinishedWrites > 0) {
@@ -104,7 +108,7 @@ export class PendingState {
     return this.#effects.length - this.#effectBytesBeforeCall;
   }
 
-  /** Ends the running call, and makes its writes part of the next batch. */
+  /** Finishes the running call and adds its writes to the next batch. */
   keepCall(): void {
     for (const write of this.#callWrites) {
       write.before = undefined;
@@ -115,7 +119,7 @@ export class PendingState {
     this.#effectBytesBeforeCall = this.#effects.length;
   }
 
-  /** Ends the running call, and takes back its writes and their effects. */
+  /** Aborts the running call, discarding its writes and their encoded effects. */
   rollBackCall(): void {
     this.#unfinishedWrites = 0;
     if (this.#callWrites.length === 0) return;
@@ -128,7 +132,7 @@ export class PendingState {
     this.#dueMs = undefined;
   }
 
-  /** Closes the current batch, and returns its effects. They are empty if no call has written. */
+  /** Closes the current batch and returns its effects, which are empty if nothing was written. */
   seal(feedBytes: number): Uint8Array {
     let effects: Uint8Array = NO_EFFECTS;
     if (this.#effects.length > 0) {
@@ -141,18 +145,21 @@ export class PendingState {
     return effects;
   }
 
-  /** Forgets the oldest sealed batch. The caller must commit the returned effects at once. */
+  /**
+   * Removes the oldest sealed batch and returns its effects, which the caller must commit
+   * immediately.
+   */
   releaseOldest(): Uint8Array | undefined {
     const batch = this.#sealed.shift();
     for (const table of this.#tables.values()) table.reset();
-    // The next calls must still see the writes of later batches.
+    // Reinstate the writes from later batches, since subsequent calls still need to see them.
     for (const writes of this.#pendingWrites()) {
       for (const write of writes) write.table.keep(write);
     }
     return batch?.effects;
   }
 
-  /** The earliest deadline of a record, or Infinity. */
+  /** The earliest expiry time of any record, or `Infinity` if there isn't one. */
   get nextDueMs(): number {
     if (this.#dueMs === undefined) {
       const [committed] = this.#committedDeadlines();
@@ -165,7 +172,7 @@ export class PendingState {
     return this.#dueMs;
   }
 
-  /** Yields the records whose deadline is not after `elapsedMs`. */
+  /** Yields the records that expire at or before `elapsedMs`. */
   *dueRecords(elapsedMs: number): Generator<Deadline> {
     for (const deadline of this.#committedDeadlines()) {
       if (deadline.deadlineMs > elapsedMs) break;
@@ -176,13 +183,14 @@ export class PendingState {
     }
   }
 
-  /** Returns the lists of all pending writes, oldest first. */
+  /** Returns all pending writes as a series of lists, oldest first. */
   #pendingWrites(): (readonly PendingWrite[])[] {
     return [...this.#sealed.map((batch) => batch.writes), this.#unsealed, this.#callWrites];
   }
 
   /**
-   * Yields the committed deadlines, earliest first. Omits the records that have a pending write.
+   * Yields the deadlines of committed records, earliest first, skipping any record that has a
+   * pending write.
    */
   *#committedDeadlines(): Generator<Deadline> {
     for (const deadline of this.#store.byDeadline()) {
@@ -202,7 +210,7 @@ export class PendingState {
   }
 }
 
-// Returns the totals after the record `old` was replaced with the record `next`.
+// Returns the updated totals after replacing record `old` with `next`.
 function replaced(totals: Totals, { old, next }: { old: Totals; next: Totals }): Totals {
   return {
     sizeBytes: totals.sizeBytes - old.sizeBytes + next.sizeBytes,

@@ -1,35 +1,39 @@
-// One table as commands see it: the committed records, with the leader's pending writes on top.
+// A table as commands see it: the committed records, overlaid with the leader's pending writes.
 
 import type { RecordTable, StoredRecord } from "../store/record-store.ts";
 import { keyAfter, SortedKeys } from "./sorted-keys.ts";
 
-/** The records of a table. A query reads the committed records, and a command a `PendingTable`. */
+/**
+ * Read access to a table's records. Queries read the committed records, while commands read a
+ * `PendingTable`.
+ */
 export type TableView = {
   readonly name: string;
   readonly size: number;
   get(key: string): StoredRecord | undefined;
-  /** Yields the records from `firstKey` (inclusive) in ascending order. */
+  /** Yields records in ascending key order, starting at `firstKey` (inclusive). */
   from(firstKey: string): Iterable<StoredRecord>;
 };
 
-/** The write of one key by one call. It changes if that call writes the key again. */
+/** One call's write to one key. It's updated in place if the same call writes the key again. */
 export type PendingWrite = {
   readonly table: PendingTable;
   readonly key: string;
   /** Undefined for a deletion. */
   record: StoredRecord | undefined;
-  /** The state to which a rollback returns. Undefined once the call was kept. */
+  /** What to restore on rollback. This is cleared once the call has been kept. */
   before: { readonly write: PendingWrite | undefined; readonly tableSize: number } | undefined;
 };
 
 /**
- * A range of keys without records. `first` is inclusive. `end` is exclusive, or undefined if the
- * range reaches the end of the table.
+ * A key range that's known to be empty. `first` is inclusive and `end` is exclusive, or undefined
+ * if the range extends to the end of the table.
  */
 type Gap = { readonly first: string; readonly end: string | undefined };
 
 /**
- * A table may hold several queues, each with its own gap. Every write is compared with all gaps.
+ * We track several gaps because a table may hold several queues, but cap the number because every
+ * write is checked against all of them.
  */
 const MAX_GAPS = 32;
 
@@ -37,22 +41,22 @@ export class PendingTable implements TableView {
   readonly name: string;
   size: number;
   readonly #committed: RecordTable;
-  /** The latest pending write of each key. */
+  /** The latest pending write for each key. */
   #writes = new Map<string, PendingWrite>();
   /**
-   * The keys of `#writes` in order, built by the first scan after a commit. It may also hold keys
-   * whose write was rolled back.
+   * The keys of `#writes` in sorted order, built lazily by the first scan after each commit. It may
+   * also contain keys whose writes were rolled back.
    */
   #sortedKeys: SortedKeys | undefined;
   /**
-   * Caches the latest lookup in the committed table, because a `set` usually follows a `get` of the
+   * Caches the last lookup in the committed table, because a `set` usually follows a `get` for the
    * same key.
    */
   #lastKey: string | undefined;
   #lastRecord: StoredRecord | undefined;
   /**
-   * The empty ranges that the latest scans have found, oldest first. Without them, each call that
-   * takes the head of a queue would walk over the deletions of all pending calls before it.
+   * Empty ranges found by recent scans, oldest first. Without this cache, every call that pops the
+   * head of a queue would have to skip over the deletions made by all earlier pending calls.
    */
   #gaps: readonly Gap[] = [];
 
@@ -77,8 +81,8 @@ export class PendingTable implements TableView {
   }
 
   /**
-   * Yields the records from `firstKey` (inclusive) in ascending order. The command may write during
-   * the scan, and the scan includes the keys that are added ahead of it.
+   * Yields records in ascending key order, starting at `firstKey` (inclusive). The command may
+   * write during the scan, and any keys it adds ahead of the current position will be included.
    */
   *from(firstKey: string): Generator<StoredRecord> {
     const known = this.#gaps.find((gap) => isInGap(firstKey, gap));
@@ -99,7 +103,7 @@ export class PendingTable implements TableView {
     return this.#writes.get(key);
   }
 
-  /** Stores a write as the latest write of its key. */
+  /** Records `write` as the latest write to its key. */
   put(write: PendingWrite): void {
     const { key, record } = write;
     if (record !== undefined && this.#gaps.some((gap) => isInGap(key, gap))) {
@@ -109,7 +113,7 @@ export class PendingTable implements TableView {
     this.#sortedKeys?.add(key);
   }
 
-  /** Takes back a write of the running call. Call it for the latest write first. */
+  /** Undoes one of the running call's writes. Writes must be rolled back newest first. */
   rollBack({ key, before }: PendingWrite): void {
     if (before === undefined) throw new Error(`the write of ${key} belongs to a finished call`);
     this.size = before.tableSize;
@@ -122,25 +126,28 @@ export class PendingTable implements TableView {
   }
 
   /**
-   * Forgets the pending writes and the cached lookup. Call it for every table at each commit. A
-   * record is a view of memory that all tables share, so a write to another table may move it.
+   * Clears the pending writes and the cached lookup. This must be called on every table at each
+   * commit, because records are views into memory shared by all tables, so a write to another table
+   * can move them.
    */
   reset(): void {
-    // `clear` and `delete` would link the map's old storage to its new one. The garbage collector
-    // would then keep every write until its next full collection.
+    // Replace the map rather than using `clear` or `delete`. Those link the map's old backing store
+    // to its new one, which keeps every write alive until the next full garbage collection.
     if (this.#writes.size > 0) this.#writes = new Map();
     this.#sortedKeys = undefined;
     this.#lastKey = undefined;
     this.#lastRecord = undefined;
   }
 
-  /** Puts back a write that is still pending after `reset`. Call it for the oldest write first. */
+  /**
+   * Reinstates a write that's still pending after `reset`. Writes must be reinstated oldest first.
+   */
   keep(write: PendingWrite): void {
     this.#writes.set(write.key, write);
   }
 
-  // Merges the committed records with the pending writes. A pending write hides the committed
-  // record of its key.
+  // Merges the committed records with the pending writes. A pending write shadows any committed
+  // record with the same key.
   *#merge(firstKey: string): Generator<StoredRecord> {
     const committed = this.#committed.from(firstKey)[Symbol.iterator]();
     let next = committed.next();

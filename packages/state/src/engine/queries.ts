@@ -1,5 +1,5 @@
-// Runs a query on the committed records. A query never sees pending writes, because a change of the
-// leader can still undo them.
+// Runs queries against the committed records. Queries never see pending writes, because those could
+// still be undone by a leadership change.
 
 import { copyData } from "../data/plain-data.ts";
 import type { Context } from "../definition/definition.ts";
@@ -18,7 +18,10 @@ export type Reading = {
   readonly observer: ReadObserver | undefined;
 };
 
-/** Returns a copy of the result. Throws `QUORATE_INPUT_INVALID`, or the query's own error. */
+/**
+ * Runs a query and returns a copy of its result. Throws `QUORATE_INPUT_INVALID` or whatever the
+ * query itself throws.
+ */
 export function runQuery(
   { run, tables }: UserFunction,
   { path, input }: Call,
@@ -41,11 +44,12 @@ export function runQuery(
 
 function contextOf({ context, observer }: Reading): Context {
   const { revision, now, elapsedMs } = context;
-  // A watch must notice that its query reads the time, so it gets getters. Other reads get plain
-  // properties, because creating getters takes longer than most queries.
+  // Watches need to know whether their query reads the time, so their context uses getters.
+  // Ordinary reads get plain properties, because creating the getters takes longer than most
+  // queries do.
   if (observer === undefined) return { revision, now, elapsedMs };
   return {
-    // Any write changes the revision, so the watch polls the revision like the time.
+    // The revision changes with every write, so a watch polls it in the same way as the time.
     get revision() {
       observer.onTime();
       return revision;

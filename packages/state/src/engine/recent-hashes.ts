@@ -1,14 +1,15 @@
-// The hashes of the state after the latest commits. Under load, two nodes are rarely at the same
-// revision, so they compare an earlier one.
+// Remembers the state hash after each recent commit. Under load, two nodes are rarely at the same
+// revision, so they compare their hashes at an earlier one.
 
 import type { Checksum } from "../store/checksum.ts";
 import { describeChecksum } from "./effects.ts";
 
-/** Enough for several seconds of a busy leader. */
+/** Enough for several seconds of commits on a busy leader. */
 const CAPACITY = 16_384;
 
 export class RecentHashes {
-  // A ring of plain numbers. An object for each commit would reach the old generation of the heap.
+  // Use a ring buffer of plain numbers. If we allocated an object per commit, it would live long
+  // enough to be promoted to V8's old generation.
   readonly #revisions: number[] = [];
   readonly #firstLanes: number[] = [];
   readonly #secondLanes: number[] = [];

@@ -1,5 +1,5 @@
-// Checks the state that the user has passed, and indexes its functions by path. The result is
-// called the release, because during a rolling update other nodes run other versions of the same
+// Validates the user's state and indexes its functions by path. We call the result a release
+// because, during a rolling upgrade, other nodes may be running different versions of the same
 // functions.
 
 import { QuorateError } from "@quorate/contracts";
@@ -16,10 +16,12 @@ import { isBorrowed } from "../definition/private-tables.ts";
 import { isReservedName } from "../definition/reserved-names.ts";
 import type { Tables, WritableTable } from "../definition/table.ts";
 
-/** The tables of one run, by the names that the function uses. */
+/**
+ * The table handles for one run of a function, keyed by the names that the function uses for them.
+ */
 export type OpenTables = Record<string, WritableTable<Data>>;
 
-/** A command, a query or an `onRestore`, with the tables that it gets. */
+/** A command, query or `onRestore` hook, along with the tables to pass to it. */
 export type UserFunction = {
   readonly run: (tables: OpenTables, input: unknown, context: Context) => unknown;
   readonly tables: readonly {
@@ -29,14 +31,13 @@ export type UserFunction = {
   }[];
 };
 
-/** A step of a migration. */
 export type Step = {
   /**
-   * The stored name of the table, a dot, and the step. It omits the name of the definition, because
-   * renaming a variable must not run the step again.
+   * The step name, prefixed with the table's stored name and a dot. The definition's name is left
+   * out so that renaming a variable doesn't cause the step to run again.
    */
   readonly name: string;
-  /** The stored name of the table. */
+  /** The table's stored name. */
   readonly table: string;
   readonly isBreaking: boolean;
   /** Undefined if the step drops the table. */
@@ -46,21 +47,21 @@ export type Step = {
 export type Release = {
   readonly commands: ReadonlyMap<string, UserFunction>;
   readonly queries: ReadonlyMap<string, UserFunction>;
-  /** The stored names of the tables, by the names that readers use, such as `shop.orders`. */
+  /** Maps the table names that readers use, such as `shop.orders`, to their stored names. */
   readonly tables: ReadonlyMap<string, string>;
-  /** The stored names of the tables that this release declares or drops. */
+  /** The stored names of all the tables that this release declares or drops. */
   readonly knownTables: ReadonlySet<string>;
-  /** In the order of the definitions' names. */
+  /** Sorted by definition name. */
   readonly restoreHooks: readonly UserFunction[];
-  /** In the order of their declaration. */
+  /** The migration steps, in declaration order. */
   readonly steps: ReadonlyMap<string, Step>;
 };
 
-/** Quorate's own tables and commands begin with this name and a dot. */
+/** The namespace for Quorate's built-in tables and commands, whose names start with `quorate.`. */
 const RESERVED_NAME = "quorate";
 
 /**
- * Throws `QUORATE_STATE_INVALID` if a definition is malformed, or a name is invalid or ambiguous.
+ * Throws `QUORATE_STATE_INVALID` if a definition is malformed or a name is invalid or ambiguous.
  */
 export function releaseOf(state: State): Release {
   checkState(state);
@@ -94,7 +95,7 @@ function functionsOf(state: State, kind: "commands" | "queries"): Map<string, Us
   return functions;
 }
 
-/** Returns `Release.tables`, which omits the private tables. */
+/** Builds the `Release.tables` map, which excludes private tables. */
 export function storedNamesOf(state: State): Map<string, string> {
   const names = new Map<string, string>();
   for (const [definitionName, { tables }] of Object.entries(state)) {
@@ -112,7 +113,7 @@ function restoreHookOf(definition: Definition): UserFunction[] {
 
 function bind(run: unknown, definition: Definition): UserFunction {
   return {
-    run: run as UserFunction["run"], // `defineState` has checked its type against these tables
+    run: run as UserFunction["run"], // type-checked against these tables by `defineState`
     tables: Object.entries(definition.tables).map(([alias, { name }]) => ({
       alias,
       name,
@@ -126,7 +127,8 @@ function stepsOf(state: State): Step[] {
   for (const { tables, migrations } of Object.values(state)) {
     for (const [key, migration] of Object.entries<Migration>(migrations)) {
       const step = stepOf(key, migration, tables);
-      // A state may have one definition under two names. Its steps still run only once.
+      // The same definition can appear in a state under two names, but its steps should still only
+      // run once.
       const earlier = steps.get(step.name) ?? step;
       if (earlier.each !== step.each || earlier.isBreaking !== step.isBreaking) {
         throw invalid(`two different migrations of the table "${step.table}" are called "${key}"`);
@@ -198,8 +200,8 @@ function checkTableName(name: string): void {
   if (name.startsWith(`${RESERVED_NAME}.`)) {
     throw invalid(`the name "${name}" of a table has the reserved prefix "${RESERVED_NAME}."`);
   }
-  // UTF-8 cannot encode such a name, so the followers would write to a different table than the
-  // leader.
+  // A lone surrogate can't be encoded as UTF-8, so followers would end up writing to a different
+  // table than the leader.
   if (!name.isWellFormed()) throw invalid(`the table "${name}" has half a surrogate pair`);
 }
 

@@ -1,5 +1,5 @@
-// The built-in query `quorate.rows`, with which the cluster page shows any table. Its time and its
-// result are bounded, because an open page repeats it every second.
+// Implements the built-in `quorate.rows` query, which the dashboard uses to browse tables. Its
+// running time and result size are bounded, because an open dashboard repeats it every second.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import { changesPath } from "../changes/page.ts";
@@ -13,20 +13,20 @@ import type { Reading } from "./queries.ts";
 export const rowsPath = "quorate.rows";
 
 type RowsRequest = {
-  /** The definition's name in the state, a dot, and the table's name in that definition. */
+  /** The table, qualified by its definition's name in the state, such as `shop.orders`. */
   readonly table: string;
   readonly prefix?: string | undefined;
-  /** The `next` of the previous page. */
+  /** The previous page's `next` value. */
   readonly after?: string | undefined;
 };
 
 type Row = {
   readonly key: string;
-  /** Absent if the value is larger than `MAX_DECODED_BYTES`. */
+  /** Undefined if the value is larger than `MAX_DECODED_BYTES`. */
   readonly preview: string | undefined;
   /** The size of the encoded value. */
   readonly sizeBytes: number;
-  /** The time until the record expires. Absent without a time to live. */
+  /** The time until the record expires, or undefined if it doesn't have a TTL. */
   readonly remainingMs: number | undefined;
 };
 
@@ -34,14 +34,17 @@ type RowsPage = {
   /** The number of keys in the whole table. */
   readonly keys: number;
   readonly rows: readonly Row[];
-  /** Absent on the last page. */
+  /** Omitted on the last page. */
   readonly next?: string;
 };
 
 const MAX_ROWS = 50;
-/** Decoding a value of many megabytes would delay the heartbeats of the node. */
+/**
+ * Larger values aren't previewed, because decoding many megabytes would delay the node's
+ * heartbeats.
+ */
 const MAX_DECODED_BYTES = 64 * 1024;
-/** A page ends with the row at which its keys and decoded values reach this size. */
+/** A page is cut off once its keys and decoded values reach this size. */
 const MAX_PAGE_BYTES = 256 * 1024;
 
 const { exactObject, optional, string, text } = schema;
@@ -52,8 +55,9 @@ const requestSchema = exactObject<RowsRequest>({
 });
 
 /**
- * Returns a page of a table. `tables` has the stored names of the declared tables, so Quorate's own
- * records cannot be read. Throws `QUORATE_INPUT_INVALID` or `QUORATE_NOT_DEFINED/query`.
+ * Returns a page of rows from a table. `tables` only contains the stored names of declared tables,
+ * so Quorate's internal records can't be read this way. Throws `QUORATE_INPUT_INVALID` or
+ * `QUORATE_NOT_DEFINED/query`.
  */
 export function readRows(
   tables: ReadonlyMap<string, string>,
@@ -65,7 +69,8 @@ export function readRows(
   const { table, prefix = "", after } = input as RowsRequest; // checked above
   const name = tables.get(table);
   if (name === undefined) throw unknownTable(table);
-  // The number of keys depends on the whole table.
+  // Report a scan of the whole table regardless of the prefix, because the result includes the
+  // total key count.
   observer?.onScan(name, "");
 
   const view = store.table(name);
@@ -91,7 +96,10 @@ export function readRows(
   return { keys: view.size, rows };
 }
 
-/** Returns the table that a built-in query for rows or for a change feed reveals as a whole. */
+/**
+ * If this is one of the built-in queries that expose an entire table (rows or the change feed),
+ * returns that table's name.
+ */
 export function tableRevealedBy({ path, input }: Call): string | undefined {
   if (path !== changesPath && path !== rowsPath) return undefined;
   const { table }: Record<string, unknown> = Object(input);

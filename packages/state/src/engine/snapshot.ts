@@ -1,12 +1,12 @@
-// Writes and loads a snapshot of the committed state. A snapshot is a series of chunks in this
-// order, and the first byte of a chunk is its kind:
+// Writes and loads snapshots of the committed state. A snapshot is a sequence of chunks, each
+// starting with a byte that identifies its kind, in this order:
 //
-//   records …   a chunk of the record store
-//   feed …      the header of a chunk of the change feed
-//   end         summary of the feed · checksum of all records
+//   records …   a chunk from the record store
+//   feed …      the header for a change feed chunk
+//   end         feed summary · checksum of all records
 //
-// Each feed header is followed by a chunk with the items that it describes. That chunk has no kind,
-// so that the items need not be copied.
+// Each feed header is followed by a chunk containing the items it describes. That chunk doesn't
+// have a kind byte, which saves us from having to copy the items.
 
 import { fullCodeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { Decoder } from "../data/decoder.ts";
@@ -18,7 +18,7 @@ import { describeChecksum, readChecksum, writeChecksum } from "./effects.ts";
 
 const kinds = { records: 1, feed: 2, end: 3 } as const;
 
-/** Captures the current state. The chunks are built on demand, while writes continue. */
+/** Captures the current state. Chunks are built lazily, so writes can continue in the meantime. */
 export function takeSnapshot({ store, feed }: CommittedTables): Iterable<Uint8Array> {
   const end = new Encoder();
   end.byte(kinds.end);
@@ -29,8 +29,8 @@ export function takeSnapshot({ store, feed }: CommittedTables): Iterable<Uint8Ar
   const iterator: IterableIterator<Uint8Array> = {
     [Symbol.iterator]: () => iterator,
     next: () => chunks.next(),
-    // A generator that has not started runs no cleanup. So the store's snapshot is released here,
-    // or the store would copy every changed record forever.
+    // A generator doesn't run its cleanup code if it was never started, so release the store's
+    // snapshot here. Otherwise the store would keep copying every modified record forever.
     return: () => {
       records.return?.();
       return chunks.return(undefined);
@@ -39,7 +39,10 @@ export function takeSnapshot({ store, feed }: CommittedTables): Iterable<Uint8Ar
   return iterator;
 }
 
-/** Fills an empty state. Throws `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_MISMATCH/log`. */
+/**
+ * Loads a snapshot into an empty state. Throws `QUORATE_SNAPSHOT_CORRUPT` or
+ * `QUORATE_VERSION_MISMATCH/log`.
+ */
 export async function loadSnapshot(
   state: CommittedTables,
   chunks: AsyncIterable<Uint8Array>,
@@ -79,7 +82,7 @@ function* chunksOf(
 class Loader {
   hasEnded = false;
   readonly #state: CommittedTables;
-  /** Present if the next chunk holds the items that this header describes. */
+  /** Set after reading a feed header, to indicate that the next chunk contains its items. */
   #header: ChunkHeader | undefined;
 
   constructor(state: CommittedTables) {

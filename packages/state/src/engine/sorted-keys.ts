@@ -1,10 +1,10 @@
-// A set of keys in ascending order, with which a scan finds the pending writes of a table. The set
-// is split into short lists, so that an insertion moves only a few keys.
+// A sorted set of keys, which scans use to find a table's pending writes. The keys are split across
+// short lists so that an insertion only has to shift a few of them.
 
 const LIST_KEYS = 256;
 
 export class SortedKeys {
-  /** No list is empty. */
+  /** Invariant: none of the lists is empty. */
   readonly #lists: string[][] = [];
 
   constructor(keys: Iterable<string>) {
@@ -29,7 +29,7 @@ export class SortedKeys {
     }
   }
 
-  /** Returns the least key that is not less than `first`. */
+  /** Returns the smallest key that's greater than or equal to `first`. */
   firstFrom(first: string): string | undefined {
     const list = this.#lists[this.#listOf(first)];
     return list?.[firstMatch(list, (each) => each >= first)];
@@ -40,12 +40,12 @@ export class SortedKeys {
   }
 }
 
-/** Returns the least string that is greater than `key`. */
+/** Returns the smallest string that sorts after `key`. */
 export function keyAfter(key: string): string {
   return `${key}\0`;
 }
 
-/** A binary search. Returns the length of the list if no element matches. */
+/** Binary searches for the first matching element. Returns the list's length if there isn't one. */
 function firstMatch<Element>(
   list: readonly Element[],
   matches: (each: Element) => boolean,

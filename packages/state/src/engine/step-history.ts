@@ -1,25 +1,25 @@
-// The stored progress of migrations, and the check that a release continues that history.
+// Reads the stored migration history and checks that a release is consistent with it.
 //
-// A step is known only by its name, and code cannot be compared after a bundler has rewritten it.
-// So a renamed step looks like a new step beside a removed one. Both cases are rejected, because
-// the first would convert the records a second time.
+// Steps are identified only by name, since we can't compare code that a bundler may have rewritten.
+// A renamed step is therefore indistinguishable from removing one step and adding another. We
+// reject both cases, because running a renamed step would convert the records a second time.
 
 import { decodeValue } from "../data/decoder.ts";
 import type { RecordTable } from "../store/record-store.ts";
 import { RejectionError } from "./failures.ts";
 import type { Release, Step } from "./release.ts";
 
-/** Holds a `Progress` for each step that has begun. */
+/** The internal table that holds a `Progress` record for each step that has started. */
 export const progressTable = "quorate.migrations";
 
 type Progress = {
   readonly isBreaking: boolean;
   readonly isDrop: boolean;
-  /** The first key that was not migrated. It is absent when the step is done. */
+  /** The first key that hasn't been migrated yet. Omitted once the step is done. */
   readonly nextKey?: string;
 };
 
-/** By the names of the steps. */
+/** The progress of each step, keyed by step name. */
 export type History = ReadonlyMap<string, Progress>;
 
 type Records = { table(name: string): Pick<RecordTable, "from" | "size"> };
@@ -27,7 +27,7 @@ type Records = { table(name: string): Pick<RecordTable, "from" | "size"> };
 export function historyOf(records: Records): History {
   const history = new Map<string, Progress>();
   for (const { key, value } of records.table(progressTable).from("")) {
-    history.set(key, decodeValue(value) as Progress); // only `runSlice` writes this table
+    history.set(key, decodeValue(value) as Progress); // only `runSlice` writes to this table
   }
   return history;
 }
@@ -35,15 +35,19 @@ export function historyOf(records: Records): History {
 export function statusOf(step: Step, history: History): "pending" | "running" | "done" {
   const progress = history.get(step.name);
   if (progress === undefined) return "pending";
-  // A step that was turned into a drop still has to delete. An earlier release must not undo that.
+  // If a step has been changed into a drop, it still needs to run and delete the records. Once it
+  // has, an older release must treat the step as done so that it doesn't undo the drop.
   const isDrop = step.each === undefined;
   if (isDrop !== progress.isDrop) return isDrop ? "pending" : "done";
   return progress.nextKey === undefined ? "done" : "running";
 }
 
-/** Throws `QUORATE_MIGRATION_BLOCKED` if a pending step could run twice or out of its order. */
+/**
+ * Throws `QUORATE_MIGRATION_BLOCKED` if starting a pending step could cause it to run twice or out
+ * of order.
+ */
 export function checkMayBegin(step: Step, release: Release, records: Records): void {
-  // A drop has the same result however often it runs.
+  // Dropping a table is idempotent, so it's always safe to start.
   if (step.each === undefined) return;
   const order = [...release.steps.keys()];
   for (const [name, { isDrop }] of historyOf(records)) {
@@ -71,7 +75,7 @@ export function checkMayBegin(step: Step, release: Release, records: Records): v
   }
 }
 
-/** The name of a table may have dots, but the key of a step has none. */
+/** Splits at the last dot, because table names may contain dots but step keys can't. */
 function partsOf(name: string): { readonly table: string; readonly key: string } {
   const dot = name.lastIndexOf(".");
   return { table: name.slice(0, dot), key: name.slice(dot + 1) };

@@ -1,44 +1,51 @@
-// The initial copy of a table for a reader of the change feed. The copy is read in parts while
-// writes continue, and the node stores nothing between two parts.
+// Produces the initial copy of a table for a change feed reader. The copy is read in parts while
+// writes continue, and the node doesn't keep any state between parts.
 //
-// Each part begins with the new writes to the keys that the reader already has. So after the last
-// part, the reader has exactly the table of one revision.
+// Each part starts with any new writes to the keys that the reader already has. This ensures that
+// after the last part, the reader has a consistent copy of the table as of a single revision.
 
 import { sizeOfChange, type StoredChange } from "./change-feed.ts";
 import type { CommittedTables } from "./committed-tables.ts";
 
-/** The reader has all keys before `nextKey`, as they were at `revision`. */
+/** The progress of a copy. The reader has every key before `nextKey`, as of `revision`. */
 export type CopyPosition = { readonly nextKey: string; readonly revision: number };
 
 export type CopyRequest = {
-  /** The stored name of the table. */
+  /** The table's stored name. */
   readonly table: string;
-  /** The `next` of the previous part. Absent for the first part. */
+  /** The previous part's `next` value. Omit it for the first part. */
   readonly position?: CopyPosition | undefined;
-  /** The approximate size of the new records in a part, and of its repeated writes. */
+  /**
+   * The approximate size limit for a part's new records, and separately for its updates to keys
+   * that were already copied.
+   */
   readonly maxBytes: number;
 };
 
 export type CopyPart = {
-  /** Apply the writes in order. They can replace or delete the keys of earlier parts. */
+  /**
+   * The writes, in the order they must be applied. They may overwrite or delete keys from earlier
+   * parts.
+   */
   readonly writes: readonly StoredChange[];
-  /** After the last part, continue with the changes after this revision. */
+  /** After the last part, the reader should follow the feed from this revision. */
   readonly revision: number;
-  /** Undefined in the last part. */
+  /** Undefined if this is the last part. */
   readonly next: CopyPosition | undefined;
 };
 
 /**
- * Returns the next part of a copy. Throws `QUORATE_CURSOR_EXPIRED` if the feed has dropped a write
- * that followed the previous part.
+ * Returns the next part of a table copy. Throws `QUORATE_CURSOR_EXPIRED` if a write made since the
+ * previous part has already been trimmed from the feed.
  */
 export function copyPart({ store, feed }: CommittedTables, request: CopyRequest): CopyPart {
   const { table, maxBytes, position = { nextKey: "", revision: feed.lastRevision } } = request;
   const { nextKey } = position;
   const { items, revision } = feed.changesAfter({ table, revision: position.revision, maxBytes });
   const writes = items.flatMap((item) => item.writes.filter(({ key }) => key < nextKey));
-  // The store has only its latest records, so they can be added only if the reader is at the same
-  // revision. The reader can be behind, or ahead if its previous part came from another node.
+  // The store only has the latest version of each record, so we can only add records if the reader
+  // is at exactly the same revision. The reader may be behind, or even ahead if it got its previous
+  // part from another node.
   if (revision !== feed.lastRevision) return { writes, revision, next: { nextKey, revision } };
 
   let recordBytes = 0;

@@ -1,6 +1,6 @@
-// The port `Engine` for tables, and the entry to this folder. The leader runs commands on
-// `PendingState` and seals their writes into effects. Every node, including the leader, copies
-// the committed effects into `CommittedTables`.
+// Implements the `Engine` interface for tables, and is the entry point for this directory. The
+// leader runs commands against `PendingState` and seals their writes into effects. Every node,
+// including the leader, then applies the committed effects to `CommittedTables`.
 
 import { type Condition, QuorateError } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
@@ -26,31 +26,39 @@ import { progressTable } from "./step-history.ts";
 import { copyPart, type CopyPart, type CopyRequest } from "./table-copy.ts";
 
 export type TableEngineOptions = RunnerOptions & {
-  /** Called with `QUORATE_STATE_DIVERGED` when the state begins to differ from the leader's. */
+  /**
+   * Called with `QUORATE_STATE_DIVERGED` when this node's state first diverges from the leader's.
+   */
   readonly onAlarm?: ((condition: Condition) => void) | undefined;
-  /** Wraps all code of the user. The simulator replaces the clock and random numbers in it. */
+  /**
+   * Wraps every call into user code. The simulator uses this to substitute its own clock and random
+   * numbers.
+   */
   readonly around?: (<Result>(run: () => Result) => Result) | undefined;
 };
 
-/** Receives the committed changes. Its functions must not throw. */
+/** Receives notifications of committed changes. The callbacks must not throw. */
 export type ChangeListener = {
-  /** Called in the middle of a commit, so it must not read the state. */
+  /** Called for each write in the middle of a commit, so it must not read the state. */
   onWrite?(table: string, key: string): void;
   /** Called after each commit that contains writes. */
   onCommit?(): void;
-  /** Called when every result may have changed: after a snapshot, or if the release is outdated. */
+  /**
+   * Called when any query result may have changed, either because a snapshot was restored or
+   * because the release became outdated.
+   */
   onReplaced?(): void;
 };
 
-/** The size of the committed records. `maxStateBytes` limits `bytes`. */
+/** The size of the committed records. `bytes` is the value that `maxStateBytes` limits. */
 export type StateSize = { readonly keys: number; readonly bytes: number };
 
 /**
- * Runs the commands and queries of a state. The port `Engine` documents the methods that have no
- * comment here.
+ * Runs a state's commands and queries. See the `Engine` interface for the methods that aren't
+ * documented here.
  */
 export class TableEngine implements Engine<Call> {
-  /** The stored names of the public tables, by the names that readers use. */
+  /** Maps the public table names that readers use to their stored names. */
   readonly storedNames: ReadonlyMap<string, string>;
   readonly #release: Release;
   readonly #options: TableEngineOptions;
@@ -58,9 +66,9 @@ export class TableEngine implements Engine<Call> {
   readonly #runner: CommandRunner;
   #listeners: readonly ChangeListener[] = [];
   #committed = new CommittedTables();
-  /** Created on demand, so a follower has no pending state. */
+  /** Created lazily, so that followers don't have any pending state. */
   #pendingState: PendingState | undefined;
-  /** Caches `migrations`. A write to the table of their progress clears it. */
+  /** The cached value of `migrations`, invalidated by any write to the progress table. */
   #migrations: MigrationStatus | undefined;
   #divergence: Condition | undefined;
 
@@ -135,10 +143,10 @@ export class TableEngine implements Engine<Call> {
   }
 
   /**
-   * Serves a query from the committed state, and reports to `observer` what the query reads.
+   * Runs a query against the committed state and reports everything it reads to `observer`.
    *
-   * Throws `QUORATE_NOT_DEFINED/query`, `QUORATE_RELEASE_OUTDATED`,
-   * `QUORATE_INPUT_INVALID`, or the query's own error.
+   * Throws `QUORATE_NOT_DEFINED/query`, `QUORATE_RELEASE_OUTDATED`, `QUORATE_INPUT_INVALID` or
+   * whatever the query itself throws.
    */
   read({ path, input }: Call, context: EngineContext, observer?: ReadObserver): unknown {
     if (path === emptyQuery.path) return undefined;
@@ -156,14 +164,15 @@ export class TableEngine implements Engine<Call> {
   }
 
   /**
-   * Drops the old state first, so that the memory never holds two states. After an error, the
-   * engine is unusable until another `restore` succeeds.
+   * Discards the old state before loading the snapshot, so that both are never in memory at once.
+   * If loading fails, the engine is unusable until a later `restore` succeeds.
    */
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     this.undo();
     this.#committed = new CommittedTables();
     await loadSnapshot(this.#committed, chunks);
-    // Not earlier: no node may learn this hash before the listeners know that it is a copy.
+    // Don't record the hash any earlier. Other nodes must not see it until the listeners know that
+    // this state was copied from a snapshot.
     this.#committed.hashes.add(this.lastRevision, this.#committed.store.checksum);
     this.undo();
     this.#migrations = undefined;
@@ -175,20 +184,23 @@ export class TableEngine implements Engine<Call> {
     return describeChecksum(this.#committed.store.checksum);
   }
 
-  /** Returns `hash` as it was when `lastRevision` had this value, if that was recently. */
+  /**
+   * Returns the `hash` as of the given revision, if that revision is recent enough to still be
+   * remembered.
+   */
   hashAt(revision: number): string | undefined {
     return this.#committed.hashes.at(revision);
   }
 
   /**
-   * The condition `QUORATE_STATE_DIVERGED`, as long as this node's checksum differs from the
-   * leader's checksum in the latest effects.
+   * The `QUORATE_STATE_DIVERGED` condition, which stays active while this node's checksum differs
+   * from the one that the leader included in the latest effects.
    */
   get divergence(): Condition | undefined {
     return this.#divergence;
   }
 
-  /** Returns the function that ends the subscription. */
+  /** Registers a listener and returns a function that unsubscribes it. */
   subscribe(listener: ChangeListener): () => void {
     this.#listeners = [...this.#listeners, listener];
     return () => {
@@ -201,21 +213,28 @@ export class TableEngine implements Engine<Call> {
     return { keys: size, bytes: sizeBytes };
   }
 
-  /** True if the state has no space left, or has rejected a write at its present size. */
+  /**
+   * True if the state is out of space, or has already had to reject a write at its current size.
+   */
   get isFull(): boolean {
     const { sizeBytes } = this.#committed.store;
     const freeBytes = this.#options.limits.maxStateBytes - sizeBytes;
-    // A state that is half empty is not full, even if it has rejected one oversized write.
+    // Don't report a half-empty state as full just because it rejected one oversized write.
     const hasRejected = sizeBytes === this.#runner.sizeBytesAtRejection && freeBytes < sizeBytes;
     return freeBytes <= 0 || hasRejected;
   }
 
-  /** The revision of the latest committed call that wrote a table, or 0. */
+  /**
+   * The revision of the last committed call that wrote to a table, or 0 if there hasn't been one.
+   */
   get lastRevision(): number {
     return this.#committed.feed.lastRevision;
   }
 
-  /** Returns committed writes of a table without a gap, or throws `QUORATE_CURSOR_EXPIRED`. */
+  /**
+   * Returns a table's committed writes without any gaps, or throws `QUORATE_CURSOR_EXPIRED` if it
+   * can't.
+   */
   changesAfter(request: ChangesRequest): ChangesPage {
     return this.#committed.feed.changesAfter(request);
   }
@@ -225,7 +244,10 @@ export class TableEngine implements Engine<Call> {
     return copyPart(this.#committed, request);
   }
 
-  /** `QUORATE_RELEASE_OUTDATED` if this release lacks a breaking migration that has begun. */
+  /**
+   * A `QUORATE_RELEASE_OUTDATED` error if this release is missing a breaking migration that has
+   * already started.
+   */
   get outdated(): QuorateError | undefined {
     const { missing } = this.migrations;
     return missing.length === 0 ? undefined : releaseOutdated(missing);
@@ -237,8 +259,9 @@ export class TableEngine implements Engine<Call> {
   }
 
   /**
-   * Present if the stored name of a table seems to have changed. A release that was rolled back
-   * meets unknown tables too. So it is only evident if the key in `tables` is still the old name.
+   * Set if a table's stored name appears to have changed. Rolling back to an older release also
+   * leaves unknown tables behind, so `isEvident` is only true if the table's key in `tables` still
+   * matches the old name.
    */
   get suspectedRename(): { readonly error: QuorateError; readonly isEvident: boolean } | undefined {
     const { tables, knownTables } = this.#release;
@@ -270,7 +293,8 @@ export class TableEngine implements Engine<Call> {
     for (const listener of this.#listeners) {
       listener.onCommit?.();
     }
-    // A watch must end when a breaking step begins, even if the step writes none of its keys.
+    // Watches must end when a breaking migration starts, even if it doesn't touch any of the keys
+    // they read.
     if (!wasOutdated && this.migrations.missing.length > 0) {
       this.#reportReplaced();
     }
@@ -291,7 +315,10 @@ export class TableEngine implements Engine<Call> {
     }
   };
 
-  /** A mismatch alone stops nothing, because the corrupted state may be the leader's. */
+  /**
+   * A mismatch raises an alarm but doesn't stop this node, because it may be the leader's state
+   * that is corrupted.
+   */
   #compareChecksum(leaderChecksum: Checksum): void {
     if (isSameChecksum(this.#committed.store.checksum, leaderChecksum)) {
       this.#divergence = undefined;

@@ -1,5 +1,6 @@
-// The table objects that commands and queries get as their first argument. They check the user's
-// keys and values. Each run gets new objects, which throw if they are used after that run.
+// The table handles that commands and queries receive in their first argument. They validate the
+// user's keys and values. Each run gets its own handles, which throw if they're used after the run
+// has finished.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -13,7 +14,7 @@ import type { PendingTable, TableView } from "./pending-table.ts";
 import { keyAfter } from "./sorted-keys.ts";
 import type { Transaction } from "./transaction.ts";
 
-/** One run of a command or query. */
+/** The state of a single run of a command or query. */
 export type Scope = {
   readonly isOpen: boolean;
   readonly elapsedMs: number;
@@ -21,7 +22,7 @@ export type Scope = {
 };
 
 const MAX_PAGE_BYTES = 1024 * 1024;
-/** About 30,000 years. With this limit, a deadline is always a safe integer. */
+/** About 30,000 years. This limit guarantees that a deadline is always a safe integer. */
 const MAX_TTL_MS = 1e15;
 
 const optionsSchema = schema.is(
@@ -37,7 +38,8 @@ const ttlSchema = schema.is(
 );
 
 /**
- * A table in a query. It has `set` and `delete` only to give a clear error to code without types.
+ * The table handle for queries. It only has `set` and `delete` methods so that untyped code gets a
+ * clear error.
  */
 export class QueryTable implements WritableTable<Data> {
   readonly #view: TableView;
@@ -105,7 +107,8 @@ export class QueryTable implements WritableTable<Data> {
 
   #find(key: string): ReturnType<TableView["get"]> {
     checkOpen(this.#scope, this.#view);
-    // A query may pass on any input as a key. An impossible key is absent, and not an error.
+    // A query might use unvalidated input as a key, so treat an invalid key as missing instead of
+    // throwing.
     if (!isPossibleKey(key)) return undefined;
     this.#scope.observer?.onKey(this.#view.name, key);
     return this.#view.get(key);
@@ -117,7 +120,7 @@ export class QueryTable implements WritableTable<Data> {
   }
 }
 
-/** A table in a command. */
+/** The table handle for commands. */
 export class CommandTable extends QueryTable {
   readonly #table: PendingTable;
   readonly #transaction: Transaction;
@@ -132,8 +135,8 @@ export class CommandTable extends QueryTable {
     checkOpen(this.#transaction, this.#table);
     if (!isPossibleKey(key)) throw invalidKey(key);
     const deadlineMs = deadlineOf(options, this.#transaction.elapsedMs);
-    // The copy runs the getters of the value. They may write too, so they must run before the
-    // shared writer is in use.
+    // Copy the value before encoding it. Its getters could write to tables too, so they have to run
+    // before we start using the shared encoder.
     const data = copyData(value);
     if (data === undefined) throw undefinedValue();
     this.#transaction.set(this.#table, key, { data, deadlineMs });
@@ -145,9 +148,9 @@ export class CommandTable extends QueryTable {
   }
 }
 
-/** A private table in a command of another definition than its owner. */
+/** The read-only handle that a command gets for a private table owned by another definition. */
 export class BorrowedTable extends QueryTable {
-  /** For `asOwner`. */
+  /** The writable handle, which `asOwner` passes to the owner's commands. */
   readonly ofOwner: CommandTable;
   readonly #name: string;
 
@@ -213,8 +216,8 @@ function invalidPage(problem: string): QuorateError {
 }
 
 function invalidKey(key: unknown): QuorateError {
-  // A long key usually comes from the caller's input. So the caller gets this code instead of
-  // `QUORATE_COMMAND_FAILED`.
+  // An overlong key usually comes from the caller's input, so report it as invalid input rather
+  // than as `QUORATE_COMMAND_FAILED`.
   if (typeof key === "string" && key.length > maxKeyLength) {
     const message = `the key has ${key.length} code units, and the limit is ${maxKeyLength}`;
     return new RejectionError("QUORATE_INPUT_INVALID", message, {

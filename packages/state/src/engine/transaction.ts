@@ -1,4 +1,4 @@
-// Checks each write of one call against the limits, encodes its value, and passes it to
+// Checks each of a call's writes against the limits, encodes the value and passes the write on to
 // `PendingState`.
 
 import type { Data } from "../data/plain-data.ts";
@@ -8,7 +8,10 @@ import { stateFull, tooLarge } from "./failures.ts";
 import type { PendingState } from "./pending-state.ts";
 import type { PendingTable } from "./pending-table.ts";
 
-/** The limits of one call. The earlier calls of its batch have used `usedEffectBytes`. */
+/**
+ * The limits that apply to one call. `usedEffectBytes` is the amount already used by earlier calls
+ * in the same batch.
+ */
 export type Allowance = {
   readonly maxStateBytes: number;
   readonly maxEffectBytes: number;
@@ -24,13 +27,13 @@ export const unlimited: Allowance = {
 
 type NewRecord = { readonly data: Data; readonly deadlineMs: number | undefined };
 
-/** The least bytes that a write needs besides its table name, key and value. */
+/** The minimum overhead of an encoded write, on top of its table name, key and value. */
 const WRITE_HEADER_BYTES = 4;
 
 /**
- * Encoded values share buffers, so a small value keeps its overwritten neighbours in memory. No
- * limit counts overwritten values. Once a call has overwritten this many bytes of its own writes,
- * each further value is copied into a buffer of its own.
+ * Encoded values share pooled buffers, so one small value can keep its overwritten neighbours in
+ * memory, and those don't count towards any limit. To bound this, once a call has overwritten this
+ * many bytes of its own writes, we copy each new value into its own buffer.
  */
 const MAX_OVERWRITTEN_BYTES = 1024 * 1024;
 
@@ -38,11 +41,11 @@ export class Transaction {
   readonly pending: PendingState;
   readonly elapsedMs: number;
   readonly allowance: Allowance;
-  /** False once the command has ended. Its tables then throw. */
+  /** Set to false when the command finishes, which makes its table handles throw. */
   isOpen = true;
   /**
-   * A lower bound on the size of the call's effects. Checking it at each write stops a command
-   * before its writes exhaust the memory.
+   * A lower bound on the size of the call's effects. It's checked on every write so that a runaway
+   * command is stopped before it runs out of memory.
    */
   effectBytes = 0;
   #overwrittenBytes = 0;
@@ -54,7 +57,8 @@ export class Transaction {
   }
 
   /**
-   * Writes a record. Throws `QUORATE_STATE_FULL` or `QUORATE_TOO_LARGE` before it changes anything.
+   * Writes a record. If that would exceed a limit, throws `QUORATE_STATE_FULL` or
+   * `QUORATE_TOO_LARGE` without changing anything.
    */
   set(table: PendingTable, key: string, { data, deadlineMs }: NewRecord): void {
     const encoded = encodeValue(data);
@@ -70,7 +74,7 @@ export class Transaction {
     this.pending.write(table, key, { key, value, deadlineMs, sizeBytes, checksum });
   }
 
-  /** Returns true if the key had a value. Throws `QUORATE_TOO_LARGE`. */
+  /** Deletes a key and returns true if it existed. May throw `QUORATE_TOO_LARGE`. */
   delete(table: PendingTable, key: string): boolean {
     if (table.get(key) === undefined) return false;
     this.#count(table, key, 0);
@@ -78,7 +82,7 @@ export class Transaction {
     return true;
   }
 
-  /** Throws `QUORATE_TOO_LARGE` unless the call may have effects of this size. */
+  /** Throws `QUORATE_TOO_LARGE` if effects of this size would exceed the call's allowance. */
   checkEffectBytes(effectBytes: number): void {
     const { maxEffectBytes, usedEffectBytes } = this.allowance;
     if (usedEffectBytes + effectBytes > maxEffectBytes) throw tooLarge(maxEffectBytes);
@@ -87,7 +91,7 @@ export class Transaction {
   #count(table: PendingTable, key: string, valueBytes: number): void {
     const earlier = table.pendingWrite(key);
     const isFirst = earlier?.before === undefined;
-    // Only the last write of a key in a call is logged.
+    // Only a call's last write to each key is logged, so don't count the value being overwritten.
     const overwrittenBytes = isFirst ? 0 : (earlier.record?.value.length ?? 0);
     const headerBytes = isFirst ? table.name.length + key.length + WRITE_HEADER_BYTES : 0;
     const addedBytes = headerBytes + valueBytes - overwrittenBytes;

@@ -1,10 +1,11 @@
-// The bytes of a bundle: independent calls that share one request, one sequence number and one
-// result. `callers/bundler.ts` decides which calls are bundled.
+// The wire format for a bundle, which is a group of independent calls that share one request,
+// sequence number and result. `callers/bundler.ts` decides which calls to bundle.
 //
-//   body     number of calls · a block with the body of each call
-//   result   the completions of the calls that ran, as one value of bytes
+//   body     number of calls · one block containing each call's body
+//   result   the completions of the calls that ran, as a single byte array
 //
-// The leader may run only the first calls of a bundle. The others then have no completion.
+// The leader may stop partway through a bundle, in which case the remaining calls don't get a
+// completion.
 
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf } from "../data/encoder.ts";
@@ -19,7 +20,7 @@ export function encodeBundle(bodies: readonly Uint8Array[]): Uint8Array {
 }
 
 /**
- * Returns the bodies, which share the memory of `bundle`. Throws
+ * Returns the call bodies as views into `bundle`, without copying them. Throws
  * `QUORATE_INPUT_INVALID/malformedBytes`.
  */
 export function decodeBundle(bundle: Uint8Array): Uint8Array[] {
@@ -32,7 +33,7 @@ export function decodeBundle(bundle: Uint8Array): Uint8Array[] {
   return bodies;
 }
 
-/** Returns the number of calls without checking the bundle. */
+/** Returns the number of calls in a bundle without validating it. */
 export function bundleSize(bundle: Uint8Array): number {
   return Math.min(Math.max(1, bundle[0] ?? 1), maxBundleCalls);
 }

@@ -1,4 +1,4 @@
-// Calls of commands and queries, and their bytes, which are the body of a request.
+// Defines command and query calls, and how they're encoded in a request body.
 //
 //   single call   0 · path · input
 //   batch         number of calls, negative if the batch is atomic · path and input of each call
@@ -7,16 +7,20 @@ import { copyData, type Data, maxDataBytes } from "../data/plain-data.ts";
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf, type Encoder } from "../data/encoder.ts";
 
-/** A call of a command or query. */
+/** A call to a command or query. */
 export type Call = {
-  /** The definition's name in the state, a dot, and the command or query: `counters.add`. */
+  /**
+   * The command or query, qualified by its definition's name in the state, such as `counters.add`.
+   */
   readonly path: string;
   /** Must be plain data. */
   readonly input?: unknown;
-  /** Set for a query that a client retries, because it may have blocked another node. */
+  /**
+   * Set when a client retries a query, because the earlier attempt may have blocked another node.
+   */
   readonly isRetry?: true;
   /**
-   * The span of the client that has sent this query.
+   * The trace context of the client span that sent this query.
    *
    * @internal
    */
@@ -26,27 +30,30 @@ export type Call = {
 /** A call whose input is known to be plain data. */
 export type PlainCall = { readonly path: string; readonly input: Data | undefined };
 
-/** The calls of one request. An atomic batch keeps the writes of all its calls, or of none. */
+/**
+ * Several calls sent in one request. If the batch is atomic, either all of their writes are kept or
+ * none are.
+ */
 export type CallBatch<Each = Call> = {
   readonly calls: readonly Each[];
   readonly isAtomic: boolean;
 };
 
-/** The most calls in a batch. The leader runs them without a pause. */
+/** The maximum number of calls in a batch. The leader runs them all without yielding. */
 export const maxBatchCalls = 1000;
 
-/** A query that reads nothing. Its result only shows how recent the state of a node is. */
+/** A query that doesn't read anything, used only to find out how up to date a node's state is. */
 export const emptyQuery: Call = { path: "" };
 
 const SINGLE_CALL = 0;
 
-/** Returns the calls of a batch, or the single call. */
+/** Returns the calls in a batch, or a single call wrapped in an array. */
 export function callsIn(body: Call | CallBatch): readonly Call[] {
   return "path" in body ? [body] : body.calls;
 }
 
 /**
- * Returns a call that later changes of its input do not affect. Throws
+ * Copies a call so that it isn't affected if the input is modified later. Throws
  * `QUORATE_INPUT_INVALID/notPlainData`.
  */
 export function copyCall(call: Call): Call {
@@ -54,17 +61,17 @@ export function copyCall(call: Call): Call {
 }
 
 /**
- * Copies a call or a batch for `writeBody`. Unlike `copyCall`, it also checks inputs that are not
- * objects. Throws `QUORATE_INPUT_INVALID/notPlainData`.
+ * Copies a call or batch for `writeBody`. Unlike `copyCall`, this also validates primitive inputs.
+ * Throws `QUORATE_INPUT_INVALID/notPlainData`.
  */
 export function copyCallOrBatch(call: Call | CallBatch): PlainCall | CallBatch<PlainCall> {
   return "path" in call ? plainCall(call) : { ...call, calls: call.calls.map(plainCall) };
 }
 
-/** Returns the bytes of a call or a batch. Throws `QUORATE_INPUT_INVALID/notPlainData`. */
+/** Encodes a call or batch. Throws `QUORATE_INPUT_INVALID/notPlainData`. */
 export function encodeBody(call: Call | CallBatch): Uint8Array {
-  // The copy runs the getters of the input. They may encode a call too, so they must not run inside
-  // of `bytesOf`.
+  // Copy the input before entering `bytesOf`, which isn't re-entrant. Copying runs the input's
+  // getters, and they could encode another call.
   const plain = copyCallOrBatch(call);
   return bytesOf((writer) => writeBody(writer, plain));
 }
@@ -80,9 +87,10 @@ export function writeBody(writer: Encoder, call: PlainCall | CallBatch<PlainCall
   for (const each of calls) writeCall(writer, each);
 }
 
-/** Reads the bytes of `encodeBody`. Throws `QUORATE_INPUT_INVALID/malformedBytes`. */
+/** Decodes the output of `encodeBody`. Throws `QUORATE_INPUT_INVALID/malformedBytes`. */
 export function decodeBody(body: Uint8Array): PlainCall | CallBatch<PlainCall> {
-  // Without the limit, one megabyte of empty objects would take 64 MB of the leader's heap.
+  // Limit the decoded size. Otherwise one megabyte of empty objects would take up 64 MB of the
+  // leader's heap.
   const reader = new Decoder(body, maxDataBytes);
   const count = reader.wholeNumber(Number.MIN_SAFE_INTEGER);
   const call = count === SINGLE_CALL ? readCall(reader) : readBatch(reader, count);

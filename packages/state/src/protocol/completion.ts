@@ -1,5 +1,5 @@
-// The completion of a call, which is a result or a rejection, and its bytes. The log, the results
-// that are stored for retries, and the messages to callers all contain the same bytes.
+// Encodes and decodes a call's completion, which is either a return value or a rejection. The same
+// encoding is used in the log, in the results cached for retries, and in responses to callers.
 //
 //   ok         0 · value
 //   rejected   1 · code · details · message
@@ -12,14 +12,16 @@ import { Decoder } from "../data/decoder.ts";
 import { bytesOf, type Encoder } from "../data/encoder.ts";
 import { rejectionError } from "../definition/rejection.ts";
 
-/** The completion of a call that had no effect. */
+/** The completion of a call that was rejected and therefore had no effect. */
 export type Rejected = {
   readonly type: "rejected";
   readonly code: string;
   readonly details: Data | undefined;
-  /** Present if Quorate has rejected the call, and absent if the command has. */
+  /**
+   * Only set if the rejection came from Quorate itself rather than from the application's command.
+   */
   readonly message?: string;
-  /** Present if one call has caused the rejection of its whole batch: its position, from 0. */
+  /** If one call caused its whole batch to be rejected, the zero-based index of that call. */
   readonly step?: number;
 };
 
@@ -27,10 +29,13 @@ export type Completion = { readonly type: "ok"; readonly value: Data | undefined
 
 const kinds = { ok: 0, rejected: 1, rejectedAtStep: 2 } as const;
 
-/** The bytes of the most frequent completion, encoded once. */
+/** Success with no return value is the most common completion, so encode it once and reuse it. */
 const withoutValue = bytesOf((writer) => writer.values(kinds.ok, undefined));
 
-/** Returns a rejection by Quorate itself. Its caller gets `details` with the error. */
+/**
+ * Creates a rejection that comes from Quorate itself. `details` is attached to the error that the
+ * caller receives.
+ */
 export function rejectedWith(
   code: string,
   message: string,
@@ -40,8 +45,8 @@ export function rejectedWith(
 }
 
 /**
- * Returns true for a rejection that a leader with another release of the application might not
- * give.
+ * Returns true if the rejection depends on which release of the application the leader is running,
+ * meaning that a different leader might accept the same call.
  */
 export function dependsOnRelease(completion: Completion): boolean {
   if (completion.type === "ok" || completion.message === undefined) return false;
@@ -51,22 +56,24 @@ export function dependsOnRelease(completion: Completion): boolean {
   );
 }
 
-/** Returns the bytes of a completion. They may share a buffer with other results. */
+/**
+ * Encodes a completion. The returned bytes may share their underlying buffer with other results.
+ */
 export function encodeCompletion(completion: Completion): Uint8Array {
   if (completion.type === "ok" && completion.value === undefined) return withoutValue;
   return bytesOf((writer) => writeCompletion(writer, completion));
 }
 
-/** Reads the bytes of `encodeCompletion`. */
+/** Decodes a completion that was encoded by `encodeCompletion`. */
 export function decodeCompletion(bytes: Uint8Array): Completion {
   return readCompletion(new Decoder(bytes));
 }
 
 /**
- * Reads the result of a batch or a bundle, which holds the completions of its calls.
+ * Decodes the result of a batch or bundle into the completions of its individual calls.
  *
- * Throws `QUORATE_RESPONSE_INVALID` if the result is malformed or has fewer than `minCount`
- * completions. The calls may have taken effect, so that error has the outcome `unknown`.
+ * Throws `QUORATE_RESPONSE_INVALID` if the result is malformed or contains fewer than `minCount`
+ * completions. The error's outcome is `unknown`, because the calls may still have taken effect.
  */
 export function decodeCompletions(value: unknown, minCount: number): Completion[] {
   try {
@@ -117,7 +124,7 @@ function readRejected(reader: Decoder): Rejected {
   return typeof message === "string" ? { ...rejected, message } : rejected;
 }
 
-/** Returns the error that a caller gets for a rejection. */
+/** Converts a rejection into the error that is thrown to the caller. */
 export function errorOf(rejected: Rejected): QuorateError {
   const error = errorOfCall(rejected);
   const { step } = rejected;

@@ -1,5 +1,6 @@
-// The bytes of calls and their results, for authors of clients and servers.
-// These functions run for each message, so they check received bytes, but trust their types.
+// The wire format for calls and their results, for use by client and server implementations. These
+// functions run on every message, so they validate incoming bytes but assume that arguments match
+// their declared types.
 
 export { bundleSize, decodeBundle } from "./bundle.ts";
 export { type CallBatch, callsIn, copyCall, emptyQuery, encodeBody } from "./call.ts";

@@ -1,9 +1,9 @@
-// The requests that callers send to the leader, and their bytes. Requests are not written to the
-// log. The parts in brackets are optional.
+// Defines the requests that callers send to the leader, and their wire format. Requests are never
+// written to the log. Fields in brackets are optional.
 //
 //   call      kind and flags · [clearedStarts] · engine · [limit] · [number] · [key · began] ·
 //             [traces] · body
-//   traces    number of calls · the traceparent of each call, or an empty string
+//   traces    number of calls · each call's traceparent, or an empty string
 //   number    session · secret · sequence · acknowledged
 //   session   kind · [session · secret] · [acknowledged]
 
@@ -13,70 +13,85 @@ import { bytesOf, type Encoder } from "../data/encoder.ts";
 import { decodeBundle, maxBundleCalls } from "./bundle.ts";
 import { type Call, type CallBatch, copyCallOrBatch, decodeBody, writeBody } from "./call.ts";
 
-/** The id of a session, and the secret that proves that the caller has opened it. */
+/** A session ID, along with the secret that proves the caller is the one who opened the session. */
 export type SessionName = { readonly session: number; readonly secret: string };
 
-/** The number of a call in its session. The result is stored until the caller acknowledges it. */
+/**
+ * Identifies a call within its session. The cluster keeps the call's result until the caller
+ * acknowledges it.
+ */
 export type RequestId = SessionName & {
-  /** The first call of a session has the number 1. */
+  /** Sequence numbers start at 1 in each session. */
   readonly sequence: number;
-  /** The first sequence number whose result the caller still needs. */
+  /** The lowest sequence number for which the caller still needs a result. */
   readonly acknowledgedBelow: number;
 };
 
-/** Identifies a call, so that a retry gets the first result and has no second effect. */
+/**
+ * Identifies a call for deduplication, so that a retry returns the original result instead of
+ * taking effect twice.
+ */
 export type CallIdentity = PoisonMarks & {
   readonly requestId?: RequestId | undefined;
-  /** An idempotency key of 1 to 128 bytes. Its result is kept for the time `keyWindowMs`. */
+  /** An idempotency key of 1 to 128 bytes. The call's result is retained for `keyWindowMs`. */
   readonly key?: string | undefined;
-  /** For a call with a key: the `elapsedMs` at which it began, or an earlier one. Default 0. */
+  /**
+   * For a call with an idempotency key, an `elapsedMs` value from no later than when the call
+   * began. Defaults to 0.
+   */
   readonly beganMs?: number | undefined;
 };
 
-/** The evidence of a caller for the guard against poison commands, which runs on the leader. */
+/**
+ * What the caller knows about earlier attempts at a call. The leader uses this to detect poison
+ * commands.
+ */
 export type PoisonMarks = {
   /**
-   * True if an earlier attempt may have reached a leader that did not respond. The call itself may
-   * have stopped that leader, so the next leader runs it with a time limit.
+   * True if an earlier attempt may have reached a leader that never responded. Since the call
+   * itself could have brought that leader down, the next leader runs it with a time limit.
    */
   readonly isRetry?: boolean;
   /**
-   * True if two attempts got no response. Only then may a leader reject the call as poison without
-   * running it.
+   * True if two attempts have gone unanswered. Unless this is set, a leader isn't allowed to reject
+   * the call as poison without running it.
    */
   readonly wasLostTwice?: boolean;
   /**
-   * The retries that a leader has started without harm: the highest `details.clearedStarts` in the
-   * errors of earlier attempts.
+   * The number of retries that a leader has started and survived. This is the highest
+   * `details.clearedStarts` value in the errors from earlier attempts.
    */
   readonly clearedStarts?: number;
 };
 
-/** A request to run a call. Only the engine with the number `engine` reads `body`. */
+/**
+ * A request to run a call. `body` is opaque to everything except the engine identified by `engine`.
+ */
 export type CallRequest = CallIdentity & {
   readonly type: "call";
   readonly engine: number;
   readonly body: Uint8Array;
-  /** True if `body` is a bundle of several calls, as `bundle.ts` describes. */
+  /** True if `body` contains a bundle of several calls (see `bundle.ts`). */
   readonly isBundle?: boolean | undefined;
   /**
-   * The caller's span, or one for each call of a bundle. They are not part of the body, because a
-   * retry under the same key may belong to another trace.
+   * The caller's trace context, with one entry per call for a bundle. It's kept out of the body
+   * because a retry with the same idempotency key may belong to a different trace.
    */
   readonly traceparents?: readonly (string | undefined)[] | undefined;
   /**
-   * For how many milliseconds the call may block the leader. Calls of tables have no such limit. It
-   * is not part of the body, because a retry under the same key may have another limit.
+   * How long the call may block the leader, in milliseconds. Doesn't apply to table calls. It's
+   * kept out of the body because a retry with the same idempotency key may use a different limit.
    */
   readonly limitMs?: number | undefined;
   /**
-   * True if a follower must forward the request in a message of its own, because the other
-   * requests may wait for it. This field is not sent.
+   * True if a follower must forward this request in a separate message, because other requests may
+   * be blocked waiting for it. This field isn't sent over the wire.
    */
   readonly travelsAlone?: boolean | undefined;
   /**
-   * True if the caller holds a lock of the engine. Its node accepts the request even if too many
-   * calls wait, because those calls wait for that lock. This field is not sent.
+   * True if the caller holds one of the engine's locks. The node then accepts the request even if
+   * too many calls are already queued, because those calls are waiting for the lock to be released.
+   * This field isn't sent over the wire.
    */
   readonly holdsLock?: boolean | undefined;
 };
@@ -87,14 +102,14 @@ export type Request =
   | (SessionName & { readonly type: "keepSession"; readonly acknowledgedBelow: number })
   | (SessionName & { readonly type: "closeSession" });
 
-/** The number of the engine for tables. */
+/** The engine number that identifies the table engine. */
 export const TABLES = 0;
 
 const MAX_KEY_BYTES = 128;
 const TRACEPARENT_LENGTH = 55;
 
 const kinds = { call: 0x40, openSession: 0x20, keepSession: 0x21, closeSession: 0x22 } as const;
-/** The bits that are added to the kind of a call. */
+/** Flag bits that are ORed with `kinds.call` in the first byte of a call. */
 const flags = {
   requestId: 1,
   keyed: 2,
@@ -108,15 +123,16 @@ const flags = {
 
 const utf8 = new TextEncoder();
 
-/** Accepts an idempotency key. Nodes and clients check the keys of their users with it. */
+/** Schema that nodes and clients use to validate user-supplied idempotency keys. */
 export const keySchema: schema.Schema = schema.is(
   `a string of 1 to ${MAX_KEY_BYTES} bytes`,
   (key) => typeof key === "string" && isKey(key),
 );
 
 /**
- * Returns the bytes of a request for a call or a batch. Without a request id or a key in `name`, a
- * retry takes effect again. Throws `QUORATE_INPUT_INVALID/notPlainData`.
+ * Encodes a request for a call or batch. Unless `name` includes a request ID or an idempotency key,
+ * a retry will take effect a second time. Throws `QUORATE_INPUT_INVALID/notPlainData` if the input
+ * isn't plain data.
  */
 export function encodeCall(
   call: Call | CallBatch,
@@ -130,8 +146,8 @@ export function encodeCall(
 }
 
 /**
- * Reads a request with a single call, such as a query. Throws
- * `QUORATE_INPUT_INVALID/malformedBytes`.
+ * Decodes a request that contains a single call, such as a query. Throws
+ * `QUORATE_INPUT_INVALID/malformedBytes` if the bytes contain anything else.
  */
 export function decodeCall(bytes: Uint8Array): Call {
   const request = decodeRequest(bytes);
@@ -143,8 +159,8 @@ export function decodeCall(bytes: Uint8Array): Call {
 }
 
 /**
- * Returns the calls to tables in a request: a call, a batch, the calls of a bundle, or none. Throws
- * `QUORATE_INPUT_INVALID/malformedBytes`.
+ * Returns the table calls in a request, which may be a single call, a batch, the contents of a
+ * bundle, or nothing. Throws `QUORATE_INPUT_INVALID/malformedBytes` if the body can't be decoded.
  */
 export function callsOf(request: Request): readonly (Call | CallBatch)[] {
   if (request.type !== "call" || request.engine !== TABLES) return [];
@@ -152,25 +168,25 @@ export function callsOf(request: Request): readonly (Call | CallBatch)[] {
   return bodies.map((body) => decodeBody(body));
 }
 
-/** Returns the `traceparents` of a request that is no bundle. */
+/** Builds the `traceparents` field for a request that isn't a bundle. */
 export function traceparentsOf(traceparent: string | undefined): CallRequest["traceparents"] {
   return traceparent === undefined ? undefined : [traceparent];
 }
 
-/** Returns the most bytes that tracing adds to a request. */
+/** Returns an upper bound on the number of bytes that tracing adds to a request. */
 export function traceBytesOf({ traceparents }: Pick<CallRequest, "traceparents">): number {
   return (traceparents?.length ?? 0) * (TRACEPARENT_LENGTH + 5);
 }
 
-/** Returns true for the request of a bundle, without decoding it. */
+/** Returns true if an encoded request contains a bundle. Only the first byte is inspected. */
 export function isBundleRequest(bytes: Uint8Array): boolean {
   const first = bytes[0] ?? 0;
   return isCall(first) && (first & flags.bundle) !== 0;
 }
 
 /**
- * Returns the bytes of a call's first attempt, marked as a retry. A session request is returned
- * unchanged.
+ * Takes the encoded first attempt of a call and returns a copy that is marked as a retry. Session
+ * requests are returned unchanged.
  */
 export function markRetry(bytes: Uint8Array, marks: PoisonMarks): Uint8Array {
   const [first = 0] = bytes;
@@ -181,7 +197,7 @@ export function markRetry(bytes: Uint8Array, marks: PoisonMarks): Uint8Array {
   });
 }
 
-/** Returns the bytes of a call, or of a request about a session. */
+/** Encodes a call request or a session request. */
 export function encodeRequest(request: Request): Uint8Array {
   return bytesOf((writer) => {
     if (request.type === "call") {
@@ -196,8 +212,8 @@ export function encodeRequest(request: Request): Uint8Array {
 }
 
 /**
- * Reads a request. Its body shares the memory of `bytes`. Throws
- * `QUORATE_INPUT_INVALID/malformedBytes`.
+ * Decodes a request. The returned body is a view into `bytes`, not a copy. Throws
+ * `QUORATE_INPUT_INVALID/malformedBytes` if the request is malformed.
  */
 export function decodeRequest(bytes: Uint8Array): Request {
   const reader = new Decoder(bytes);
@@ -243,7 +259,7 @@ function writeCallHeader(
   }
 }
 
-/** Writes the first byte of a call, with what its earlier attempts have shown. */
+/** Writes a call's flags byte, including the poison marks collected from earlier attempts. */
 function writeFlags(
   writer: Encoder,
   otherFlags: number,
@@ -287,7 +303,10 @@ function readCallRequest(reader: Decoder, first: number): CallRequest {
   };
 }
 
-/** Ignores a traceparent of another format, because tracing must not fail a call. */
+/**
+ * Ignores traceparents in an unrecognized format, because a tracing problem should never fail a
+ * call.
+ */
 function readTraceparents(reader: Decoder): (string | undefined)[] {
   const count = reader.wholeNumber(1);
   if (count > maxBundleCalls) reader.fail(`more than ${maxBundleCalls} traces`);
@@ -330,6 +349,7 @@ function isCall(first: number): boolean {
 
 function isKey(key: string): boolean {
   if (key === "" || !key.isWellFormed()) return false;
-  // A code unit takes at most three bytes, so a short key need not be encoded to be measured.
+  // A UTF-16 code unit takes at most three bytes in UTF-8, so short keys can skip the encoding
+  // step.
   return 3 * key.length <= MAX_KEY_BYTES || utf8.encode(key).length <= MAX_KEY_BYTES;
 }

@@ -1,8 +1,8 @@
-// The result of a call: its completion and its place in the log. A caller in another process
-// receives the bytes of a result, or those of a failure if the call has no result.
+// A call's result consists of its completion and its position in the log. Remote callers receive
+// either an encoded result or, if the call didn't produce one, an encoded failure.
 //
-//   result    0, 1 if replayed, or 2 if a lease was missing · index · term · completion
-//   failure   4 · the properties of the error
+//   result    0, 1 if replayed, or 2 if there was no valid lease · index · term · completion
+//   failure   4 · the error's properties
 
 import { codeOf, type EntryId, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { fieldsOf } from "@quorate/contracts/internal";
@@ -11,22 +11,27 @@ import { Decoder } from "../data/decoder.ts";
 import { bytesOf } from "../data/encoder.ts";
 import { type Completion, errorOf, readCompletion, writeCompletion } from "./completion.ts";
 
-/** The committed completion of a call. */
+/** A call's completion, together with the log position at which it was committed. */
 export type CallResult = Completion &
   EntryId & {
-    /** True if the call is a duplicate, and this is the stored result of its first attempt. */
+    /**
+     * True if the call was a duplicate, in which case this is the cached result of the first
+     * attempt.
+     */
     readonly replayed: boolean;
-    /** True for a `lease` query that was served as `linearizable`, for lack of a valid lease. */
+    /**
+     * True if a `lease` query fell back to a `linearizable` read because there was no valid lease.
+     */
     readonly wasLeaseMissing?: boolean;
   };
 
-// The values of the first byte.
+// Possible values for the first byte of a response.
 const FIRST_TIME = 0;
 const REPLAYED = 1;
 const LEASE_MISSING = 2;
 const FAILURE = 4;
 
-/** Adds the position in the log to a completion. */
+/** Combines a completion with its log position to form a result. */
 export function resultOf(
   completion: Completion,
   { index, term }: EntryId,
@@ -36,13 +41,16 @@ export function resultOf(
   return { type: "ok", index, term, replayed, value: completion.value };
 }
 
-/** Returns the result of a call. If the call was rejected, throws an error with that code. */
+/**
+ * Returns the call's return value, or throws an error with the rejection's code if the call was
+ * rejected.
+ */
 export function unwrap(result: CallResult): unknown {
   if (result.type === "ok") return result.value;
   throw errorOf(result);
 }
 
-/** Returns the bytes with which a node responds to a call. */
+/** Encodes a node's response to a call. */
 export function encodeResult(result: CallResult): Uint8Array {
   return bytesOf((writer) => {
     writer.byte(firstByteOf(result));
@@ -52,7 +60,7 @@ export function encodeResult(result: CallResult): Uint8Array {
   });
 }
 
-/** Returns the bytes of an error that prevented a result, such as `QUORATE_NOT_LEADER`. */
+/** Encodes an error that prevented a call from producing a result, such as `QUORATE_NOT_LEADER`. */
 export function encodeFailure(error: unknown): Uint8Array {
   const failure = isQuorateError(error) ? error : unexpected(error);
   const fields = { ...fieldsOf(failure), code: codeOf(error) ?? failure.code };
@@ -64,15 +72,17 @@ export function encodeFailure(error: unknown): Uint8Array {
 }
 
 /**
- * Reads the bytes of `encodeResult`. For the bytes of `encodeFailure`, it throws the encoded error.
- * For any other bytes, it throws `QUORATE_INPUT_INVALID/malformedBytes` with an unknown outcome.
+ * Decodes a response produced by `encodeResult`. If the response came from `encodeFailure`, throws
+ * the error it contains. Anything else throws `QUORATE_INPUT_INVALID/malformedBytes` with an
+ * unknown outcome.
  */
 export function decodeResult(bytes: Uint8Array): CallResult {
   let response: CallResult | QuorateError;
   try {
     response = readResponse(new Decoder(bytes));
   } catch (cause) {
-    // Unlike a malformed request, a malformed response may belong to a call that took effect.
+    // The outcome is unknown because the call may have taken effect even though its response is
+    // malformed. That can't happen with a malformed request.
     const message = `the response cannot be read: ${messageOf(cause)}`;
     const hint = "read back before you retry the call, and check the versions and any proxy";
     throw new QuorateError({
@@ -91,7 +101,7 @@ export function decodeResult(bytes: Uint8Array): CallResult {
 function readResponse(reader: Decoder): CallResult | QuorateError {
   const flag = reader.byte();
   if (flag === FAILURE) {
-    // `encodeFailure` has written the argument of the constructor.
+    // `encodeFailure` writes exactly the fields that the `QuorateError` constructor takes.
     return new QuorateError(reader.value() as ConstructorParameters<typeof QuorateError>[0]);
   }
   if (flag > LEASE_MISSING) reader.fail(`unknown kind of result ${flag}`);
@@ -119,8 +129,8 @@ function unexpected(cause: unknown): QuorateError {
 }
 
 /**
- * Returns the details of an error, or an empty object if they are not plain data and so cannot be
- * sent.
+ * Returns a copy of an error's details. Only plain data can be sent over the wire, so anything else
+ * is replaced with an empty object.
  */
 function plainDetails(details: unknown): unknown {
   try {

@@ -1,12 +1,14 @@
-// The checksum of a record. Snapshots and effects contain checksums, so a change of this function
-// changes their format.
+// Computes record checksums. Checksums are stored in snapshots and effects, so changing the
+// algorithm changes both of those formats.
 
 import { Hash } from "../data/hash.ts";
 
-/** Two 32-bit integers. A sum of checksums wraps around in each lane. */
+/**
+ * A pair of 32-bit lanes. When checksums are added together, each lane wraps around independently.
+ */
 export type Checksum = readonly [number, number];
 
-/** Returns the checksum of a record. It is the same on every platform. */
+/** Computes a record's checksum. The result is the same on every platform. */
 export function recordChecksum(
   table: string,
   key: string,

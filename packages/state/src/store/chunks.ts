@@ -1,13 +1,13 @@
-// Stores most of a large value in a linked list of chunks, which lie in ordinary slots. A separate
-// buffer for each large value could not reuse the pages that small records have freed, and only the
-// garbage collector could release it.
+// Stores the bulk of a large value as a linked list of chunks, each in an ordinary slot. Giving
+// each large value its own buffer would be simpler, but it couldn't reuse pages freed by small
+// records, and the memory would only be released when the garbage collector ran.
 
 import { type Address, NONE, type Pages, startOf } from "./pages.ts";
 import { Slots } from "./slots.ts";
 
 /**
- * The offset of the link to the next chunk. A record has its link at the same offset, so it is the
- * head of its own list.
+ * Offset of the pointer to the next chunk. Records keep the pointer to their first chunk at the
+ * same offset, which lets a record act as the head of its own list.
  */
 const NEXT_CHUNK = 0;
 const PREVIOUS = 4;
@@ -15,13 +15,14 @@ const PAYLOAD = 8;
 export const CHUNK_BYTES = 8192;
 const PAYLOAD_BYTES = CHUNK_BYTES - PAYLOAD;
 
-/** Returns the number of chunks of a value. Every chunk is full. */
+/** Returns the number of chunks needed for a value. Chunks are always full, so this rounds down. */
 export function chunkCount(valueBytes: number): number {
   return Math.floor(valueBytes / PAYLOAD_BYTES);
 }
 
 /**
- * Returns the length of the tail: the end of a value that fills no chunk and stays in the record.
+ * Returns the length of a value's tail, which is the remainder that doesn't fill a whole chunk and
+ * is stored in the record itself.
  */
 export function tailBytes(valueBytes: number): number {
   return valueBytes % PAYLOAD_BYTES;
@@ -39,7 +40,7 @@ export class Chunks {
     });
   }
 
-  /** Stores all of `value` except its tail. */
+  /** Writes everything but the tail of `value` to new chunks and links them to `record`. */
   write(record: Address, value: Uint8Array): void {
     let previous = record;
     for (let offset = 0; offset + PAYLOAD_BYTES <= value.length; offset += PAYLOAD_BYTES) {
@@ -51,7 +52,7 @@ export class Chunks {
     this.#link(previous, NONE);
   }
 
-  /** Fills all of `value` except its tail. */
+  /** Copies the record's chunks into `value`, leaving the caller to fill in the tail. */
   read(record: Address, value: Uint8Array): void {
     let chunk = record;
     for (let offset = 0; offset + PAYLOAD_BYTES <= value.length; offset += PAYLOAD_BYTES) {
@@ -60,9 +61,7 @@ export class Chunks {
     }
   }
 
-  /**
-   * Frees the chunks of a record. This may move other chunks, but no record changes its address.
-   */
+  /** Frees a record's chunks. This may move other chunks, but never changes a record's address. */
   free(record: Address): void {
     for (let chunk = this.#next(record); chunk !== NONE; chunk = this.#next(record)) {
       this.#link(record, this.#next(chunk));
@@ -70,7 +69,9 @@ export class Chunks {
     }
   }
 
-  /** Updates the backward link of the next chunk after a record or chunk has moved. */
+  /**
+   * After a record or chunk has moved, updates the next chunk's back pointer to the new address.
+   */
   adopt(moved: Address): void {
     this.#link(moved, this.#next(moved));
   }

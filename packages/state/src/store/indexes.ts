@@ -1,5 +1,5 @@
-// The records with their indexes, and the sums of their sizes and checksums. Each table has a tree
-// by key. One further tree orders all records that have a deadline.
+// Maintains the indexes over the records, along with running totals of their sizes and checksums.
+// Each table has a tree ordered by key, and one extra tree orders all records that have a deadline.
 
 import type { Checksum } from "./checksum.ts";
 import { field } from "./layout.ts";
@@ -9,7 +9,7 @@ import { type RecordContent, Records } from "./records.ts";
 import { type Order, Tree } from "./tree.ts";
 
 export type TableIndex = {
-  /** Valid only in this process, because nodes number their tables differently. */
+  /** Only meaningful within this process, because each node numbers its tables independently. */
   readonly id: number;
   readonly name: string;
   readonly byKey: Tree;
@@ -23,8 +23,9 @@ export class IndexedRecords {
   readonly records: Records;
   readonly byDeadline: Tree;
   /**
-   * The generation of new keys, which each snapshot increments. A key keeps its generation until it
-   * is deleted, so a snapshot can recognise the keys that were added after it began.
+   * The generation assigned to newly inserted keys, incremented whenever a snapshot starts. A key
+   * keeps its generation until it's deleted, so a snapshot can tell which keys were added after it
+   * began.
    */
   generation = 0;
   size = 0;
@@ -57,8 +58,8 @@ export class IndexedRecords {
   }
 
   /**
-   * Returns all tables in the order of their names, including empty tables. The returned list never
-   * changes.
+   * Returns all tables, including empty ones, sorted by name. The returned array is never modified,
+   * so callers can hold on to it.
    */
   tables(): readonly TableIndex[] {
     if (this.#sortedTables.length < this.#tablesById.length) {
@@ -86,17 +87,17 @@ export class IndexedRecords {
     return record;
   }
 
-  /** Adds a record whose key is not in the table. */
+  /** Inserts a record. The key must not already exist in the table. */
   insert(table: TableIndex, content: RecordContent): void {
     this.#add(table, content, this.records.atKey(content.key));
   }
 
-  /** Adds a record whose key is greater than all keys of the table. */
+  /** Appends a record. The key must sort after every existing key in the table. */
   append(table: TableIndex, content: RecordContent): void {
     this.#add(table, content, atEnd);
   }
 
-  /** Replaces the content of a record. The key must be the same. */
+  /** Replaces a record's content. The new content must have the same key. */
   update(old: Address, content: RecordContent): void {
     this.#unregister(old);
     if (this.records.canOverwrite(old, content)) {
@@ -104,8 +105,8 @@ export class IndexedRecords {
       this.#register(old);
       return;
     }
-    // The old record is freed last. Freeing moves other records, and the new value may be a view of
-    // such a record.
+    // Free the old record last, because freeing moves other records and the new value may be a view
+    // into one of them.
     const table = this.tableOf(old);
     const record = this.records.create(table.id, content);
     table.byKey.replace(record, this.records.atKey(content.key));
@@ -133,7 +134,7 @@ export class IndexedRecords {
     this.#register(record);
   }
 
-  /** Adds a record to the sums and to the index of deadlines. */
+  /** Adds a record to the running totals and, if it has a deadline, to the deadline index. */
   #register(record: Address): void {
     this.#count(record, 1);
     const position = this.#atDeadlineOf(record);
@@ -160,7 +161,10 @@ export class IndexedRecords {
     if (position !== undefined) this.byDeadline.replace(to, position);
   }
 
-  /** Equal deadlines are ordered by table and key, so that all nodes have the same order. */
+  /**
+   * Breaks ties between equal deadlines by table name and then key, so that the order is the same
+   * on every node.
+   */
   #atDeadlineOf(record: Address): Order | undefined {
     const deadlineMs = this.records.deadlineOf(record);
     if (deadlineMs === undefined) return undefined;

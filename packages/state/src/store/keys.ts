@@ -1,6 +1,6 @@
-// The bytes of a key. Each UTF-16 code unit is encoded on its own in the scheme of UTF-8, which is
-// known as CESU-8. These bytes sort like strings under JavaScript's `<`. Real UTF-8 does not,
-// because it sorts emoji after U+FFFF.
+// Keys are stored as CESU-8, which applies the UTF-8 encoding to each UTF-16 code unit separately.
+// This makes the encoded bytes sort in the same order as JavaScript's `<` operator on strings.
+// Standard UTF-8 wouldn't, because it sorts emoji after U+FFFF.
 
 import { maxKeyLength } from "../definition/table.ts";
 
@@ -13,7 +13,7 @@ export function keyBytesOf(key: string): number {
   return sizeBytes;
 }
 
-/** Writes a key at `start`, and returns the offset after it. */
+/** Encodes a key at offset `start` and returns the offset just past its last byte. */
 export function writeKey(bytes: Uint8Array, start: number, key: string): number {
   let offset = start;
   for (let index = 0; index < key.length; index++) {
@@ -33,7 +33,8 @@ export function writeKey(bytes: Uint8Array, start: number, key: string): number 
 }
 
 /**
- * Reads a key. `end` is exclusive. Corrupted bytes yield a wrong key, which the checksum detects.
+ * Decodes the key between `start` and `end` (exclusive). The bytes aren't validated, so corruption
+ * produces a wrong key, which is then caught by the record's checksum.
  */
 export function readKey(bytes: Uint8Array, start: number, end: number): string {
   let key = "";
@@ -48,7 +49,7 @@ export function readKey(bytes: Uint8Array, start: number, end: number): string {
       unit = ((unit & 0x1f) << 6) | ((bytes[offset++] ?? 0) & 0x3f);
     }
     units.push(unit);
-    // Too many arguments would overflow the stack.
+    // Convert in batches, since spreading too many arguments would overflow the stack.
     if (units.length === maxKeyLength) {
       key += String.fromCharCode(...units);
       units = [];
@@ -58,8 +59,8 @@ export function readKey(bytes: Uint8Array, start: number, end: number): string {
 }
 
 /**
- * The encoded key that a search looks for. The store reuses one instance, so that a search
- * allocates nothing.
+ * Holds the encoded key being searched for. The store reuses a single instance to avoid allocating
+ * on every search.
  */
 export class SearchKey {
   readonly #bytes = new Uint8Array(3 * (maxKeyLength + 1));
@@ -67,18 +68,22 @@ export class SearchKey {
   #sizeBytes = 0;
 
   set(key: string): void {
-    // Code units beyond this length cannot change the order relative to a stored key.
+    // Stored keys are never longer than `maxKeyLength`, so truncating one code unit past that
+    // doesn't affect any comparison.
     const relevant = key.length > maxKeyLength ? key.slice(0, maxKeyLength + 1) : key;
     this.#sizeBytes = writeKey(this.#bytes, 0, relevant);
   }
 
-  /** Like `set`, for a key that is already encoded. */
+  /** Like `set`, but takes a key that is already encoded. */
   copy(encoded: Uint8Array): void {
     this.#bytes.set(encoded);
     this.#sizeBytes = encoded.length;
   }
 
-  /** Returns a negative number if this key is before the key at `start`, and 0 if it is equal. */
+  /**
+   * Compares the search key with the stored key at `start`. The result is negative if the search
+   * key sorts first, and 0 if they're equal.
+   */
   compare(view: DataView, start: number, sizeBytes: number): number {
     const own = this.#view;
     const commonBytes = Math.min(this.#sizeBytes, sizeBytes);

@@ -1,13 +1,14 @@
-// The bytes of a record in its slot: a header, the key, and the tail of the value (`chunks.ts`).
-// The header contains the record's nodes in both indexes, so the indexes take no other memory.
+// Defines how a record is laid out in its slot: a header, then the key, then the tail of the value
+// (see `chunks.ts`). The tree nodes for both indexes are embedded in the header, so the indexes
+// don't need any memory of their own.
 
 import { CHUNK_BYTES, chunkCount, tailBytes } from "./chunks.ts";
 import { keyBytesOf } from "./keys.ts";
 import { slotBytesFor } from "./slots.ts";
 
 /**
- * The offsets in a slot. The first 4 bytes link to the first chunk. A field has 4 bytes unless
- * noted.
+ * Field offsets within a slot. The first 4 bytes point to the value's first chunk. Fields are 4
+ * bytes wide unless noted otherwise.
  */
 export const field = {
   tableId: 4,
@@ -16,11 +17,14 @@ export const field = {
   checksum: 12,
   /** 2 bytes. */
   keyBytes: 20,
-  /** 1 byte: the offset of the key. It also shows whether the record has a deadline. */
+  /**
+   * 1 byte. The header size gives the key's offset, and also tells us whether the record has a
+   * deadline.
+   */
   headerBytes: 22,
-  /** 17 bytes: see `tree.ts`. */
+  /** 17 bytes. See `tree.ts` for the layout. */
   keyNode: 23,
-  /** 8 bytes. Only a record with a deadline has this field and the next. */
+  /** 8 bytes. This field and `deadlineNode` are only present if the record has a deadline. */
   deadlineMs: 40,
   /** 17 bytes. */
   deadlineNode: 48,
@@ -38,7 +42,8 @@ export function recordSlotBytes(key: string, valueBytes: number, hasDeadline: bo
 }
 
 /**
- * Returns the memory that a record takes, including its indexes. All nodes get the same result.
+ * Returns the number of bytes of memory a record uses, including its index entries. The result is
+ * the same on every node.
  */
 export function recordSize(key: string, valueBytes: number, hasDeadline: boolean): number {
   return recordSlotBytes(key, valueBytes, hasDeadline) + chunkCount(valueBytes) * CHUNK_BYTES;

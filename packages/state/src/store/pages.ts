@@ -1,22 +1,27 @@
-// Memory outside of the JavaScript heap. All pages have the same size, so a page that held small
-// records can later hold large records.
+// Manages off-heap memory in fixed-size pages. Because all pages are the same size, a page that
+// once held small records can be reused for large ones.
 //
-// Pages are cut from large blocks and lie without gaps: when a page is freed, the last page moves
-// into its place. Otherwise a few scattered pages could keep all blocks in memory.
+// Pages are carved out of large blocks and kept contiguous: when a page is freed, the last page is
+// moved into the gap. Otherwise a few scattered pages could keep every block from being released.
 
 export const PAGE_BYTES: number = 64 * 1024;
 const SLOT_BITS = 11;
 const SLOT_MASK = (1 << SLOT_BITS) - 1;
 const MAX_PAGES = 2 ** (31 - SLOT_BITS);
 /**
- * The system's allocator returns a block of this size to the operating system, but may keep smaller
- * blocks.
+ * Large enough that the system allocator returns a freed block to the operating system, which it
+ * may not do for smaller blocks.
  */
 const MAX_BLOCK_BYTES = 32 * 1024 * 1024;
 
-/** The id of a page and the number of a slot in it. Moving a page changes no address. */
+/**
+ * A page ID and a slot number packed into one integer. Addresses stay valid when a page is moved.
+ */
 export type Address = number;
-/** The null pointer, which unlike `undefined` can be stored in bytes. No page has the id 0. */
+/**
+ * The null address. Unlike `undefined`, it can be stored in a byte buffer. Page ID 0 is reserved so
+ * that no real address is zero.
+ */
 export const NONE: Address = 0;
 
 type Block = { readonly bytes: Uint8Array; readonly view: DataView };
@@ -24,11 +29,14 @@ type Block = { readonly bytes: Uint8Array; readonly view: DataView };
 export type Page = {
   readonly id: number;
   readonly slotBytes: number;
-  /** The page occupies `PAGE_BYTES` from `start` in the block that `bytes` and `view` show. */
+  /**
+   * `bytes` and `view` cover the whole block. This page occupies the `PAGE_BYTES` beginning at
+   * `start`.
+   */
   bytes: Uint8Array;
   view: DataView;
   start: number;
-  /** The position of the page among all pages. */
+  /** The page's index when all pages are listed in memory order. */
   place: number;
 };
 
@@ -36,19 +44,20 @@ export function addressOf(page: Page, slot: number): Address {
   return (page.id << SLOT_BITS) | slot;
 }
 
-/** Returns the offset of a slot in the `bytes` and the `view` of its page. */
+/** Returns a slot's byte offset within `page.bytes` and `page.view`. */
 export function startOf(page: Page, address: Address): number {
   return page.start + (address & SLOT_MASK) * page.slotBytes;
 }
 
 /**
- * Reuses freed blocks until the garbage collector takes them. Otherwise a store that shrinks and
- * grows would allocate new blocks while the old blocks still occupy memory.
+ * Makes freed blocks available for reuse until they're garbage collected. Otherwise a store that
+ * shrinks and then grows again would allocate new blocks while the old ones were still taking up
+ * memory.
  */
 export class BlockPool {
   readonly #bySize = new Map<number, WeakRef<Block>[]>();
 
-  /** Returns a block with arbitrary content. */
+  /** Returns a block of the given size. Reused blocks aren't zeroed. */
   take(sizeBytes: number): Block {
     const freed = this.#bySize.get(sizeBytes) ?? [];
     while (freed.length > 0) {
@@ -81,7 +90,7 @@ export class Pages {
     return this.#byId[address >> SLOT_BITS] ?? noPage(address);
   }
 
-  /** Reads the 32-bit integer at the offset `field` of a slot. */
+  /** Reads the 32-bit integer at offset `field` within a slot. */
   get(address: Address, field: number): number {
     const page = this.of(address);
     return page.view.getInt32(startOf(page, address) + field, true);
@@ -121,14 +130,17 @@ export class Pages {
     if (emptiesBlock) this.#removeBlock();
   }
 
-  /** Releases all memory at once. The pages cannot be used afterwards. */
+  /** Releases all blocks at once. The pages must not be used afterwards. */
   close(): void {
     this.#byId.length = 0;
     this.#byPlace.length = 0;
     while (this.#blocks.length > 0) this.#removeBlock();
   }
 
-  /** Blocks double in size, so that a small store stays small. */
+  /**
+   * Each block is twice the size of the last, up to a limit, so that a small store doesn't allocate
+   * much memory.
+   */
   #addBlock(): Block {
     const sizeBytes = Math.min(PAGE_BYTES * 2 ** this.#blocks.length, MAX_BLOCK_BYTES);
     const block = this.#pool.take(sizeBytes);

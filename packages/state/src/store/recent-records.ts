@@ -1,6 +1,6 @@
-// A cache of the addresses of recently found records. On the leader, a write looks up its key
-// twice: when the command runs, and when it commits. Each search in the tree compares 10 to 25
-// records.
+// Caches the addresses of records that were looked up recently. The leader looks up every written
+// key twice, once when the command runs and again when it commits, and each tree search takes 10 to
+// 25 key comparisons.
 
 import { Hash } from "../data/hash.ts";
 import { type Address, NONE } from "./pages.ts";
@@ -8,16 +8,16 @@ import { type Address, NONE } from "./pages.ts";
 const PLACES = 4096;
 
 /**
- * A direct-mapped cache. Different keys share a place, so the caller must compare the key of the
- * record that it gets.
+ * A direct-mapped cache. Different keys can map to the same entry, so the caller must check that
+ * the returned record has the key it's looking for.
  */
 export class RecentRecords {
   readonly #addresses = new Int32Array(PLACES);
-  /** The epoch in which each address was stored. Only addresses of the current epoch are valid. */
+  /** The epoch in which each address was cached. Addresses from earlier epochs are stale. */
   readonly #epochs = new Float64Array(PLACES);
   #epoch = 1;
 
-  /** Returns the address of some record that exists, or `NONE`. */
+  /** Returns `NONE` or the address of a live record, which may belong to a different key. */
   get(place: number): Address {
     return this.#epochs[place] === this.#epoch ? (this.#addresses[place] ?? NONE) : NONE;
   }
@@ -28,15 +28,18 @@ export class RecentRecords {
   }
 
   /**
-   * Invalidates all addresses. Call it when a record is freed, because that may move any other
-   * record.
+   * Invalidates all cached addresses. Must be called whenever a record is freed, because freeing
+   * can move any other record.
    */
   clear(): void {
     this.#epoch += 1;
   }
 }
 
-/** Returns the place of a key in the cache. A collision only costs a search in the tree. */
+/**
+ * Hashes a key to its cache entry. Collisions are harmless, since the lookup falls back to the
+ * tree.
+ */
 export function placeOf(tableId: number, key: string): number {
   const hash = new Hash();
   hash.add(tableId);

@@ -1,12 +1,13 @@
-// The committed records of all tables, as bytes outside of the JavaScript heap. From the bottom up:
+// Stores the committed records of every table as bytes outside the JavaScript heap. The layers,
+// from the bottom up, are:
 //
-//   pages.ts, slots.ts, chunks.ts   memory without fragmentation
-//   layout.ts, keys.ts, records.ts  the bytes of one record
-//   tree.ts, indexes.ts             records by key and by deadline
-//   recent-records.ts               a cache in front of the tree
-//   snapshot*.ts                    the state of one moment, read while writes go on
+//   pages.ts, slots.ts, chunks.ts   fragmentation-free memory allocation
+//   layout.ts, keys.ts, records.ts  record encoding
+//   tree.ts, indexes.ts             indexes by key and by deadline
+//   recent-records.ts               a lookup cache in front of the tree
+//   snapshot*.ts                    point-in-time snapshots that don't block writes
 //
-// The pages in use exceed `sizeBytes` by at most one page for each size of slot, about 4 MiB.
+// Page usage exceeds `sizeBytes` by at most one page per slot size, or about 4 MiB in total.
 
 import { maxKeyLength } from "../definition/table.ts";
 import { type Checksum, recordChecksum } from "./checksum.ts";
@@ -24,13 +25,13 @@ export type RecordTable = {
   readonly name: string;
   readonly size: number;
   get(key: string): StoredRecord | undefined;
-  /** Stores a copy of the value. The key must not be longer than `maxKeyLength`. */
+  /** Stores a copy of `value`. The key must be no longer than `maxKeyLength`. */
   set(key: string, value: Uint8Array, deadlineMs: number | undefined): void;
   /** Returns true if the key existed. */
   delete(key: string): boolean;
   /**
-   * Yields the records from `firstKey` (inclusive) in ascending order. The store must not change
-   * during the iteration.
+   * Yields records in ascending key order, starting at `firstKey` (inclusive). The store must not
+   * be modified during iteration.
    */
   from(firstKey: string): Iterable<StoredRecord>;
 };
@@ -44,7 +45,7 @@ export class RecordStore {
   readonly #snapshots = new Set<Snapshot>();
   #lastLoaded: { readonly table: string; readonly key: string } | undefined;
 
-  /** The number of records in all tables. */
+  /** The total number of records across all tables. */
   get size(): number {
     return this.#live.size;
   }
@@ -65,7 +66,7 @@ export class RecordStore {
     return first === NONE ? Infinity : (this.#live.records.deadlineOf(first) ?? Infinity);
   }
 
-  /** Returns a table, and creates it if necessary. Snapshots leave out empty tables. */
+  /** Returns the named table, creating it if necessary. Empty tables are omitted from snapshots. */
   table(name: string): RecordTable {
     let table = this.#tables.get(name);
     if (table === undefined) {
@@ -75,15 +76,15 @@ export class RecordStore {
     return table;
   }
 
-  /** Returns the tables that have records, in the order of their names. */
+  /** Returns all non-empty tables, sorted by name. */
   tables(): readonly RecordTable[] {
     const filled = this.#live.tables().filter(({ size }) => size > 0);
     return filled.map(({ name }) => this.table(name));
   }
 
   /**
-   * Yields the records that have a deadline, ordered by deadline, table and key. The store must not
-   * change during the iteration.
+   * Yields every record that has a deadline, ordered by deadline, then table, then key. The store
+   * must not be modified during iteration.
    */
   *byDeadline(): Iterable<Deadline> {
     const { records, byDeadline } = this.#live;
@@ -97,11 +98,12 @@ export class RecordStore {
   }
 
   /**
-   * Returns the current state in chunks of about 64 KiB. A record is never split, and equal states
-   * give equal chunks.
+   * Returns a snapshot of the current state as chunks of about 64 KiB. Records are never split
+   * across chunks, and the same state always produces the same chunks.
    *
-   * Writes may continue, and save copies of the old records for the snapshot. So read the iterator
-   * to its end, or call `return`. `next` throws `QUORATE_STATE_CORRUPT` if a record is corrupted.
+   * Writes can continue while the snapshot is open, but they have to keep copies of the old records
+   * for it, so either exhaust the iterator or call `return`. `next` throws `QUORATE_STATE_CORRUPT`
+   * if it finds a corrupted record.
    */
   snapshot(): IterableIterator<Uint8Array> {
     const snapshot: Snapshot = new Snapshot(this.#live, this.#pool, () => {
@@ -112,10 +114,11 @@ export class RecordStore {
   }
 
   /**
-   * Adds the next chunk of a snapshot to a store that has had no other writes. The caller must
-   * compare `checksum` at the end, to detect a lost chunk.
+   * Loads the next chunk of a snapshot. The store must not have received any other writes. After
+   * the last chunk, the caller must verify `checksum` to detect missing chunks.
    *
-   * Throws `QUORATE_SNAPSHOT_CORRUPT`. The store must then be discarded.
+   * Throws `QUORATE_SNAPSHOT_CORRUPT` if the chunk is invalid, in which case the store must be
+   * discarded.
    */
   load(chunk: Uint8Array): void {
     readChunk(chunk, (table, record) => {

@@ -1,4 +1,4 @@
-// Writes records into slots, reads them, and compares their keys. `layout.ts` shows their bytes.
+// Reads and writes records in slots, and compares their keys. See `layout.ts` for the byte layout.
 
 import type { Checksum } from "./checksum.ts";
 import { CHUNK_BYTES, Chunks, chunkCount, tailBytes } from "./chunks.ts";
@@ -10,7 +10,7 @@ import type { Order } from "./tree.ts";
 
 export type RecordContent = {
   readonly key: string;
-  /** May be a view of the store, which is valid until the next write. */
+  /** May be a view into the store's memory, in which case it's only valid until the next write. */
   readonly value: Uint8Array;
   readonly deadlineMs: number | undefined;
   readonly checksum: Checksum;
@@ -34,7 +34,7 @@ export class Records {
     });
   }
 
-  /** Stores a record, without adding it to an index. No other record moves. */
+  /** Stores a record without indexing it. This never moves other records. */
   create(tableId: number, content: RecordContent): Address {
     const { key, value, deadlineMs } = content;
     const hasDeadline = deadlineMs !== undefined;
@@ -51,7 +51,10 @@ export class Records {
     return record;
   }
 
-  /** Returns true if new content for the same key fits the slot, and no chunks are involved. */
+  /**
+   * Returns true if the record can be updated in place, which requires the new content to have the
+   * same slot layout and neither value to use chunks.
+   */
   canOverwrite(record: Address, { key, value, deadlineMs }: RecordContent): boolean {
     const hasDeadline = deadlineMs !== undefined;
     return (
@@ -61,7 +64,10 @@ export class Records {
     );
   }
 
-  /** Writes the checksum, the deadline and the tail of the value. */
+  /**
+   * Writes the checksum, deadline and value tail in place, leaving the key and any chunks
+   * untouched.
+   */
   overwrite(record: Address, { value, deadlineMs, checksum }: RecordContent): void {
     const page = this.pages.of(record);
     const start = startOf(page, record);
@@ -73,13 +79,16 @@ export class Records {
     if (deadlineMs !== undefined) page.view.setFloat64(start + field.deadlineMs, deadlineMs, true);
   }
 
-  /** Frees a record that was removed from the indexes. This may move any other record. */
+  /**
+   * Frees a record, which must already have been removed from the indexes. This may move any other
+   * record.
+   */
   free(record: Address): void {
     this.#chunks.free(record);
     this.#slots.free(record);
   }
 
-  /** Reads a record. Pass `key` if you have it, to save decoding it. */
+  /** Reads a record. Pass `key` if it's already known, to avoid decoding it again. */
   read(record: Address, key: string = this.keyOf(record)): StoredRecord {
     return {
       key,
@@ -115,15 +124,15 @@ export class Records {
   }
 
   /**
-   * Returns the position of a key, for a search in a tree. All stores share one search key, so the
-   * result is valid only until the next call of `atKey` or `atKeyOf`.
+   * Returns a comparator for finding `key` in a tree. All stores share a single search key buffer,
+   * so the comparator is only valid until the next call to `atKey` or `atKeyOf`.
    */
   atKey(key: string): Order {
     searchKey.set(key);
     return this.#compareWithSearchKey;
   }
 
-  /** Like `atKey`, for the key of a record. */
+  /** Like `atKey`, but takes the key from an existing record. */
   atKeyOf(record: Address): Order {
     const { bytes } = this.pages.of(record);
     searchKey.copy(bytes.subarray(this.#keyStart(record), this.#keyEnd(record)));

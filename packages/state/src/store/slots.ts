@@ -1,13 +1,13 @@
-// An allocator without fragmentation. Each page holds slots of one size, and the slots of each size
-// lie without gaps: when a slot is freed, the last slot moves into its place. So the memory in use
-// depends only on the current records, and the store never needs a compaction.
+// A slot allocator that never fragments. Each page holds slots of a single size, and the slots in
+// each size class are kept contiguous: when one is freed, the last slot is moved into the gap. As a
+// result, memory usage depends only on the records currently stored, and the store never needs
+// compacting.
 
 import { type Address, addressOf, PAGE_BYTES, type Page, type Pages, startOf } from "./pages.ts";
 
-/** Returns the size of the slot that holds `sizeBytes`, which must be 32 to `PAGE_BYTES`. */
+/** Rounds `sizeBytes` up to a slot size. `sizeBytes` must be between 32 and `PAGE_BYTES`. */
 export function slotBytesFor(sizeBytes: number): number {
-  // There are only eight sizes for each power of two, because every size in use costs one partly
-  // empty page.
+  // Use only eight size classes per power of two, because every class in use wastes part of a page.
   const step = Math.max(8, 1 << (28 - Math.clz32(sizeBytes)));
   const rounded = Math.ceil(sizeBytes / step) * step;
   const slotsInPage = Math.floor(PAGE_BYTES / rounded);
@@ -17,8 +17,8 @@ export function slotBytesFor(sizeBytes: number): number {
 type SizeClass = { readonly pages: Page[]; readonly slotsInPage: number; count: number };
 
 /**
- * Called when a slot moves, to update every pointer to it. During the call, both addresses hold the
- * content.
+ * Called when a slot is moved, so that all pointers to it can be updated. The slot's contents can
+ * be read at both addresses until the callback returns.
  */
 export type OnMove = (from: Address, to: Address) => void;
 
@@ -32,7 +32,7 @@ export class Slots {
     this.#onMove = onMove;
   }
 
-  /** Returns a slot with arbitrary content. No other slot moves. */
+  /** Allocates a slot without zeroing it. This never moves other slots. */
   allocate(slotBytes: number): Address {
     const sizeClass = this.#classOf(slotBytes);
     const slot = sizeClass.count % sizeClass.slotsInPage;
@@ -46,8 +46,8 @@ export class Slots {
   }
 
   /**
-   * Frees a slot. This may move another slot and a page, so all addresses and views that the caller
-   * holds become invalid.
+   * Frees a slot. Filling the gap may move another slot and a page, which invalidates any addresses
+   * and views that the caller is holding.
    */
   free(address: Address): void {
     const page = this.#pages.of(address);

@@ -1,11 +1,13 @@
-// The format of a snapshot's chunks. A chunk is a sequence of items, and begins with a table.
+// Defines the format of snapshot chunks. Each chunk is a sequence of items, the first of which must
+// be a table.
 //
 //   table:   tag 1, name
 //   record:  tag 2, checksum (8 bytes), key, value
 //            tag 3, deadline (8 bytes), checksum (8 bytes), key, value
 //
-// A record belongs to the table before it. Names, keys and values begin with their length in bytes
-// (4 bytes). Numbers are big-endian, and strings are encoded as in `keys.ts`.
+// A record belongs to the most recent table item. Names, keys and values are prefixed with their
+// byte length as a 4-byte integer. Numbers are big-endian, and strings are encoded as described in
+// `keys.ts`.
 
 import { QuorateError } from "@quorate/contracts";
 import { maxKeyLength } from "../definition/table.ts";
@@ -13,9 +15,9 @@ import { type Checksum, isSameChecksum, recordChecksum } from "./checksum.ts";
 import { keyBytesOf, readKey, writeKey } from "./keys.ts";
 import type { RecordContent } from "./records.ts";
 
-/** A chunk ends with the record that reaches this size. */
+/** Target chunk size. Records aren't split, so the last record can take a chunk over this size. */
 const CHUNK_BYTES = 64 * 1024;
-/** Room for the last record, so that most chunks need no second buffer. */
+/** Extra room for the last record, so that the buffer rarely has to be reallocated. */
 const SPARE_BYTES = 1024;
 const MAX_RECORD_OVERHEAD_BYTES = 25;
 const tag = { table: 1, record: 2, recordWithDeadline: 3 } as const;
@@ -76,7 +78,10 @@ export class ChunkWriter {
   }
 }
 
-/** Calls `onRecord` for each verified record. Throws `QUORATE_SNAPSHOT_CORRUPT`. */
+/**
+ * Verifies each record in a chunk and passes it to `onRecord`. Throws `QUORATE_SNAPSHOT_CORRUPT` if
+ * the chunk is malformed or a checksum doesn't match.
+ */
 export function readChunk(
   chunk: Uint8Array,
   onRecord: (table: string, record: RecordContent) => void,
@@ -151,7 +156,7 @@ class ChunkReader {
     return this.#bytes.subarray(start, this.#offset);
   }
 
-  /** Moves past `sizeBytes` bytes, and returns the offset at which they begin. */
+  /** Consumes `sizeBytes` bytes and returns their starting offset. */
   #advance(sizeBytes: number): number {
     const start = this.#offset;
     if (sizeBytes < 0 || start + sizeBytes > this.#bytes.length) {

@@ -1,9 +1,10 @@
-// Reads the records of one moment while writes continue. A cursor moves through the live records by
-// table and key, and skips the keys that were added later. Before a write changes a record ahead of
-// the cursor, the snapshot saves a copy. It frees the copy when the cursor passes it.
+// Reads a point-in-time view of the store without blocking writes, using copy-on-write. A cursor
+// walks the live records in table and key order, skipping keys that were added after the snapshot
+// began. Before a write changes a record that the cursor hasn't reached yet, the snapshot saves a
+// copy, which is freed once the cursor passes it.
 //
-// So the extra memory is the size of the unread records that have changed, each counted once. It
-// never exceeds the unread part of the snapshot, however many writes there are.
+// The memory overhead is therefore one copy of each unread record that has changed. No matter how
+// many writes there are, it never exceeds the size of the unread part of the snapshot.
 
 import { QuorateError } from "@quorate/contracts";
 import { isSameChecksum, recordChecksum } from "./checksum.ts";
@@ -15,14 +16,14 @@ import type { RecordContent } from "./records.ts";
 export class Snapshot implements IterableIterator<Uint8Array> {
   readonly #live: IndexedRecords;
   /**
-   * The saved copies. They have their own pages, because freeing a copy must not move a live record
-   * of which a query or command holds a view.
+   * Copies of records that have changed since the snapshot began. They're kept in separate pages so
+   * that freeing a copy can't move a live record while a query or command holds a view into it.
    */
   readonly #saved: IndexedRecords;
   readonly #generation: number;
   readonly #tables: readonly TableIndex[];
   readonly #onRelease: () => void;
-  /** The cursor: a position in `#tables`, and the lowest key there that is still unread. */
+  /** The cursor, made up of an index into `#tables` and the lowest unread key in that table. */
   #tablePosition = 0;
   #firstUnreadKey = "";
 
@@ -36,8 +37,8 @@ export class Snapshot implements IterableIterator<Uint8Array> {
   }
 
   /**
-   * Saves a copy of a live record if the snapshot still needs it. Call it before the record is
-   * changed or deleted.
+   * Saves a copy of a live record if the snapshot still needs it. Must be called before the record
+   * is updated or deleted.
    */
   preserve(table: TableIndex, key: string, record: Address): void {
     const wasAddedLater = table.byKey.generationOf(record) > this.#generation;
@@ -56,7 +57,7 @@ export class Snapshot implements IterableIterator<Uint8Array> {
       const chunk = this.#readChunk();
       return chunk.length === 0 ? this.return() : { done: false, value: chunk };
     } catch (error) {
-      // A `for` loop does not call `return` when `next` throws.
+      // Clean up here, because a `for...of` loop doesn't call `return` when `next` throws.
       this.return();
       throw error;
     }
@@ -93,7 +94,10 @@ export class Snapshot implements IterableIterator<Uint8Array> {
     }
   }
 
-  /** Merges the live and the saved records of a table. A saved record hides the live one. */
+  /**
+   * Merges a table's live records with its saved copies. If a key appears in both, the saved copy
+   * wins.
+   */
   *#unreadRecords(table: TableIndex): Iterable<RecordContent> {
     const { records } = this.#live;
     const savedTable = this.#saved.table(table.name);
@@ -117,7 +121,10 @@ export class Snapshot implements IterableIterator<Uint8Array> {
     return first === NONE ? undefined : this.#saved.records.keyOf(first);
   }
 
-  /** Yields one record, and frees it after its use, even if the chunk ends with it. */
+  /**
+   * Yields the first saved record and then frees it. The `finally` ensures that it's freed even if
+   * the chunk fills up and iteration stops here.
+   */
   *#takeFirstSaved(savedTable: TableIndex): Iterable<RecordContent> {
     const first = savedTable.byKey.first();
     try {
@@ -129,8 +136,8 @@ export class Snapshot implements IterableIterator<Uint8Array> {
 }
 
 /**
- * Throws `QUORATE_STATE_CORRUPT` for a corrupted record. Otherwise a fault of the memory would
- * spread to the disk and to other nodes.
+ * Throws `QUORATE_STATE_CORRUPT` if a record doesn't match its checksum, so that memory corruption
+ * can't spread to disk or to other nodes.
  */
 function verify(table: string, { key, value, deadlineMs, checksum }: RecordContent): void {
   if (isSameChecksum(checksum, recordChecksum(table, key, value, deadlineMs))) return;

@@ -1,12 +1,13 @@
-// An AVL tree whose nodes lie inside of the records. Unlike a hash table, it never pauses to be
-// rebuilt, and no choice of keys makes it slow. Its height stays below 1.45 × log2 of its size.
+// An intrusive AVL tree, with its nodes embedded in the records themselves. Unlike a hash table, it
+// never pauses to rehash and can't be slowed down by badly chosen keys. Its height is always less
+// than 1.45 × log2(size).
 //
-// Each node also stores its generation and the oldest generation in its subtree. With these, a
-// snapshot skips a whole subtree of newer records in one step.
+// Each node also stores its own generation and the oldest generation in its subtree, which lets a
+// snapshot skip an entire subtree of newer records in one step.
 
 import { type Address, NONE, type Pages, startOf } from "./pages.ts";
 
-// Offsets in a node. The height has 1 byte, and the other fields have 4.
+// Field offsets within a node. The height is 1 byte, and the other fields are 4 bytes each.
 const HEIGHT = 0;
 const LEFT = 1;
 const RIGHT = 5;
@@ -14,17 +15,20 @@ const GENERATION = 9;
 const OLDEST = 13;
 type Side = typeof LEFT | typeof RIGHT;
 
-/** Returns a negative number if the wanted position is before `node`, and 0 if it is at `node`. */
+/**
+ * Compares a target position with `node`. Returns a negative number if the target comes before the
+ * node, and 0 if they match.
+ */
 export type Order = (node: Address) => number;
 
 export class Tree {
   readonly #pages: Pages;
-  /** The offset of this tree's node in a slot. */
+  /** The offset at which this tree's node is embedded in each slot. */
   readonly #field: number;
   #root: Address = NONE;
   /**
-   * True once an insertion or removal has left a subtree's top, height and oldest generation
-   * unchanged. The ancestors of that subtree then need no repair.
+   * Set once an insertion or removal leaves a subtree's root, height and oldest generation
+   * unchanged. From that point on, the subtree's ancestors don't need to be updated or rebalanced.
    */
   #isSettled = false;
 
@@ -48,8 +52,9 @@ export class Tree {
   }
 
   /**
-   * Yields the nodes from the position of `order` on, without those newer than `maxGeneration`.
-   * Uses `order` only during this call. The tree must not change during the iteration.
+   * Yields nodes in ascending order from the position given by `order`, skipping any that are newer
+   * than `maxGeneration`. `order` isn't used after this method returns. The tree must not be
+   * modified during iteration.
    */
   ascending(order: Order, maxGeneration: number = Infinity): IterableIterator<Address> {
     const path: Address[] = [];
@@ -66,7 +71,7 @@ export class Tree {
     return this.#get(node, GENERATION);
   }
 
-  /** Adds `node` at the position of `order`, which must be vacant. */
+  /** Inserts `node` at the position given by `order`, which must not already be occupied. */
   insert(node: Address, order: Order, generation: number): void {
     this.#set(node, LEFT, NONE);
     this.#set(node, RIGHT, NONE);
@@ -76,13 +81,15 @@ export class Tree {
     this.#root = this.#insertBelow(this.#root, node, order);
   }
 
-  /** Removes the node at the position of `order`, which must exist. */
+  /** Removes the node that matches `order`. The node must exist. */
   remove(order: Order): void {
     this.#isSettled = false;
     this.#root = this.#removeBelow(this.#root, order);
   }
 
-  /** Gives `node` the place and the generation of the node at the position of `order`. */
+  /**
+   * Replaces the node that matches `order` with `node`, which inherits the old node's generation.
+   */
   replace(node: Address, order: Order): void {
     let parent = NONE;
     let side: Side = LEFT;
@@ -104,8 +111,8 @@ export class Tree {
   }
 
   /**
-   * Walks in order. `path` is a stack of the nodes that must still be visited, each followed by its
-   * right subtree.
+   * Performs an in-order traversal. `path` is the stack of nodes still to be visited, and each
+   * node's right subtree is visited straight after it.
    */
   *#walk(path: Address[], maxGeneration: number): IterableIterator<Address> {
     for (let node = path.pop(); node !== undefined; node = path.pop()) {
@@ -118,7 +125,7 @@ export class Tree {
     }
   }
 
-  // The next five methods change the subtree under `top`, and return its new top.
+  // The next five methods modify the subtree rooted at `top` and return its new root.
 
   #insertBelow(top: Address, node: Address, order: Order): Address {
     if (top === NONE) return node;
@@ -143,7 +150,7 @@ export class Tree {
     return this.#balance(successor);
   }
 
-  /** Links a changed subtree to its parent `top`. */
+  /** Attaches a modified subtree to its parent, `top`, and rebalances if necessary. */
   #reattach(top: Address, side: Side, child: Address): Address {
     if (this.#isSettled) return top;
     const height = this.#height(top);
@@ -155,7 +162,7 @@ export class Tree {
     return newTop;
   }
 
-  /** Restores the rule that the heights of two siblings differ by at most 1. */
+  /** Restores the AVL invariant that the heights of sibling subtrees differ by at most 1. */
   #balance(top: Address): Address {
     const lean = this.#height(this.#get(top, RIGHT)) - this.#height(this.#get(top, LEFT));
     if (Math.abs(lean) <= 1) {
@@ -170,7 +177,7 @@ export class Tree {
     return this.#rotate(top, tall);
   }
 
-  /** Lifts the child on `side` above `top`. */
+  /** Rotates the subtree so that the child on `side` becomes its root. */
   #rotate(top: Address, side: Side): Address {
     const child = this.#get(top, side);
     this.#set(top, side, this.#get(child, opposite(side)));
@@ -180,7 +187,7 @@ export class Tree {
     return child;
   }
 
-  /** Computes the height and the oldest generation of a node from its children. */
+  /** Recomputes a node's height and oldest generation from its children. */
   #summarize(node: Address): void {
     const left = this.#get(node, LEFT);
     const right = this.#get(node, RIGHT);

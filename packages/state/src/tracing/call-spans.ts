@@ -1,16 +1,19 @@
-// The spans of commands, queries and batches, after OpenTelemetry's conventions for databases.
+// Creates spans for commands, queries and batches, following OpenTelemetry's semantic conventions
+// for databases.
 
 import { type Call, type CallBatch, callsIn } from "../protocol/call.ts";
 import { isTracing, Span, type TracedNode } from "./span.ts";
 
-/** Sends a call. `traceparent` names the span that the receiving node continues. */
+/**
+ * Sends a call. `traceparent` identifies the span that the receiving node should use as its parent.
+ */
 type Send<Calls, Options, Result> = (
   call: Calls,
   options: Options,
   traceparent: string | undefined,
 ) => Promise<Result>;
 
-/** Returns a function that calls `send` in a span. A client has no `node`. */
+/** Wraps `send` so that each call runs in its own span. `node` is undefined on a client. */
 export function traced<Calls extends Call | CallBatch, Options, Result>(
   node: TracedNode | undefined,
   send: Send<Calls, Options, Result>,
@@ -22,7 +25,7 @@ export function traced<Calls extends Call | CallBatch, Options, Result>(
   };
 }
 
-/** Starts the span of a caller or, with the caller's `traceparent`, that of the serving node. */
+/** Starts a client span for a call, or a server span if the caller's `traceparent` is provided. */
 export function callSpan(
   call: Call | CallBatch,
   node: TracedNode | undefined,
@@ -39,7 +42,10 @@ export function callSpan(
   return new Span(name, { kind, attributes, node, parent: traceparent });
 }
 
-/** Returns the conventional name for several operations. A single operation is no batch. */
+/**
+ * Returns OpenTelemetry's conventional name for a batch of operations. A single operation isn't
+ * treated as a batch and keeps its own name.
+ */
 export function batchName(names: readonly string[]): string {
   const [first] = names;
   if (first === undefined || names.some((name) => name !== first)) return "BATCH";

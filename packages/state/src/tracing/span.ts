@@ -1,5 +1,5 @@
-// The spans of all packages. A span has names and codes, but never an input, a result or the
-// message of an error: those may contain private data.
+// Tracing support shared by all packages. Spans record names and error codes, but never inputs,
+// results or error messages, since those may contain private data.
 
 import type * as otel from "@opentelemetry/api";
 import { codeOf } from "@quorate/contracts";
@@ -7,20 +7,26 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 type SpanAttributes = Readonly<Record<string, string | number | boolean | undefined>>;
 
-/** The node on which a span is recorded. */
+/** Identifies the node that a span is recorded on. */
 export type TracedNode = { readonly id: string; readonly cluster: string };
 
 type SpanOptions = {
   readonly kind: "internal" | "server" | "client";
   readonly attributes: SpanAttributes;
   readonly node?: TracedNode | undefined;
-  /** A span of this process, or the `traceparent` of a remote span. Default: the active span. */
+  /**
+   * The parent span, given as a local `Span` or a remote span's `traceparent`. Defaults to the
+   * active span.
+   */
   readonly parent?: Span | string | undefined;
 };
 
 type HttpHeaders = { get(name: string): string | null; keys(): Iterable<string> };
 
-/** The module `@opentelemetry/api`. Its own types would not compile where it is not installed. */
+/**
+ * The `@opentelemetry/api` module. Its real types aren't used here, because they wouldn't compile
+ * in projects that don't have it installed.
+ */
 type OpenTelemetry = Readonly<Record<"trace" | "context" | "propagation" | "SpanKind", object>>;
 
 const apiSchema = schema.object<OpenTelemetry>({
@@ -33,10 +39,12 @@ const kinds = { internal: "INTERNAL", server: "SERVER", client: "CLIENT" } as co
 const SAMPLED = 1;
 const TRACEPARENT = /^00-([\da-f]{32})-([\da-f]{16})-([\da-f]{2})$/;
 
-// The application passes its copy. A copy of our own would load 50 modules into every program, and
-// would ignore an SDK that was registered through an older copy.
+// The application passes in its own copy of the OpenTelemetry API. Importing it ourselves would
+// load 50 modules into every application, and would miss an SDK that was registered through an
+// older copy.
 //
-// The key is global, because a bundle such as the counter service has its own copy of this file.
+// The API is stored under a global symbol because bundles such as the counter service contain their
+// own copy of this file.
 const API_KEY = Symbol.for("quorate.openTelemetry");
 
 function currentApi(): typeof otel | undefined {
@@ -44,22 +52,28 @@ function currentApi(): typeof otel | undefined {
 }
 
 /**
- * Makes all nodes and clients of this thread record spans. Pass the whole module
- * `@opentelemetry/api`, version 1, or undefined to stop. The SDK may start later.
+ * Enables tracing for all nodes and clients in this thread. Pass the entire `@opentelemetry/api`
+ * module (version 1), or undefined to disable tracing. The SDK doesn't have to be started yet.
  */
 export function traceWith(openTelemetry: OpenTelemetry | undefined): void {
   checkArgument(schema.optional(apiSchema), "openTelemetry", openTelemetry);
   Reflect.set(globalThis, API_KEY, openTelemetry);
 }
 
-/** True after `traceWith`. Check it before you describe a span. */
+/**
+ * Returns true if tracing has been enabled with `traceWith`. Check this before building a span's
+ * name and attributes.
+ */
 export function isTracing(): boolean {
   return currentApi() !== undefined;
 }
 
-/** A span that starts when it is created. Without `traceWith`, it records nothing. */
+/**
+ * A span that starts as soon as it's constructed. It's a no-op unless tracing has been enabled with
+ * `traceWith`.
+ */
 export class Span {
-  /** Lets another node continue the trace. Undefined if the span is not sampled. */
+  /** Pass this to another node to continue the trace there. Undefined if the span isn't sampled. */
   readonly traceparent: string | undefined;
   readonly #span: otel.Span | undefined;
   readonly #context: otel.Context | undefined;
@@ -84,7 +98,7 @@ export class Span {
     this.#span?.setAttributes(attributes);
   }
 
-  /** Marks the span as failed. Only the code or the class of the error is recorded. */
+  /** Marks the span as failed. Only the error's code or class name is recorded. */
   fail(error: unknown): void {
     const code = codeOf(error);
     this.set({ "error.type": code ?? (error instanceof Error ? error.name : "_OTHER") });
@@ -97,14 +111,19 @@ export class Span {
     this.#span?.end();
   }
 
-  /** Calls `run`, whose spans become children of this span. */
+  /**
+   * Calls `run` with this span active, so that any spans it creates become children of this one.
+   */
   activate<Value>(run: () => Value): Value {
     const api = currentApi();
     if (api === undefined || this.#context === undefined) return run();
     return api.context.with(this.#context, run);
   }
 
-  /** Like `activate`, and ends the span with the result of `run`. */
+  /**
+   * Like `activate`, but also ends the span when `run` settles, marking it as failed if `run`
+   * throws.
+   */
   async around<Value>(run: () => Value | Promise<Value>): Promise<Value> {
     try {
       return await this.activate(run);
@@ -117,7 +136,7 @@ export class Span {
   }
 }
 
-/** Calls `handle` in the trace that the headers of an HTTP request name. */
+/** Calls `handle` in the trace context propagated by an HTTP request's headers. */
 export function continueTrace<Value>(headers: HttpHeaders, handle: () => Value): Value {
   const api = currentApi();
   if (api === undefined) return handle();
@@ -127,18 +146,24 @@ export function continueTrace<Value>(headers: HttpHeaders, handle: () => Value):
     get: (_carrier, name) => headers.get(name) ?? undefined,
     keys: () => [...headers.keys()],
   });
-  // An instrumentation of HTTP may have continued the trace. Its span must stay the parent.
+  // If HTTP instrumentation has already continued this trace, keep its span as the parent.
   const isContinued =
     trace.getSpanContext(extracted)?.traceId === trace.getSpanContext(active)?.traceId;
   return isContinued ? handle() : context.with(extracted, handle);
 }
 
-/** Returns the ids of a span as in W3C Trace Context, or undefined if it is not sampled. */
+/**
+ * Formats a span's IDs as a W3C Trace Context `traceparent`, or returns undefined if the span isn't
+ * sampled.
+ */
 function traceparentOf({ traceId, spanId, traceFlags }: otel.SpanContext): string | undefined {
   return (traceFlags & SAMPLED) === 0 ? undefined : `00-${traceId}-${spanId}-01`;
 }
 
-/** Returns a context with only a span of another process. It is empty for a malformed string. */
+/**
+ * Returns a context that contains only the given remote span, or an empty context if `traceparent`
+ * is malformed.
+ */
 function remoteContext({ ROOT_CONTEXT, trace }: typeof otel, traceparent: string): otel.Context {
   const [, traceId, spanId, flags = ""] = TRACEPARENT.exec(traceparent) ?? [];
   if (traceId === undefined || spanId === undefined) return ROOT_CONTEXT;

@@ -1,20 +1,21 @@
-// The costs in ms that the steps of a watch charge to the budget of `work-queue.ts`. Estimates are
-// needed besides measurements, because a virtual clock stands still during a turn. In a simulation,
-// a measured budget would never run out.
+// Calculates how many milliseconds each step of a watch is charged against the time budget in
+// `work-queue.ts`. Measurements alone aren't enough, because the virtual clock used in simulations
+// doesn't advance during an event loop turn. Without estimates, the budget would never run out
+// there.
 
 import type { ReadSet } from "./read-set.ts";
 
 const RUN_MS = 0.01;
 const LOOKUP_MS = 0.002;
-/** The length of a scan is not reported. This is the time for a few hundred records. */
+/** Scans don't report how many records they visit, so assume a few hundred. */
 const SCAN_MS = 0.25;
 const DELIVERY_MS = 0.01;
 const BYTE_MS = 0.000_01;
 
-/** A query whose run costs more than this is expensive. */
+/** Queries that cost more than this per run are moved to the expensive queue. */
 export const maxCheapRunMs = 0.5;
 
-/** Returns the measured time of a run, or an estimate if the clock stood still. */
+/** Returns the measured duration of a query run, or an estimate if the clock didn't advance. */
 export function costOfRun(run: {
   readonly measuredMs: number;
   readonly reads: ReadSet;
@@ -26,9 +27,9 @@ export function costOfRun(run: {
 }
 
 /**
- * Returns the measured time of a delivery, but at least an estimate. A watcher usually only
- * resolves a promise. Its result is then encoded and sent in the same turn, but after the
- * measurement.
+ * Returns the measured duration of a delivery or an estimate, whichever is higher. The measurement
+ * is often too low, because most watchers just resolve a promise. The work of encoding and sending
+ * the result happens later in the same turn, after the measurement has ended.
  */
 export function costOfDelivery(delivery: {
   readonly measuredMs: number;

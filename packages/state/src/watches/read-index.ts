@@ -1,10 +1,8 @@
-// Finds the watches that have read a written key. The cost does not depend on the number of
-// watches. It is one lookup for the key, and one lookup for each length of prefix that is watched
-// in its table.
+// Finds the watches affected by a write. This takes one lookup for the exact key, plus one for each
+// distinct prefix length being watched in the table, regardless of how many watches there are.
 
 import type { Read } from "./read-set.ts";
 
-/** The readers of each key or prefix. */
 type Readers<Reader> = Map<string, Set<Reader>>;
 
 type TableIndex<Reader> = {
@@ -12,7 +10,7 @@ type TableIndex<Reader> = {
   readonly prefixesByLength: Map<number, Readers<Reader>>;
 };
 
-/** Maps keys and prefixes to their readers. */
+/** Maps each key or prefix to the readers that depend on it. */
 export class ReadIndex<Reader> {
   readonly #tables = new Map<string, TableIndex<Reader>>();
   readonly #onWritten: (reader: Reader) => void;
@@ -46,8 +44,9 @@ export class ReadIndex<Reader> {
   }
 
   /**
-   * Calls `onWritten` for the readers of a key, and forgets the reads that matched. Otherwise a
-   * thousand writes under one prefix would visit each of its readers a thousand times.
+   * Calls `onWritten` for every reader of a key, and removes the matching entries from the index.
+   * If they were kept, a thousand writes under the same prefix would notify each of its readers a
+   * thousand times.
    */
   written(table: string, key: string): void {
     const index = this.#tables.get(table);
@@ -66,7 +65,7 @@ export class ReadIndex<Reader> {
   }
 }
 
-// Returns the value of a key, and creates the value if the map has none.
+// Returns the map's value for `key`, creating and inserting one if it's missing.
 function ensure<Key, Value>(map: Map<Key, Value>, key: Key, create: () => NoInfer<Value>): Value {
   let value = map.get(key);
   if (value === undefined) {

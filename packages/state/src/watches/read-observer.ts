@@ -1,13 +1,16 @@
-// The interface through which a running query reports its reads to a watch.
+// The interface that a running query uses to tell a watch what it has read.
 
-/** Receives the reads of one run of a query. */
+/** Is notified of each read made during a single run of a query. */
 export type ReadObserver = {
-  /** The query looked up a key, whether or not the table has it. */
+  /** Called when the query looks up a key, even if the key doesn't exist. */
   onKey(table: string, key: string): void;
   /**
-   * The query walked or counted the keys with a prefix. The prefix is empty for the whole table.
+   * Called when the query iterates over or counts the keys with a given prefix. An empty prefix
+   * means the whole table.
    */
   onScan(table: string, prefix: string): void;
-  /** The query read something that changes without a write to its keys, such as `context.now`. */
+  /**
+   * Called when the query reads something that can change without a write, such as `context.now`.
+   */
   onTime(): void;
 };

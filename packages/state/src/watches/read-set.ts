@@ -1,30 +1,32 @@
-// The reads of one run of a query, in bounded memory. A read set may cover more keys than the query
-// has read, which only costs a needless run. It never covers fewer keys, because the watch would
-// then miss a change.
+// Records what a single run of a query has read, using a bounded amount of memory. A read set may
+// include keys that the query didn't read, which at worst causes an unnecessary rerun. It must
+// never leave out a key that was read, or the watch would miss a change.
 
 import type { ReadObserver } from "./read-observer.ts";
 
-/** A read of one key. If `isPrefix` is true, it covers all keys that begin with `key`. */
+/** A read of a single key or, if `isPrefix` is true, of every key that starts with `key`. */
 export type Read = { readonly table: string; readonly key: string; readonly isPrefix: boolean };
 
 type TableReads = {
   readonly keys: Set<string>;
   readonly prefixes: Set<string>;
-  /** The common prefix of all reads. It replaces both sets when they become too large. */
+  /**
+   * Once `keys` and `prefixes` grow too large, they're replaced by the common prefix of all reads.
+   */
   sharedPrefix: string | undefined;
 };
 
-/** The most keys and prefixes that are kept for one table. */
+/** The maximum number of keys and prefixes tracked individually for each table. */
 export const maxReadsPerTable = 1024;
 /**
- * A longer key or prefix is cut, and counts as a prefix. This also limits the lookups in
- * `ReadIndex` for one written key.
+ * Keys and prefixes longer than this are truncated and treated as prefixes. This also bounds the
+ * number of lookups that `ReadIndex` does for each write.
  */
 const MAX_READ_LENGTH = 256;
 
-/** Collects the reads of one run. */
+/** Collects the reads made during a single run of a query. */
 export class ReadSet implements ReadObserver {
-  /** The number of lookups, including repeated lookups. */
+  /** The number of key lookups, including repeated lookups of the same key. */
   lookups = 0;
   scans = 0;
   readsTime = false;
@@ -44,7 +46,7 @@ export class ReadSet implements ReadObserver {
     this.readsTime = true;
   }
 
-  /** Returns keys and prefixes that cover every read. */
+  /** Returns a list of keys and prefixes that together cover everything the query read. */
   list(): Read[] {
     const reads: Read[] = [];
     for (const [table, { keys, prefixes, sharedPrefix }] of this.#tables) {

@@ -1,6 +1,6 @@
-// One query with one input, shared by all its watchers. The query runs again only after its
-// previous result has reached every watcher. Otherwise frequent writes could starve the watchers at
-// the end of the list.
+// Lets all watchers of the same query and input share a single watch. The query isn't rerun until
+// its previous result has been delivered to every watcher, because frequent writes could otherwise
+// starve the watchers at the end of the list.
 
 import type { Clock } from "@quorate/contracts";
 import { fingerprintOf } from "../data/hash.ts";
@@ -16,33 +16,40 @@ import type { Job, WorkQueue } from "./work-queue.ts";
 /** Receives the results of a watched query. */
 export type Watcher = {
   /**
-   * Called with the first result, and with each later result that differs from the previous result.
-   * The watcher may modify `value`. `index` is the last entry that was applied when the query ran.
+   * Called with the initial result, and again whenever the result changes. The watcher is free to
+   * modify `value`. `index` is the index of the last log entry that had been applied when the query
+   * ran.
    */
   onResult(value: unknown, index: number): void;
-  /** Called when the query or `onResult` has thrown. The watch has ended. */
+  /** Called if the query or `onResult` throws. The watch has already ended by this point. */
   onError(error: unknown): void;
 };
 
-/** The state that is watched. */
+/** The state that watched queries run against. */
 export type WatchedState = {
   readonly clock: Clock;
-  /** Runs a query on the applied state, and reports its reads to the observer. */
+  /** Runs a query against the applied state and reports its reads to `observer`. */
   query(call: Call, observer: ReadObserver): unknown;
   lastApplied(): number;
-  /** False during a repair or the installation of a snapshot. `Watches.replaced` follows. */
+  /**
+   * Returns false while the state is being repaired or a snapshot is being installed.
+   * `Watches.replaced` is called when that finishes.
+   */
   canRead(): boolean;
 };
 
-/** The parts that all watches of a state share. */
+/** Dependencies shared by all watches on the same state. */
 export type WatchContext = {
   readonly state: WatchedState;
   readonly readers: ReadIndex<SharedWatch>;
-  /** Separate queues keep a cheap watch, as on a lock, from waiting for hundreds of scans. */
+  /**
+   * Watches are queued by cost so that a cheap one, such as a watch on a lock, doesn't get stuck
+   * behind hundreds of scans.
+   */
   readonly queues: Readonly<Record<"new" | "cheap" | "expensive", WorkQueue>>;
 };
 
-/** The watcher of one call of `Watches.add`, and the function that removes it. */
+/** A watcher registered through `Watches.add`, plus an `end` method that unregisters it. */
 export type Subscription = Watcher & { end(): void };
 
 type Result = { readonly sizeBytes: number } & (
@@ -51,28 +58,35 @@ type Result = { readonly sizeBytes: number } & (
 );
 
 /**
- * The least time between two runs of a query that scans a table or reads the time. Without it, a
- * scan would run after most writes, and a query that reads the time would run continuously.
+ * The minimum interval between runs of a query that scans a table or reads the time. Without this
+ * throttle, a scan would rerun after almost every write, and a query that reads the time would
+ * rerun continuously.
  */
 const rerunIntervalMs = 100;
 
-/** Runs a query whenever its result may have changed, and delivers the results. */
+/**
+ * Reruns a query whenever its result may have changed, and delivers the results to its watchers.
+ */
 export class SharedWatch implements Job {
   readonly #call: Call;
   readonly #context: WatchContext;
   readonly #subscriptions = new Set<Subscription>();
   /**
-   * The subscriptions that wait for their first result. They need a new run, because an earlier
-   * result may lack a write that was acknowledged before they began.
+   * Subscriptions that are waiting for their first result. They need a fresh run of the query,
+   * because an earlier result could be missing a write that was acknowledged before they
+   * subscribed.
    */
   #newSubscriptions = new Set<Subscription>();
-  /** The latest result, and the subscriptions that have not received it yet. */
+  /** The result currently being delivered, and the subscriptions that have yet to receive it. */
   #delivery: { readonly result: Result; readonly recipients: Set<Subscription> } | undefined;
   #fingerprint: string | undefined;
   #reads: readonly Read[] = [];
   #queue: WorkQueue;
   #isDue = false;
-  /** The earliest time of the next run after a write. Undefined if the query may run at once. */
+  /**
+   * The earliest time at which a write can trigger another run, or undefined if the query isn't
+   * throttled.
+   */
   #throttledUntilMs: number | undefined;
   #cancelThrottle: (() => void) | undefined;
 
@@ -102,7 +116,7 @@ export class SharedWatch implements Job {
     this.#replaceReads([]);
   }
 
-  /** Plans a run, because the result may have changed. */
+  /** Marks the result as possibly stale and schedules a rerun, subject to throttling. */
   invalidate(): void {
     if (this.#isDue || this.#cancelThrottle !== undefined) return;
     const { clock } = this.#context.state;
@@ -113,7 +127,7 @@ export class SharedWatch implements Job {
     this.#cancelThrottle = clock.schedule(this.#throttledUntilMs, () => this.runSoon());
   }
 
-  /** Queues a run, without regard to `rerunIntervalMs`. */
+  /** Queues a run immediately, bypassing the `rerunIntervalMs` throttle. */
   runSoon(): void {
     this.#cancelThrottle?.();
     this.#cancelThrottle = undefined;
@@ -121,7 +135,10 @@ export class SharedWatch implements Job {
     this.#queue.add(this);
   }
 
-  /** Runs the query if no delivery is left, and then delivers to one watcher. */
+  /**
+   * Delivers a result to one watcher. If a run is due and the previous result has been fully
+   * delivered, runs the query first.
+   */
   step(): number {
     let costMs = 0;
     if (this.#delivery === undefined && this.#isDue) {
@@ -134,13 +151,13 @@ export class SharedWatch implements Job {
     return costMs;
   }
 
-  /** Returns the cost in ms. */
+  /** Returns the cost to charge to the work queue, in milliseconds. */
   #run(): number {
     const { state, queues } = this.#context;
     const startedAtMs = state.clock.now();
     const reads = new ReadSet();
     const result = this.#query(reads);
-    // The query has found corruption, so its result may be wrong.
+    // If the query ran into corrupted state, discard its result because it may be wrong.
     if (!state.canRead()) return 0;
     this.#isDue = false;
     this.#replaceReads(reads.list());
@@ -160,7 +177,7 @@ export class SharedWatch implements Job {
   #query(reads: ReadSet): Result {
     const { state } = this.#context;
     try {
-      // The query gets a copy, because it may change its input.
+      // Pass a copy of the call, in case the query mutates its input.
       const value = copyData(state.query(copyCall(this.#call), reads));
       const bytes = bytesOf((writer) => writer.value(value));
       const fingerprint = fingerprintOf(bytes);
@@ -186,7 +203,7 @@ export class SharedWatch implements Job {
     this.#newSubscriptions = new Set();
   }
 
-  /** Returns the cost in ms. */
+  /** Returns the cost to charge to the work queue, in milliseconds. */
   #deliverToNext(): number {
     if (this.#delivery === undefined) return 0;
     const { result, recipients } = this.#delivery;
@@ -201,7 +218,7 @@ export class SharedWatch implements Job {
     if ("error" in result) {
       fail(recipient, result.error);
     } else {
-      // Each watcher may change its result, so only the last one gets the original.
+      // Watchers are allowed to mutate the result, so all but the last one get a copy.
       const value = isLast ? result.value : copyData(result.value);
       deliver(recipient, value, result.index);
     }
@@ -222,7 +239,7 @@ function fail(subscription: Subscription, error: unknown): void {
   try {
     subscription.onError(error);
   } catch {
-    // There is no other way to report to this watcher, and its error must not stop the other
-    // watches.
+    // Ignore the error. There's no other way to notify this watcher, and its failure must not
+    // affect the other watches.
   }
 }

@@ -1,4 +1,4 @@
-// Connects the watches of a node to its tables: to their writes, and to their change feeds.
+// Connects a node's watches to its tables, so that they see writes and can follow change feeds.
 
 import { ChangePages } from "../changes/change-pages.ts";
 import { changesPath } from "../changes/page.ts";
@@ -7,11 +7,17 @@ import type { WatchedState } from "./shared-watch.ts";
 import { Watches } from "./watches.ts";
 
 type TableWatchesParts = WatchedState & {
-  /** Returns the id of the cluster, which cursors contain. Throws while the id is unknown. */
+  /**
+   * Returns the cluster ID, which is embedded in change feed cursors. Throws if the ID isn't known
+   * yet.
+   */
   readonly clusterId: () => string;
 };
 
-/** Serves the query for the next page of a feed itself, and passes other queries to `query`. */
+/**
+ * Handles queries for the next page of a change feed directly, and delegates all other queries to
+ * `parts.query`.
+ */
 export class TableWatches extends Watches {
   constructor(tables: TableEngine, parts: TableWatchesParts) {
     const pages = new ChangePages(tables);

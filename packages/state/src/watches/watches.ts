@@ -1,11 +1,11 @@
-// The watches of one node, and the entry to this folder. A watched query runs again when a key
-// that it has read is written.
+// Manages a node's watches, and is the entry point for this directory. A watched query is rerun
+// whenever there's a write to a key that it read.
 //
-//   table-watches.ts connects the watches to the tables
-//   read-set.ts      the keys that one run has read
-//   read-index.ts    finds the watches that have read a written key
-//   shared-watch.ts  runs one query, and delivers its results of all equal watches
-//   work-queue.ts    limits the time that watches use in each turn of the event loop
+//   table-watches.ts connects watches to tables
+//   read-set.ts      records the keys read during a run
+//   read-index.ts    finds the watches affected by a write
+//   shared-watch.ts  runs a query once on behalf of all identical watches
+//   work-queue.ts    limits the time spent on watches in each event loop turn
 
 import { type Call, copyCall, encodeBody } from "../protocol/call.ts";
 import { ReadIndex } from "./read-index.ts";
@@ -18,7 +18,7 @@ import {
 } from "./shared-watch.ts";
 import { WorkQueue } from "./work-queue.ts";
 
-/** The watches on one state. */
+/** Manages all watches on a single `WatchedState`. */
 export class Watches {
   readonly #context: WatchContext;
   readonly #byCall = new Map<string, SharedWatch>();
@@ -38,15 +38,15 @@ export class Watches {
     };
   }
 
-  /** The number of open watches. Equal watches count separately. */
+  /** The number of open watches. Identical watches are counted separately. */
   get size(): number {
     return this.#subscriptions.size;
   }
 
   /**
-   * Starts a watch, and returns the function that ends it. The first result comes in a later turn,
-   * and includes every write that is applied now. Throws `QUORATE_INPUT_INVALID/notPlainData` if
-   * the input is not plain data.
+   * Starts a watch and returns a function that stops it. The first result is delivered in a later
+   * event loop turn, and reflects every write applied before this call. Throws
+   * `QUORATE_INPUT_INVALID/notPlainData` if the input isn't plain data.
    */
   add(call: Call, watcher: Watcher): () => void {
     if (this.#isClosed) return () => {};
@@ -69,25 +69,28 @@ export class Watches {
   }
 
   /**
-   * Reports that an applied effect batch has set or deleted a key. No query runs during this call.
+   * Notifies watches that an applied effect batch has set or deleted a key. Affected queries are
+   * rerun later, never during this call.
    */
   written(table: string, key: string): void {
     this.#context.readers.written(table, key);
   }
 
-  /** Reports that any key may have changed, as after the installation of a snapshot. */
+  /**
+   * Notifies watches that any key may have changed, for example because a snapshot was installed.
+   */
   replaced(): void {
     for (const watch of this.#byCall.values()) watch.runSoon();
   }
 
-  /** Ends all watches without calling their watchers, and cancels all timers. */
+  /** Stops all watches without notifying their watchers, and cancels any pending timers. */
   close(): void {
     this.#isClosed = true;
     for (const subscription of this.#subscriptions) subscription.end();
   }
 }
 
-/** Returns a string that is equal for equal calls, and only for them. */
+/** Returns a map key for a call. Two calls have the same key if and only if they're identical. */
 function nameOf(call: Call): string {
   return Array.from(encodeBody(call), (byte) => String.fromCharCode(byte)).join("");
 }

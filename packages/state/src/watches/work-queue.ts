@@ -1,30 +1,33 @@
-// A queue of work with a time budget. Raft shares the event loop with the watches. Without a
-// budget, one write that concerns many watches would delay the heartbeats until a follower starts
+// A work queue with a time budget. Watches share the event loop with Raft, so without a budget, a
+// single write that affects many watches could delay heartbeats long enough for a follower to start
 // an election.
 
 import type { Clock } from "@quorate/contracts";
 
-/** Work that is done in steps. */
+/** A task that the queue runs one step at a time. */
 export type Job = {
-  /** Does one step and returns its cost in ms. A job that has more to do queues itself again. */
+  /**
+   * Runs one step and returns its cost in milliseconds. If there's more work to do, the job must
+   * requeue itself.
+   */
   step(): number;
 };
 
-/** A queue starts no further step in a turn of the event loop after this cost. */
+/** Once a queue has used this much time in one event loop turn, it doesn't start any more steps. */
 const turnBudgetMs = 4;
-/** The share of the time that a queue may use in the long run. */
+/** The fraction of total time that a queue is allowed to use on average. */
 const timeShare = 0.25;
 /**
- * Limits the pause after an expensive step. If the process is suspended during a step, the measured
- * cost is far too high.
+ * Caps the pause after an expensive step, because the measured cost will be far too high if the
+ * process was suspended partway through.
  */
 const MAX_PAUSE_MS = 2000;
 
-/** Runs the steps of jobs in the order of their arrival. The budget is a token bucket. */
+/** Runs job steps in FIFO order, using a token bucket to limit the time spent on them. */
 export class WorkQueue {
   readonly #clock: Clock;
   readonly #jobs = new Set<Job>();
-  /** Negative after a step that cost more than was left. */
+  /** Can go negative if a step costs more than the remaining budget. */
   #budgetMs = turnBudgetMs;
   #refilledAtMs = Number.NEGATIVE_INFINITY;
   /** True while a turn is scheduled or running. */
@@ -36,8 +39,8 @@ export class WorkQueue {
   }
 
   /**
-   * Queues the next step of a job. The step never runs at once, because the caller may be in the
-   * middle of a commit.
+   * Queues a job's next step. The step is always deferred, because the caller may be in the middle
+   * of a commit.
    */
   add(job: Job): void {
     this.#jobs.add(job);
@@ -49,7 +52,7 @@ export class WorkQueue {
   delete(job: Job): void {
     this.#jobs.delete(job);
     if (this.#jobs.size > 0 || this.#cancelPause === undefined) return;
-    // A timer without work would keep the process alive.
+    // The queue is empty, so cancel the timer rather than let it keep the process alive.
     this.#cancelPause();
     this.#cancelPause = undefined;
     this.#hasTurn = false;

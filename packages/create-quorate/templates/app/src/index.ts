@@ -1,11 +1,14 @@
-// The replicated state. The cluster may run a command several times, and only one of these runs
-// takes effect. So a command must change nothing but its tables.
+// Defines the replicated state: its tables, the commands that change them and the queries that read
+// them.
+//
+// The cluster may run a command more than once, although only one run takes effect. Commands
+// therefore must not have any side effects other than updating their tables.
 
 import { checked, defineState, rejection, table } from "quorate";
 import * as v from "valibot";
 
-// Other programs can send any input, whatever its type says. `checked` validates the input against
-// this schema.
+// Types aren't enforced at run time and other clients can send anything, so `checked` validates
+// each input against this schema before the command runs.
 const booking = v.strictObject({
   seat: v.pipe(v.string(), v.regex(/^[\dA-Z]{1,8}$/, "must be 1 to 8 digits or capital letters")),
   guest: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(100)),

@@ -1,4 +1,5 @@
-// Starts one node. Without QUORATE_PEERS it runs alone. The README lists the variables.
+// Starts a node and its HTTP server. Unless QUORATE_PEERS is set, it runs as a single-node cluster.
+// See the README for the full list of environment variables.
 
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -11,15 +12,16 @@ if (!/^\d{1,5}$/.test(PORT) || Number(PORT) > 65_535) {
   exitWith(`PORT must be a number from 0 to 65535, not "${PORT}".`);
 }
 
-// `admin` serves the cluster page and the commands, at QUORATE_ADMIN or else at 127.0.0.1:8101.
+// The `admin` option serves the dashboard and the API used by the `quorate` CLI. It listens on
+// QUORATE_ADMIN, which defaults to 127.0.0.1:8101.
 const node = await start({ state, admin: {} }).catch(exitWith);
 const server = createServer(routes(node)).listen(Number(PORT), HOST);
 
-// Install the handlers before waiting for anything, because a deploy also stops nodes that are
-// not ready.
+// Install the signal handlers before waiting for the node to be ready, because a deploy can stop it
+// while it's still starting up.
 let isStopping = false;
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void stop());
-// A node that has failed does not recover. Exit, so that the platform restarts the process.
+// A failed node doesn't recover on its own, so exit and let the platform restart the process.
 node.signal.addEventListener("abort", () => exitUnlessStopping(node.signal.reason));
 
 await once(server, "listening").catch(exitWith);
@@ -29,14 +31,17 @@ await node.ready().then(() => console.log("ready"), exitUnlessStopping);
 async function stop(): Promise<void> {
   if (isStopping) return;
   isStopping = true;
-  // Close the server first, because its requests in flight need the node. Closing the node then
-  // hands over its leadership and its vote.
+  // Close the HTTP server first, because in-flight requests still need the node. Closing the node
+  // then hands its leadership and its vote over to the rest of the cluster.
   setTimeout(() => server.closeAllConnections(), 3000).unref();
   await once(server.close(), "close");
   await node.close();
 }
 
-/** During a stop, the node's signal and `ready()` report the stop itself, which is no failure. */
+/**
+ * Exits on an error, except during a graceful shutdown. Closing the node also aborts its signal and
+ * rejects `ready()`, and that shouldn't count as a failure.
+ */
 function exitUnlessStopping(error: unknown): void {
   if (!isStopping) {
     exitWith(error);

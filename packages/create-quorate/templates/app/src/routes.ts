@@ -1,4 +1,5 @@
-// The HTTP interface. Every node serves every request, so any load balancer works.
+// Defines the HTTP API. Any node can serve any request, so you can put any load balancer in front
+// of the cluster.
 
 import type { IncomingMessage, RequestListener } from "node:http";
 import { isQuorateError, rejectionOf, type StateNode } from "quorate";
@@ -63,7 +64,8 @@ function failure(error: unknown): Reply {
     console.error(error);
     return { status: 500, body: { message: "see the log of the server" } };
   }
-  // The outcome "unknown" means that the booking may have taken effect.
+  // Pass the outcome on to the client. If it's "unknown", the booking may have succeeded despite
+  // the error.
   const { code, message, outcome } = error;
   return { status: statusOfCode[code] ?? 503, body: { code, message, outcome } };
 }

@@ -1,4 +1,4 @@
-// Tests the rules of the state, each on a new node in memory.
+// Tests the booking rules. Each test runs against a fresh in-memory node.
 
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";

@@ -1,5 +1,5 @@
-// An archive with one file for each object, all in one directory. Replace the calls of the file
-// system by those of your object store.
+// An example archive that stores each object as a file in a single directory. To build your own,
+// replace the file system calls with calls to your object store.
 
 import { randomUUID } from "node:crypto";
 import { createReadStream } from "node:fs";
@@ -17,7 +17,7 @@ import {
 
 const REMEDY = "check that the directory exists, is mounted and writable, and has free space";
 
-/** Returns an archive in a directory that exists. */
+/** Returns an archive that stores its objects in `directory`, which must already exist. */
 export function flatArchive(directory: string): Archive {
   const pathOf = (key: string): string => join(directory, fileNameOf(key));
   const failedTo = (action: ArchiveFailure["action"], key: string) => (cause: unknown) => {
@@ -27,13 +27,16 @@ export function flatArchive(directory: string): Archive {
   };
   const archive: Archive = {
     name: directory,
-    // Remove this if every machine lists an object as soon as another machine has stored it.
+    // This stops the archive from being used as the witness for a two-node cluster. Remove it if
+    // your store guarantees that a new object immediately appears in listings on every host.
     whyNoWitness: "a directory that two machines share may cache its listings",
     async put(key, chunks, { signal }) {
       const path = pathOf(key);
-      // Each step translates its own errors, so that an error of `chunks` stays as it is.
+      // Wrap the errors from each file operation separately, so that an error thrown by `chunks`
+      // reaches the caller unchanged.
       const fail = failedTo("put", key);
-      // No key begins with a dot, so the object is invisible until the rename.
+      // Write to a temporary file first. Keys never start with a dot, so readers can't see the
+      // object until it's complete and has been renamed.
       const temporary = join(directory, `.${randomUUID()}`);
       const file = await open(temporary, "ax", 0o600).catch(fail);
       try {
@@ -52,7 +55,7 @@ export function flatArchive(directory: string): Archive {
     async *get(key, { signal } = {}) {
       const path = pathOf(key);
       signal?.throwIfAborted();
-      // Without its directory, the archive cannot tell that an object is missing.
+      // Check the directory first, so that a missing directory isn't reported as a missing object.
       await stat(directory).catch(failedTo("list", key));
       try {
         yield* createReadStream(path, { signal });
@@ -64,7 +67,8 @@ export function flatArchive(directory: string): Archive {
       checkArgument(archiveFolder, "folder", folder);
       signal?.throwIfAborted();
       const fail = failedTo("list", folder);
-      // Never turn a failure into an empty listing: a node would begin anew without its data.
+      // Never return an empty listing on failure. A node would conclude that there's no backup and
+      // start over without its data.
       const names = await readdir(directory).catch(fail);
       const keys = names.map((name) => name.replaceAll("+", "/"));
       for (const key of keys.toSorted()) {
@@ -72,7 +76,8 @@ export function flatArchive(directory: string): Archive {
         const stats = await stat(pathOf(key)).catch(ignoreAbsence).catch(fail);
         if (stats !== undefined) yield { key, sizeBytes: stats.size };
       }
-      // If the directory has vanished meanwhile, the absent objects were not deleted.
+      // Check the directory again. If it disappeared while we were listing, the objects that we
+      // skipped above weren't really deleted.
       await stat(directory).catch(fail);
     },
     async delete(key, { signal } = {}) {
@@ -83,7 +88,8 @@ export function flatArchive(directory: string): Archive {
       await syncDirectory(directory).catch(fail);
     },
   };
-  // A node that runs in a worker thread repeats this call there.
+  // `portable` records how the archive was created, so that a node running in a worker thread can
+  // recreate it there.
   const origin = { meta: import.meta, file: "index", export: "flatArchive", options: directory };
   return portable(archive, origin);
 }
@@ -93,13 +99,13 @@ function fileNameOf(key: string): string {
   return key.replaceAll("/", "+");
 }
 
-/** An object may be deleted while its directory is listed. */
+/** Ignores `ENOENT`, because an object can be deleted while its directory is being listed. */
 function ignoreAbsence(error: unknown): undefined {
   if (codeOf(error) === "ENOENT") return undefined;
   throw error;
 }
 
-/** `denied` means that only an operator can end the failure. */
+/** Classifies an error for the node. Use `denied` for problems that only an operator can fix. */
 function reasonOf(action: ArchiveFailure["action"], error: unknown): ArchiveFailure["reason"] {
   const code = codeOf(error) ?? "";
   if (action === "get" && code === "ENOENT") return "missing";
@@ -108,7 +114,9 @@ function reasonOf(action: ArchiveFailure["action"], error: unknown): ArchiveFail
     : "unreachable";
 }
 
-/** Makes a rename durable. Windows rejects this sync. */
+/**
+ * Fsyncs a directory so that renames in it survive a power failure. Windows doesn't support this.
+ */
 async function syncDirectory(path: string): Promise<void> {
   if (process.platform === "win32") return;
   const directory = await open(path);

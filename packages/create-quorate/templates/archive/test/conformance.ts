@@ -1,5 +1,5 @@
-// Runs the conformance suite, which every adapter of this kind must pass.
-// Its last lines say what it could not check, and how to check it.
+// Runs the conformance suite that every archive adapter must pass. The end of its output lists
+// anything that it couldn't check and explains how to check it.
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

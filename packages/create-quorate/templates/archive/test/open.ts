@@ -1,5 +1,6 @@
-// Opens the archive for the suite. The suite imports this module in child processes too, which it
-// kills during writes. So it declares no tests, and starts nothing when it is imported.
+// Opens the archive for the conformance suite. The suite also imports this module in child
+// processes, which it kills in the middle of a write, so don't declare tests or start anything here
+// at import time.
 
 import { flatArchive } from "../src/index.ts";
 

@@ -1,5 +1,5 @@
-// A codec that writes JSON, with bytes as base64. This file defines only the format. `createCodec`
-// adds size limits, validation and errors.
+// An example codec that encodes messages as JSON, using base64 for binary data. You only need to
+// define the wire format, because `createCodec` adds size limits, validation and error handling.
 
 import type { Codec, Envelope } from "@quorate/contracts";
 import { type CodecOptions, createCodec, decodeFailed } from "@quorate/contracts/adapter-kit";
@@ -7,7 +7,7 @@ import { type CodecOptions, createCodec, decodeFailed } from "@quorate/contracts
 const version = 1;
 const utf8 = new TextDecoder("utf-8", { fatal: true });
 
-/** Creates the codec. All nodes of a cluster must use the same one. */
+/** Creates the codec. Every node in a cluster must use the same codec. */
 export function textCodec(options: CodecOptions = {}): Codec {
   return createCodec({ name: "text", version, write, read }, options);
 }
@@ -17,8 +17,8 @@ function write(envelope: Envelope): Uint8Array {
 }
 
 /**
- * Parses the bytes. It may throw or return any value, because `createCodec` accepts only a
- * well-formed envelope.
+ * Parses a message. It's fine to throw or return garbage on malformed input, because `createCodec`
+ * rejects anything that isn't a valid envelope.
  */
 function read(bytes: Uint8Array): unknown {
   const text = utf8.decode(bytes);
@@ -29,8 +29,8 @@ function read(bytes: Uint8Array): unknown {
 }
 
 /**
- * Replaces bytes with base64. It reads `this[key]` instead of `value`, because `JSON.stringify` has
- * already converted a Buffer with its `toJSON`.
+ * A JSON replacer that encodes bytes as base64. It reads `this[key]` because `JSON.stringify` calls
+ * a Buffer's `toJSON` method before passing it in as `value`.
  */
 function writeBytes(this: Record<string, unknown>, key: string, value: unknown): unknown {
   const original = this[key];

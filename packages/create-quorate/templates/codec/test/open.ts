@@ -1,5 +1,5 @@
-// Creates the codec for the suite. The suite imports this module in a child process too, which
-// reads the messages of the tests. So it declares no tests.
+// Creates the codec for the conformance suite. The suite also imports this module in a child
+// process to decode the test messages, so don't declare any tests here.
 
 import { textCodec } from "../src/index.ts";
 

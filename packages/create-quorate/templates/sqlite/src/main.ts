@@ -1,4 +1,5 @@
-// Starts one node. Without QUORATE_PEERS it runs alone. The README lists the variables.
+// Starts a node and its HTTP server. Unless QUORATE_PEERS is set, it runs as a single-node cluster.
+// See the README for the full list of environment variables.
 
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -14,23 +15,24 @@ if (!/^\d{1,5}$/.test(PORT) || Number(PORT) > 65_535) {
   exitWith(`PORT must be a number from 0 to 65535, not "${PORT}".`);
 }
 
-// Install the handlers before waiting for anything, because a deploy also stops nodes that are
-// not ready.
+// Install the signal handlers before waiting for the node to be ready, because a deploy can stop it
+// while it's still starting up.
 const stopping = new AbortController();
 const stopped = once(stopping.signal, "abort");
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => stopping.abort());
 
 await run().catch((error: unknown) => {
-  // A stop ends the wait of `openDatabase`, which is no failure.
+  // Shutting down during startup aborts the wait for the database, which isn't a failure.
   if (codeOf(error) !== "QUORATE_ABORTED") exitWith(error);
 });
 
 async function run(): Promise<void> {
-  // `admin` serves the cluster page and the commands, at QUORATE_ADMIN or else at 127.0.0.1:8101.
+  // The `admin` option serves the dashboard and the API used by the `quorate` CLI. It listens on
+  // QUORATE_ADMIN, which defaults to 127.0.0.1:8101.
   const db = await openDatabase({ admin: {}, signal: stopping.signal });
   console.log(`starting, with the cluster page at ${db.node.adminUrl}`);
   await db.ready();
-  // A node that has failed does not recover. Exit, so that the platform restarts the process.
+  // A failed node doesn't recover on its own, so exit and let the platform restart the process.
   const onFailure = (): void => exitWith(db.node.signal.reason);
   db.node.signal.addEventListener("abort", onFailure);
   try {
@@ -38,8 +40,8 @@ async function run(): Promise<void> {
     if (orm !== undefined) await serveUntilStopped(routes(db, orm));
   } finally {
     db.node.signal.removeEventListener("abort", onFailure);
-    // This comes last, because the requests in flight need the database. It hands over the
-    // leadership and the vote.
+    // Close the database last, because in-flight requests still need it. Closing hands this node's
+    // leadership and its vote over to the rest of the cluster.
     await db.close();
   }
 }

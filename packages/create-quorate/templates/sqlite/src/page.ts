@@ -1,4 +1,4 @@
-// The page at `/`. It lists the latest bookings, and updates the list without a reload.
+// The web page served at `/`. It lists the latest bookings and updates live as they change.
 
 export const page = `<!doctype html>
 <html lang="en">

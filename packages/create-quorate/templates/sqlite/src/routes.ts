@@ -1,4 +1,5 @@
-// The HTTP interface. Every node serves every request, so any load balancer works.
+// Defines the HTTP API. Any node can serve any request, so you can put any load balancer in front
+// of the cluster.
 
 import type { Database } from "@quorate/sqlite";
 import type { LibSQLDatabase } from "drizzle-orm/libsql";
@@ -46,7 +47,8 @@ export function routes(db: Database, orm: LibSQLDatabase): Hono {
           await stream.writeSSE({ data: JSON.stringify(rows) });
         }
       } catch (error) {
-        // A node that is cut off ends its watches. The browser then connects again.
+        // A node ends its watches with a retryable error if it loses contact with the cluster. We
+        // can just close the stream, because the browser will reconnect.
         if (quorateErrorOf(error)?.retryable !== true) throw error;
       }
     }),
@@ -65,7 +67,8 @@ export function routes(db: Database, orm: LibSQLDatabase): Hono {
       console.error(error);
       return c.json({ message: "see the log of the server" }, 500);
     }
-    // The outcome "unknown" means that the booking may have taken effect.
+    // Pass the outcome on to the client. If it's "unknown", the booking may have succeeded despite
+    // the error.
     const { code, message, outcome } = failure;
     return c.json({ code, message, outcome }, 503);
   });

@@ -1,4 +1,5 @@
-// The tables: for Drizzle, and as the SQL that creates them.
+// Defines the schema twice: as Drizzle tables for queries, and as the SQL migrations that create
+// them.
 
 import { sql } from "drizzle-orm";
 import { sqliteTable, text } from "drizzle-orm/sqlite-core";
@@ -9,7 +10,7 @@ export const bookings = sqliteTable("bookings", {
   bookedAt: text("booked_at").notNull().default(sql`current_timestamp`),
 });
 
-/** Add new steps at the end. A step that has run must stay as it is. */
+/** To change the schema, append a new migration. Never edit one that has already run. */
 export const migrations = [
   `create table bookings (
      seat text primary key,

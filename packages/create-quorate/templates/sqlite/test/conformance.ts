@@ -1,4 +1,4 @@
-// Tests the migrations and the rules, with one node in memory.
+// Tests the migrations and booking rules against a single in-memory node.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,5 +1,5 @@
-// Reads and replaces whole files. A crash during a replacement leaves either the old or the new
-// content.
+// Helpers for reading and atomically replacing whole files. If the process crashes during a
+// replacement, the file has either its old contents or its new ones.
 
 import { createReadStream, fdatasync } from "node:fs";
 import { open, rename } from "node:fs/promises";
@@ -7,10 +7,10 @@ import { dirname } from "node:path";
 import { promisify } from "node:util";
 import { crc32 } from "@quorate/contracts/adapter-kit";
 
-// Unlike `FileHandle.datasync`, this also works with Yarn's Plug'n'Play.
+// Use `fdatasync` rather than `FileHandle.datasync`, which doesn't work with Yarn Plug'n'Play.
 export const sync = promisify(fdatasync);
 
-/** Resolves when the new content is durable. */
+/** Atomically replaces a file, and resolves once the new contents are safely on disk. */
 export async function replaceFile(path: string, content: string | Uint8Array): Promise<void> {
   const file = await open(`${path}.new`, "w", 0o600);
   try {
@@ -20,7 +20,8 @@ export async function replaceFile(path: string, content: string | Uint8Array): P
     await file.close();
   }
   await rename(`${path}.new`, path);
-  // Without this sync, a loss of power can undo the rename. Windows rejects the sync.
+  // Fsync the directory too, or a power failure could undo the rename. Windows doesn't support
+  // this.
   if (process.platform === "win32") return;
   const directory = await open(dirname(path));
   try {
@@ -30,7 +31,10 @@ export async function replaceFile(path: string, content: string | Uint8Array): P
   }
 }
 
-/** Uses a stream, because `readFile` rejects a file of more than 2 GiB. */
+/**
+ * Reads a file, or returns undefined if it doesn't exist. This uses a stream because `readFile`
+ * can't read files larger than 2 GiB.
+ */
 export function readIfPresent(path: string): Promise<Buffer | undefined> {
   const content = createReadStream(path)
     .toArray()

@@ -1,4 +1,5 @@
-// A storage for Quorate: a log, and a snapshot store that lets the node shorten this log.
+// An example storage adapter for Quorate. It provides the Raft log, and a snapshot store that lets
+// the node compact that log.
 
 import { join } from "node:path";
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
@@ -8,12 +9,15 @@ import { journalSnapshotStore } from "./snapshot-store.ts";
 
 export { journalLogStorage, journalSnapshotStore };
 
-/** List your options here. A service passes the keys of its section `storage` unchecked. */
+/**
+ * Declare your options here. A service passes on the `storage` section of its config file without
+ * validating it, so this schema has to catch any mistakes.
+ */
 const optionsSchema = schema.exactObject({});
 
 /**
- * Returns both stores of one node, in one directory. Pass the result as the option `storage` of
- * `start`. Throws `QUORATE_OPTIONS_INVALID` for an unknown option.
+ * Returns a node's log and snapshot store, both kept in `directory`. Pass the result to `start` as
+ * the `storage` option. Throws `QUORATE_OPTIONS_INVALID` if it's given an unknown option.
  */
 export function journal(
   directory: string,

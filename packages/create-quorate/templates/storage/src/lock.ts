@@ -1,4 +1,4 @@
-// Keeps a second process away from a store. Two processes that write to one store lose data.
+// Stops two processes from opening the same store, since concurrent writers would lose data.
 
 import { dirname } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -9,8 +9,9 @@ const SQLITE_BUSY = 5;
 export type Lock = { close(): void };
 
 /**
- * Locks the file at `path`, or throws `QUORATE_DATA_LOCKED`. The lock ends with its process, even
- * after a kill. Node has no function for such a lock, so this uses that of an empty SQLite file.
+ * Takes an exclusive lock on the file at `path`, or throws `QUORATE_DATA_LOCKED`. The lock is
+ * released when the process exits, even if it's killed. Node.js doesn't have a file locking API, so
+ * we use SQLite's lock on an empty database instead.
  */
 export function lockFile(path: string): Lock {
   const database = new DatabaseSync(path);

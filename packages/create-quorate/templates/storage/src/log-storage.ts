@@ -1,8 +1,8 @@
-// A log storage that is one text file, with one line for each call of `store`. It is simple and
-// durable, but not fast.
+// Stores the Raft log in a single text file, appending one line for each call to `store`. It's
+// simple and durable, but not fast.
 //
-// This file only reads and writes the disk. `createLogStorage` keeps the log in memory, orders the
-// calls, validates them and creates the errors.
+// This file only has to handle disk I/O. `createLogStorage` keeps the log in memory, serializes and
+// validates calls, and takes care of error reporting.
 
 import { statSync } from "node:fs";
 import { type FileHandle, mkdir, open, readdir } from "node:fs/promises";
@@ -22,27 +22,35 @@ import type { LogChange, LogContent } from "@quorate/contracts/adapter-kit";
 import { checksumOf, readIfPresent, replaceFile, sync } from "./disk.ts";
 import { type Lock, lockFile } from "./lock.ts";
 
-/** Other storages recognise the directory by this name, and do not take it for empty. */
+/**
+ * Identifies this adapter's data directories, so that other storage adapters don't mistake them for
+ * empty ones.
+ */
 const kind = "journal";
 
-/** Keeps one node's log in a file in `directory`. */
+/** Returns a log storage that keeps a node's log in a file in `directory`. */
 export function journalLogStorage(directory: string): LogStorage {
   const path = join(directory, markerFileName(kind));
-  // Without this count, a file that was cut off later would look like an interrupted write.
+  // We record the line count on close so that we can detect truncation. Without it, a truncated
+  // file would look the same as one whose last write was interrupted by a crash.
   const countPath = join(directory, "lines-at-close");
   const files = new StoreFiles(statSync);
-  // Even `close` waits for a write that lacks a file descriptor.
+  // A write that's waiting for a free file descriptor is never cancelled, even by `close`.
   const neverAborted = new AbortController().signal;
   let lock: Lock | undefined;
   let file: FileHandle | undefined;
   let lineCount = 1;
 
-  /** Removes compacted entries from the file, and a last line that a crash has cut off. */
+  /**
+   * Rewrites the file from scratch, which drops compacted entries and any partial line left by a
+   * crash.
+   */
   async function rewrite(content: LogContent): Promise<void> {
-    // One line for the whole log could exceed the maximum length of a string.
+    // Write one line per change, because the whole log could exceed the maximum string length.
     const lines = changesOf(content).map((change) => Buffer.from(lineOf([change])));
     await file?.close();
-    // After a failure below, `close` must not store the count of the old file.
+    // Clear the handle so that, if the rewrite fails, `close` doesn't save the old file's line
+    // count.
     file = undefined;
     files.forget(path);
     await whenDescriptorIsFree(() => replaceFile(path, Buffer.concat(lines)), neverAborted);
@@ -65,17 +73,19 @@ export function journalLogStorage(directory: string): LogStorage {
     },
     async store(changes, content) {
       if (file === undefined) return;
-      // A rewrite would hide that the file is lost.
+      // Don't rewrite the file if it has been lost, because recreating it would hide the problem
+      // from the node.
       if (changes.some((change) => "compact" in change) && files.findLost() === undefined) {
         await rewrite(content);
         return;
       }
-      // All changes share one line. If a crash cuts the line off, none of them takes effect.
+      // Put all the changes on one line to make them atomic. If a crash truncates the line, none of
+      // them take effect.
       await file.appendFile(lineOf(changes));
       await sync(file.fd);
       lineCount += 1;
     },
-    // Writes to a deleted file succeed, so the node must ask.
+    // Writes to an open file still succeed after it's deleted, so the node has to check explicitly.
     findLostFile: () => files.findLost(),
     async close() {
       try {
@@ -88,7 +98,7 @@ export function journalLogStorage(directory: string): LogStorage {
   });
 }
 
-/** Returns changes that turn an empty log into this content. */
+/** Returns the changes needed to rebuild this log, starting from an empty one. */
 function changesOf({ identity, base, hardState, entries, metadata }: LogContent): LogChange[] {
   const changes: LogChange[] = [{ compact: base }, { write: { hardState, entries: [] } }];
   for (const entry of entries) changes.push({ write: { entries: [entry] } });
@@ -97,15 +107,16 @@ function changesOf({ identity, base, hardState, entries, metadata }: LogContent)
   return changes;
 }
 
-/**
- * Returns one line of the file: a checksum, a space, and the changes as JSON with bytes as base64.
- */
+/** Formats changes as one line: a checksum, a space, and then JSON with binary data in base64. */
 function lineOf(changes: readonly LogChange[]): string {
   const json = JSON.stringify(changes, writeBytes);
   return `${checksumOf(json)} ${json}\n`;
 }
 
-/** Reads `this[key]`, because `JSON.stringify` has already converted a Buffer with its `toJSON`. */
+/**
+ * A JSON replacer that encodes bytes as base64. It reads `this[key]` because `JSON.stringify` calls
+ * a Buffer's `toJSON` method before passing it in as `value`.
+ */
 function writeBytes(this: Record<string, unknown>, key: string, value: unknown): unknown {
   const original = this[key];
   return original instanceof Uint8Array
@@ -114,10 +125,10 @@ function writeBytes(this: Record<string, unknown>, key: string, value: unknown):
 }
 
 async function readJournal(path: string, minLines: number): Promise<readonly LogChange[]> {
-  // The whole file could exceed the maximum length of a string.
+  // Split the file as bytes, because it could be too large to fit in a single string.
   let rest = (await readIfPresent(path)) ?? Buffer.alloc(0);
   const lines: Buffer[] = [];
-  // Ignore the bytes after the last line break. They belong to a write that was never acknowledged.
+  // Ignore anything after the last newline. It's a partial write that was never acknowledged.
   for (let end = rest.indexOf("\n"); end !== -1; end = rest.indexOf("\n")) {
     lines.push(rest.subarray(0, end));
     rest = rest.subarray(end + 1);
@@ -133,7 +144,7 @@ function parseLine(bytes: Buffer, position: number): readonly LogChange[] {
     const message = `Line ${position + 1} of the journal does not match its checksum.`;
     throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
   }
-  // The checksum matched, so this is the output of `lineOf`.
+  // The cast is safe because the checksum shows that `lineOf` wrote this line.
   return JSON.parse(json, (_, value: unknown) =>
     typeof value === "object" && value !== null && "base64" in value
       ? new Uint8Array(Buffer.from(String(value.base64), "base64"))

@@ -1,8 +1,8 @@
-// A snapshot store that is one file: a checksum, a line of JSON, and the content. It holds whole
-// snapshots in memory.
+// Stores a snapshot in a single file that contains a checksum, a line of JSON metadata and the
+// snapshot data. For simplicity, it holds entire snapshots in memory.
 //
-// This file only reads and writes the disk. `createSnapshotStore` orders the calls, validates them
-// and creates the errors.
+// This file only has to handle disk I/O. `createSnapshotStore` serializes and validates calls, and
+// takes care of error reporting.
 
 import { statSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
@@ -26,13 +26,13 @@ type Snapshot = { readonly stored: ChecksummedSnapshot; readonly content: Uint8A
 
 const CHECKSUM_BYTES = 8;
 
-/** Keeps one node's latest snapshot in the file at `path`. */
+/** Returns a snapshot store that keeps a node's latest snapshot in the file at `path`. */
 export function journalSnapshotStore(path: string): SnapshotStore {
   return createSnapshotStore(path, async (closing) => {
     await mkdir(dirname(path), { recursive: true, mode: 0o700 });
     const lock = lockFile(`${path}.lock`);
     try {
-      // A crash may have left an unfinished snapshot.
+      // Clean up any partial snapshot left behind by a crash.
       await rm(`${path}.new`, { force: true });
       const found = await readSnapshot(path);
       const files = new StoreFiles(statSync);
@@ -70,7 +70,7 @@ function draftOf(path: string, files: StoreFiles, closing: AbortSignal): Snapsho
 }
 
 /**
- * Returns a reader with its own copy of the content, so that it keeps working when a newer snapshot
+ * Returns a reader that has its own copy of the data, so it keeps working even if a newer snapshot
  * replaces the file.
  */
 function readerOf({ stored, content }: Snapshot): SnapshotReader {

@@ -1,5 +1,5 @@
-// Runs the conformance suites, which every log storage and every snapshot store must pass.
-// Their last lines say what they could not check, and how to check it.
+// Runs the conformance suites that every log storage and snapshot store must pass. The end of their
+// output lists anything that they couldn't check and explains how to check it.
 
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -17,8 +17,9 @@ after(() => rm(root, { recursive: true }));
 const newLocation = () => mkdtemp(join(root, "node-"));
 
 /**
- * Lets the suites corrupt the files. Some databases, such as LevelDB, drop a corrupted log in
- * silence. If you cannot detect that, remove `files` below, and state the risk in your README.
+ * Gives the suites access to your files so that they can test corruption detection. Some databases,
+ * such as LevelDB, silently discard a corrupted log. If your adapter can't detect that, remove
+ * `files` below and document the risk in your README.
  */
 const files: StoreFiles<string> = {
   async list(directory) {

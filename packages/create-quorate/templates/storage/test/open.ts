@@ -1,5 +1,6 @@
-// Opens the stores for the suites. The suites import this module in child processes too, which they
-// kill during writes. So it declares no tests, and starts nothing when it is imported.
+// Opens the stores for the conformance suites. The suites also import this module in child
+// processes, which they kill in the middle of a write, so don't declare tests or start anything
+// here at import time.
 
 import { journal } from "../src/index.ts";
 

@@ -1,11 +1,12 @@
-// TCP carries a stream of bytes, so each message travels in a frame: its size, and then its bytes.
+// TCP is a byte stream with no message boundaries, so each message is sent as a length-prefixed
+// frame.
 
 import type { Socket } from "node:net";
 
 export const MAX_MESSAGE_BYTES = 8 * 1024 * 1024;
 const HEADER_BYTES = 4;
 
-/** Writes a frame. The frames of one turn of the event loop leave in one write. */
+/** Writes a frame. Frames written in the same tick are batched into a single write. */
 export function writeFrame(socket: Socket, message: Uint8Array): void {
   const header = Buffer.alloc(HEADER_BYTES);
   header.writeUInt32BE(message.length);
@@ -15,18 +16,22 @@ export function writeFrame(socket: Socket, message: Uint8Array): void {
   process.nextTick(() => socket.uncork());
 }
 
-/** Passes on the message of each whole frame. Closes the socket after an impossible size. */
+/**
+ * Calls `onMessage` for each complete frame. If a frame has an invalid length, this closes the
+ * socket and calls `onGarbage`.
+ */
 export function readFrames(
   socket: Socket,
   receiver: { onMessage(message: Uint8Array): void; onGarbage(detail: string): void },
 ): void {
-  /** Undefined while the next bytes are a header. */
+  /** The length of the message being read, or undefined if we're waiting for a header. */
   let messageBytes: number | undefined;
   socket.on("readable", () => {
     while (!socket.destroyed) {
       const wantedBytes = messageBytes ?? HEADER_BYTES;
       const bytes: Buffer | null = socket.read(wantedBytes);
-      // At the end of the stream, `read` returns the rest, which may be half a frame.
+      // At the end of the stream, `read` returns whatever is left, which may be an incomplete
+      // frame.
       if (bytes === null || bytes.length < wantedBytes) return;
       if (messageBytes !== undefined) {
         messageBytes = undefined;

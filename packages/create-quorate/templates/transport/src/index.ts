@@ -1,4 +1,4 @@
-// The two ways to create the transport, and the check of its options.
+// The transport's public API: two factory functions and the validation of their options.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
 import { check, isLoopback, parseHostPort, portable, schema } from "@quorate/contracts/adapter-kit";
@@ -16,8 +16,9 @@ const optionsSchema = schema.exactObject<SocketTransportOptions>({
 });
 
 /**
- * Returns the option `transport` for a node: a function that creates the transport from the node's
- * own address, `host:port`. That function throws `QUORATE_OPTIONS_INVALID`.
+ * Returns a value for a node's `transport` option. It's a function that creates the transport from
+ * the node's own `host:port` address, and throws `QUORATE_OPTIONS_INVALID` if the address or
+ * options are invalid.
  */
 export function sockets(options: SocketsOptions): (address: string) => Transport {
   const create = (address: string): Transport => {
@@ -27,11 +28,15 @@ export function sockets(options: SocketsOptions): (address: string) => Transport
     }
     return socketTransport({ ...options, listen });
   };
-  // A node with the option `worker` repeats this call in its thread.
+  // `portable` records this call, so that a node using the `worker` option can repeat it in its
+  // worker thread.
   return portable(create, { meta: import.meta, file: "index", export: "sockets", options });
 }
 
-/** Creates the transport, and opens nothing before `start`. Throws `QUORATE_OPTIONS_INVALID`. */
+/**
+ * Creates the transport, but doesn't open any sockets until `start` is called. Throws
+ * `QUORATE_OPTIONS_INVALID` if the options are invalid.
+ */
 export function socketTransport(options: SocketTransportOptions): Transport {
   check(optionsSchema, { name: "", value: options, hint: "See the README of PACKAGE_NAME." });
   if (!isLoopback(options.listen.host) && options.insecure !== true) {

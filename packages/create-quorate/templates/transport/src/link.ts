@@ -1,4 +1,5 @@
-// The connection to one peer at one address. It only sends: the peer responds through its own link.
+// Manages the outbound connection to one peer at one address. Links are one-way, so the peer sends
+// its responses over its own link.
 
 import { connect, type Socket } from "node:net";
 import type { TransportEvent } from "@quorate/contracts";
@@ -6,18 +7,21 @@ import { parseHostPort, printable } from "@quorate/contracts/adapter-kit";
 import { MAX_MESSAGE_BYTES, writeFrame } from "./frames.ts";
 
 const REDIAL_MS = 100;
-/** A machine that is down rejects no connection, and the system would wait for minutes. */
+/**
+ * A host that's down doesn't refuse connections, so without a timeout the OS would keep trying for
+ * minutes.
+ */
 const CONNECT_TIMEOUT_MS = 5000;
 const MAX_QUEUE_BYTES = 2 * MAX_MESSAGE_BYTES;
 
-/** Keep-alive ends an idle connection to a machine that has lost power. */
+/** TCP keep-alive closes idle connections to a host that has lost power. */
 export const socketOptions = { noDelay: true, keepAlive: true, keepAliveInitialDelay: 2000 };
 
 export class Link {
   readonly address: string | undefined;
   readonly #peer: string;
   readonly #onEvent: (event: TransportEvent) => void;
-  /** Undefined between two attempts to connect. */
+  /** Undefined while we're waiting to reconnect. */
   #socket: Socket | undefined;
   #redialTimer: NodeJS.Timeout | undefined;
   #lastEvent: TransportEvent["type"] | undefined;
@@ -28,7 +32,7 @@ export class Link {
     this.#onEvent = onEvent;
   }
 
-  /** Connects, and connects again after every failure, until `close`. */
+  /** Connects to the peer, and keeps reconnecting after failures until `close` is called. */
   dial(): void {
     const target = parseHostPort(this.address ?? "");
     if (target === undefined) {
@@ -38,7 +42,8 @@ export class Link {
     const socket = connect({ ...target, ...socketOptions, timeout: CONNECT_TIMEOUT_MS });
     this.#socket = socket;
     let cause = "the connection was closed";
-    // Without this listener, an error would end the process. `close` follows every error.
+    // An unhandled `error` event would crash the process. Just record the cause here, since a
+    // `close` event always follows.
     socket.on("error", (error) => (cause = error.message));
     socket.on("timeout", () => socket.destroy(new Error("the attempt to connect timed out")));
     socket.on("connect", () => {
@@ -48,16 +53,20 @@ export class Link {
     socket.on("close", () => {
       if (this.#socket !== socket) return;
       this.#socket = undefined;
-      // Do not wait for the next message. Followers send each other nothing, and only
-      // `peerConnected` tells the node that its peer has restarted.
+      // Reconnect even if there's nothing to send. Followers don't message each other, so a
+      // `peerConnected` event is the only way for the node to learn that a peer has restarted.
       this.#redialTimer = setTimeout(() => this.dial(), REDIAL_MS);
       this.#reportFailure(cause);
     });
-    // A socket with unread data would not notice the end of its connection.
+    // Discard incoming data, because a socket with unread data wouldn't notice the connection
+    // closing.
     socket.resume();
   }
 
-  /** Returns false if the queue is full. Drops the message while the peer is unreachable. */
+  /**
+   * Sends a message, or returns false if the send queue is full. Messages are silently dropped
+   * while the peer is unreachable.
+   */
   send(message: Uint8Array): boolean {
     if (this.#socket === undefined) return true;
     if (this.#socket.writableLength + message.length > MAX_QUEUE_BYTES) return false;
@@ -77,7 +86,10 @@ export class Link {
     this.#report({ type, peer: this.#peer, code: "QUORATE_PEER_UNREACHABLE", detail });
   }
 
-  /** Reports a change of state, but not each failed attempt. */
+  /**
+   * Only reports changes of state, so that repeated connection failures don't flood the node with
+   * events.
+   */
   #report(event: TransportEvent): void {
     if (event.type === this.#lastEvent) return;
     this.#lastEvent = event.type;

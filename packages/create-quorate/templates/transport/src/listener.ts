@@ -1,4 +1,4 @@
-// Accepts the connections of other nodes, and delivers their messages.
+// Accepts inbound connections from other nodes and delivers their messages to this node.
 
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
@@ -31,11 +31,15 @@ export class Listener {
   constructor(codec: Codec, receiver: TransportReceiver) {
     this.#codec = codec;
     this.#receiver = receiver;
-    // A later error of the server only loses one connection, and its peer dials again.
+    // Once the server is listening, an error only affects one connection. It's safe to ignore
+    // because the peer will reconnect.
     this.#server.on("error", () => {});
   }
 
-  /** Rejects with `QUORATE_ADDRESS_IN_USE` or `QUORATE_OPTIONS_INVALID`. */
+  /**
+   * Starts listening. Rejects with `QUORATE_ADDRESS_IN_USE` if the port is taken, or
+   * `QUORATE_OPTIONS_INVALID` for any other failure.
+   */
   async listen(address: HostPort): Promise<void> {
     this.#listening = once(this.#server.listen(address.port, address.host), "listening");
     await this.#listening.catch((cause: unknown) => {
@@ -50,9 +54,9 @@ export class Listener {
 
   async close(): Promise<void> {
     this.#reports.close();
-    // The server waits for its connections to end.
+    // Destroy the sockets first, because `server.close` waits for all connections to end.
     for (const socket of this.#sockets) socket.destroy();
-    // A server that is about to listen would stay open.
+    // Wait for any pending `listen`, or the server could start listening after we've closed it.
     await Promise.allSettled([this.#listening]);
     await new Promise((resolve) => {
       this.#server.close(resolve);
@@ -63,7 +67,8 @@ export class Listener {
     const from = socket.remoteAddress ?? "an unknown sender";
     this.#sockets.add(socket);
     socket.on("close", () => this.#sockets.delete(socket));
-    // A peer that dies resets its connection. Without this listener, that would end the process.
+    // A peer that crashes resets its connection, and an unhandled `error` event would crash this
+    // process too.
     socket.on("error", () => {});
     readFrames(socket, {
       onMessage: (bytes) => this.#onMessage(bytes, from),
@@ -76,13 +81,15 @@ export class Listener {
     try {
       envelope = this.#codec.decode(bytes);
     } catch (error) {
-      // The error names the codec. With it, the node can explain that a peer uses another one.
+      // Pass on the error message. It includes the codec's name, which lets the node explain that a
+      // peer is using a different codec.
       this.#reportGarbage({ from, code: "QUORATE_DECODE_FAILED", detail: messageOf(error) });
       return;
     }
     const { clusterName, incarnation, message } = envelope;
     const { identity } = this.#receiver;
-    // The sender need not be a peer: a node that joins is in no address book yet.
+    // Check the cluster and the recipient, but accept unknown senders, because a node that's
+    // joining isn't in anyone's peer list yet.
     if (clusterName !== identity.clusterName) {
       const detail = `a message of the cluster ${clusterName}`;
       this.#reportGarbage({ from, code: "QUORATE_CLUSTER_MISMATCH", detail });

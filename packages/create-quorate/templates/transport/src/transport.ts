@@ -1,5 +1,6 @@
-// The transport: one listener for incoming messages, and one link to each peer for outgoing ones.
-// Raft tolerates lost messages, so there are no acknowledgements, and nothing is sent again.
+// An example TCP transport, with one listener for inbound messages and one link per peer for
+// outbound messages. Raft tolerates message loss, so the transport doesn't need acknowledgements or
+// retries.
 
 import {
   type Codec,
@@ -25,20 +26,29 @@ import { Link } from "./link.ts";
 import { Listener } from "./listener.ts";
 
 export type SocketTransportOptions = {
-  /** The same on all nodes. */
+  /** The message codec, which must be the same on every node. */
   readonly codec: Codec;
   readonly listen: HostPort;
-  /** The peers until the first `setPeers`, and the addresses that it leaves undefined. */
+  /**
+   * The peers to use until `setPeers` is first called. After that, these are fallback addresses for
+   * any peers that it doesn't give an address for.
+   */
   readonly peers?: Readonly<Record<string, HostPort>>;
-  /** Allows `listen` beyond loopback, although nothing is encrypted or authenticated. */
+  /**
+   * Allows listening on a non-loopback address, even though traffic isn't encrypted or
+   * authenticated.
+   */
   readonly insecure?: boolean;
 };
 
 export class SocketTransport implements Transport {
-  /** The command `status` shows it. */
+  /** Shown in the output of `quorate status`. */
   readonly name = "sockets";
   readonly maxMessageBytes = MAX_MESSAGE_BYTES;
-  /** The node measures it, and accepts only commands that fit into a message after encoding. */
+  /**
+   * Exposed so that the node can measure the codec's overhead and reject commands that wouldn't fit
+   * in a message once encoded.
+   */
   readonly codec: Codec;
   readonly isRemote: boolean;
   readonly #options: SocketTransportOptions;
@@ -47,7 +57,7 @@ export class SocketTransport implements Transport {
   readonly #reports = new ReportThrottle(systemClock);
   #peers: PeerDirectory;
   #listener: Listener | undefined;
-  /** Defined from the end of `start` until `close`. */
+  /** Only set while the transport is running, from the end of `start` until `close`. */
   #receiver: TransportReceiver | undefined;
   #closing: Promise<void> | undefined;
 
@@ -105,7 +115,10 @@ export class SocketTransport implements Transport {
     await this.#listener?.close();
   }
 
-  /** Closes the links to removed peers and to old addresses, and dials the new ones. */
+  /**
+   * Closes links to peers that have been removed or have changed address, and opens any missing
+   * links.
+   */
   #updateLinks(): void {
     const receiver = this.#receiver;
     if (receiver === undefined) return;

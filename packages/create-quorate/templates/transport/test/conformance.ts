@@ -1,4 +1,4 @@
-// Runs the conformance suite, which every adapter of this kind must pass.
+// Runs the conformance suite that every transport must pass.
 
 import { after, describe, test } from "node:test";
 import { transportConformance } from "@quorate/conformance";

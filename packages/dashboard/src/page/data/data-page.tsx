@@ -1,7 +1,7 @@
-// The body of every tab besides the cluster. Start reading here.
+// Renders every tab except Cluster. This is the best place to start reading the data views.
 //
-// All data comes from the copy of the node that served the page. That copy can be behind, so a line
-// above the data states how current it is.
+// All data comes from the replica on the node that served the dashboard. That replica can lag
+// behind, so a notice above the data says how current it is.
 
 import type { JSX } from "preact";
 import { useLayoutEffect } from "preact/hooks";
@@ -18,7 +18,7 @@ import { isOffered, type Navigation, tabTexts } from "./tabs.tsx";
 
 type Props = Navigation & {
   readonly picture: Picture;
-  /** True if the latest request for the status has failed. */
+  /** True if the latest status request failed. */
   readonly isOutdated: boolean;
 };
 

@@ -1,4 +1,5 @@
-// The tab "Jobs": each job that has ever started, with its last run and its incomplete runs.
+// The Jobs tab, which lists every job that has ever started, with its last finished run and any
+// incomplete runs.
 
 import type { JSX } from "preact";
 import { translated } from "../../language.ts";
@@ -7,7 +8,7 @@ import { type Freshness, Listing } from "./listing.tsx";
 import { formatDate } from "./parts.tsx";
 import { tabTexts } from "./tabs.tsx";
 
-/** The result of the query `listJobs` of `@quorate/locks`. Times are milliseconds since 1970. */
+/** The result of the `listJobs` query in `@quorate/locks`. Times are Unix milliseconds. */
 type JobPage = { readonly jobs: readonly Job[]; readonly next?: string };
 type Job = {
   readonly name: string;

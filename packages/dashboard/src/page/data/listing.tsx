@@ -1,4 +1,5 @@
-// A live list that a query returns in pages, with a field for the prefix of its names.
+// A paginated list of query results that refreshes automatically and can be filtered by name
+// prefix.
 
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -29,31 +30,31 @@ const texts = translated(
 
 export type Freshness = {
   /**
-   * False if the node's copy may lack data. The list then states no count and no "empty", which
-   * could lead an operator to restore a backup over intact data.
+   * False if the node's replica may be missing data. In that case the list doesn't show a count or
+   * claim to be empty, because that could lead an operator to restore a backup over intact data.
    */
   readonly isCurrent: boolean;
 };
 
 type Props<Page> = Freshness & {
-  /** The definition and the query, such as `locks/list`. */
+  /** The definition name and query name, such as `locks/list`. */
   readonly query: string;
-  /** The input of the query, besides `prefix` and `after`. */
+  /** The query's input, apart from `prefix` and `after`. */
   readonly input: object;
   readonly label: string;
   readonly columns: readonly string[];
   readonly rowsOf: (page: Page) => readonly (readonly ComponentChildren[])[];
   readonly summaryOf?: (page: Page) => string;
-  /** The text for a list without entries. */
+  /** The text to show when the list is empty. */
   readonly empty: string;
 };
 
 export function Listing<Page extends { readonly next?: string }>(props: Props<Page>): JSX.Element {
   const { query, label, columns, rowsOf, summaryOf, empty, isCurrent } = props;
-  // `cursors` has the `after` of each page up to the open page, except for the first page.
+  // `cursors` holds the `after` value for each page from the second up to the current one.
   const [{ prefix, cursors }, setPlace] = useState({ prefix: "", cursors: [] as string[] });
   const input = JSON.stringify({ ...props.input, prefix, after: cursors.at(-1) });
-  // A stale read works on any node, even without a leader.
+  // Use a stale read because it works on any node, even when there's no leader.
   const parameters = new URLSearchParams({ consistency: "stale", input });
   const { body, error } = useJson<{ result: Page }>(`v1/read/${query}?${parameters}`);
   const page = body?.result;
@@ -77,7 +78,7 @@ export function Listing<Page extends { readonly next?: string }>(props: Props<Pa
         </label>
         <span class="soft push">{page && isCurrent && summaryOf?.(page)}</span>
         <div class="row">
-          {/* A button with `disabled` would lose the focus while the next page loads. */}
+          {/* A `disabled` button would lose focus while the next page loads. */}
           <button
             aria-disabled={cursors.length === 0}
             onClick={() => setPlace({ prefix, cursors: cursors.slice(0, -1) })}

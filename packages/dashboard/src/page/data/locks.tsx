@@ -1,4 +1,4 @@
-// The tab "Locks": each lock that is held, with its holder and its queue.
+// The Locks tab, which lists every held lock with its holder and wait queue.
 
 import type { JSX } from "preact";
 import { formatDuration, formatNumber } from "../../format.ts";
@@ -7,7 +7,7 @@ import { nameOf } from "../requests.ts";
 import { type Freshness, Listing } from "./listing.tsx";
 import { tabTexts } from "./tabs.tsx";
 
-/** The result of the query `list` of `@quorate/locks`. */
+/** The result of the `list` query in `@quorate/locks`. */
 type LockPage = { readonly locks: readonly Lock[]; readonly next?: string };
 type Lock = {
   readonly name: string;

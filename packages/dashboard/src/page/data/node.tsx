@@ -1,4 +1,4 @@
-// The tab "Node": the version of this node, its disk, its quotas and its certificates.
+// The Node tab, which shows this node's version, disk usage, quotas and certificates.
 
 import type { ComponentChildren, JSX } from "preact";
 import { formatCount, formatNumber } from "../../format.ts";
@@ -8,13 +8,13 @@ import { useJson } from "./use-json.ts";
 
 type Quota = { readonly used: number; readonly limit: number };
 
-/** The body of `GET /v1/status/usage`. */
+/** The response body of `GET /v1/status/usage`. */
 type Usage = Readonly<Record<"stateBytes" | "resultBytes" | "sessions", Quota>> & {
   readonly keys: number;
   readonly disk?: Readonly<Record<"dataBytes" | "freeBytes" | "totalBytes", number>>;
 };
 
-/** The fields of `GET /v1/status` that only this tab shows. */
+/** The `GET /v1/status` fields that this tab displays. */
 type Status = {
   readonly id: string;
   readonly version?: string;
@@ -118,7 +118,9 @@ function Disk({ disk, database }: { disk: Usage["disk"]; database: Status["datab
   );
 }
 
-/** Counts the days by the clock of the node, because the browser's clock may be wrong. */
+/**
+ * Counts the days until expiry using the node's clock, because the browser's clock may be wrong.
+ */
 function Certificates({ certificates, timeMs }: Status) {
   return (
     <Group title={texts().certificates} note={certificates === undefined && texts().noCertificates}>

@@ -1,4 +1,4 @@
-// The parts that several views of the data share: a table, an error, and a date.
+// Components and formatters shared by the data tabs: tables, error notices, dates and sizes.
 
 import type { ComponentChildren, JSX } from "preact";
 import { language, translated } from "../../language.ts";
@@ -23,13 +23,13 @@ type GridProps = {
   readonly label: string;
   readonly columns: readonly string[];
   readonly rows: readonly (readonly ComponentChildren[])[];
-  /** On a narrow screen, `cards` shows each row as a block, and `wide` scrolls sideways. */
+  /** On narrow screens, `cards` stacks each row as a block, while `wide` scrolls horizontally. */
   readonly layout?: "cards" | "wide";
 };
 
 export function Grid({ label, columns, rows, layout = "cards" }: GridProps): JSX.Element {
   return (
-    // The keyboard can scroll only an element that takes the focus.
+    // Make the container focusable so that it can be scrolled with the keyboard.
     <div class={`grid ${layout}`} role="group" aria-label={label} tabIndex={0}>
       <table>
         <thead>
@@ -57,7 +57,9 @@ export function Grid({ label, columns, rows, layout = "cards" }: GridProps): JSX
   );
 }
 
-/** Shows why a request has failed, if it has. The messages of the server are always English. */
+/**
+ * Shows a failed request's error, if there is one. Messages from the server are always in English.
+ */
 export function Failure({ error }: { readonly error: unknown }): JSX.Element | null {
   if (error === undefined) return null;
   const { noResponse, forbidden, unknownUser, failed } = texts();
@@ -71,13 +73,13 @@ export function Failure({ error }: { readonly error: unknown }): JSX.Element | n
   );
 }
 
-/** Formats milliseconds since 1970 in the time zone of the browser. */
+/** Formats a Unix timestamp (in milliseconds) in the browser's time zone. */
 export function formatDate(timeMs: number): string {
   const options = { dateStyle: "medium", timeStyle: "medium", hour12: false } as const;
   return new Date(timeMs).toLocaleString(language.get(), options);
 }
 
-/** Formats a size from a few bytes to terabytes, with about three digits. */
+/** Formats a byte count to about three significant digits, in units from B to TiB. */
 export function formatSize(bytes: number): string {
   const units = ["B", "KiB", "MiB", "GiB", "TiB"];
   const power = Math.max(

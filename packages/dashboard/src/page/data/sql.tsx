@@ -1,4 +1,4 @@
-// The tab "SQL": runs one read-only statement on this node's copy of the database.
+// The SQL tab, which runs a read-only statement against this node's copy of the database.
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -8,7 +8,7 @@ import { request } from "../requests.ts";
 import { Failure, formatDate, Grid } from "./parts.tsx";
 import type { Loaded } from "./use-json.ts";
 
-/** The body of the response to `POST /v1/data/sql`. */
+/** The response body of `POST /v1/data/sql`. */
 type Inspection = {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly (string | null)[])[];
@@ -17,7 +17,10 @@ type Inspection = {
 type Run = Loaded<Inspection> & { readonly isRunning?: boolean; readonly timeMs?: number };
 
 const FIRST_STATEMENT = "select name, type, sql from sqlite_schema order by name";
-/** Longer than the node's own limit, so that the node's error arrives. */
+/**
+ * Longer than the node's own time limit, so that we get the node's error instead of timing out
+ * first.
+ */
 const TIMEOUT_MS = 30_000;
 
 const texts = translated(

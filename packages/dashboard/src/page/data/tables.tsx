@@ -1,4 +1,4 @@
-// The tab "Tables": the keys and values of any table of the state.
+// The Tables tab, which shows the keys and values in any of the state's tables.
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -8,7 +8,7 @@ import { type Freshness, Listing } from "./listing.tsx";
 import { formatSize } from "./parts.tsx";
 import { type Contents, tabTexts } from "./tabs.tsx";
 
-/** The result of the built-in query `quorate.rows`. */
+/** The result of the built-in `quorate.rows` query. */
 type RowsPage = { readonly keys: number; readonly rows: readonly Row[]; readonly next?: string };
 type Row = {
   readonly key: string;
@@ -17,7 +17,7 @@ type Row = {
   readonly remainingMs?: number;
 };
 
-/** A longer value is folded, so that it does not push the other rows off the screen. */
+/** Values longer than this are collapsed so that they don't push other rows off the screen. */
 const UNFOLDED_LENGTH = 160;
 
 const texts = translated(

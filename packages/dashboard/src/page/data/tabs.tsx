@@ -1,5 +1,5 @@
-// The tabs of the page. Each has an address, such as `#locks`, so links and the back button work.
-// A tab is offered only if the node has that kind of data.
+// The dashboard's tabs. Each has its own URL fragment, such as `#locks`, so that links and the back
+// button work. A tab only appears if the node has that kind of data.
 
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -9,25 +9,25 @@ import { type Loaded, useJson } from "./use-json.ts";
 const tabs = ["cluster", "tables", "locks", "jobs", "sql", "node"] as const;
 export type Tab = (typeof tabs)[number];
 
-/** The body of `GET /v1/data`. */
+/** The response body of `GET /v1/data`. */
 export type Contents = {
   readonly role: string;
   readonly tables: readonly string[];
-  /** The number of tables that the application does not let this user read. */
+  /** The number of tables that this user isn't authorized to read. */
   readonly hiddenTables: number;
-  /** The name of the definition that has the locks and jobs. */
+  /** The name of the definition that holds the locks and jobs. */
   readonly locks?: string;
   readonly hasDatabase: boolean;
 };
 
 export type Navigation = {
   readonly tab: Tab;
-  /** True once the reader has changed the tab. */
+  /** True once the user has switched tabs. */
   readonly isUsed: boolean;
   readonly contents: Loaded<Contents>;
 };
 
-/** The contents change only with a new release or new permissions. */
+/** Poll slowly, since the available data only changes with a new release or new permissions. */
 const CONTENTS_POLL_MS = 10_000;
 
 export const tabTexts: () => Record<Tab | "views", string> = translated(
@@ -51,7 +51,10 @@ export const tabTexts: () => Record<Tab | "views", string> = translated(
   },
 );
 
-/** Returns the open tab and the contents of the node. The demo has no node, and so no tabs. */
+/**
+ * Returns the current tab and the kinds of data the node has. Returns undefined in the demo, which
+ * isn't served by a node and doesn't have tabs.
+ */
 export function useNavigation(hasNode: boolean): Navigation | undefined {
   const [{ hash, isUsed }, setPlace] = useState({ hash: location.hash, isUsed: false });
   useLayoutEffect(() => {
@@ -66,7 +69,8 @@ export function useNavigation(hasNode: boolean): Navigation | undefined {
 
 export function Tabs({ tab: open, isUsed, contents }: Navigation): JSX.Element {
   const nav = useRef<HTMLElement>(null);
-  // A change of the view can replace the link that was used. The keyboard would lose its place.
+  // Switching tabs can re-create the link that had focus. Restore the focus so that keyboard users
+  // don't lose their place.
   useLayoutEffect(() => {
     const hasLostFocus = document.activeElement === document.body;
     if (isUsed && hasLostFocus) nav.current?.querySelector<HTMLElement>("[aria-current]")?.focus();

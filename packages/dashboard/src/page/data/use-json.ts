@@ -1,17 +1,17 @@
-// Keeps the response of a route current. The page polls, because a watch would occupy one of the
-// few connections of a browser, and would count against the token's limit of watches.
+// Keeps a JSON response up to date. The dashboard polls instead of watching, because a watch would
+// tie up one of the browser's few connections and count against the token's watch limit.
 
 import { useEffect, useState } from "preact/hooks";
 import { request, ResponseError } from "../requests.ts";
 
 const MAX_ADDRESS_LENGTH = 4000;
 
-/** Both fields are absent until the first response. */
+/** Both fields are unset until the first response arrives. */
 export type Loaded<Body> = { readonly body?: Body | undefined; readonly error?: unknown };
 
 /**
- * Requests `path` again and again, unless it is undefined. If the node cannot be reached or is
- * busy, the previous body stays. If the node rejects the request, the body is dropped.
+ * Polls `path`, or does nothing if it's undefined. The previous body is kept while the node is
+ * unreachable or busy, but is cleared if the node rejects the request.
  */
 export function useJson<Body>(path: string | undefined, pollMs: number = 1000): Loaded<Body> {
   const [loaded, setLoaded] = useState<Loaded<Body> & { readonly path?: string }>({});
@@ -43,8 +43,9 @@ export function useJson<Body>(path: string | undefined, pollMs: number = 1000): 
 }
 
 /**
- * Prefers GET, because a POST through a proxy needs the proxy's name in `http.hosts`. But the input
- * of a query can contain keys so long that the server would reject the address.
+ * Uses GET where possible, because a POST through a proxy only works if the proxy is listed in
+ * `http.hosts`. Falls back to POST when long keys in the query input would make the server reject
+ * the URL.
  */
 function read(path: string): Promise<Response> {
   if (path.length <= MAX_ADDRESS_LENGTH) return request(path);

@@ -1,5 +1,5 @@
-// The requests that a server submits for its clients. Each request is tried once, and only on this
-// node. After a failure, the client retries the request and follows the hint to the leader.
+// Handles the requests that a server submits on behalf of its clients. These are never retried or
+// forwarded here, because the client does its own retries and follows the leader hint.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
@@ -18,7 +18,10 @@ import { leaderSpans } from "./leader-spans.ts";
 import { SharedTimer, type Wakeable } from "./shared-timer.ts";
 
 export type ClientOptions = CallOptions & {
-  /** Returns true once the client no longer waits. A signal for each request would cost more. */
+  /**
+   * Returns true once the client has stopped waiting. This is cheaper than creating an abort signal
+   * per request.
+   */
   readonly hasLeft?: (() => boolean) | undefined;
 };
 
@@ -44,7 +47,7 @@ export class ClientRequests {
     this.#waiting = new SharedTimer(dependencies.clock);
   }
 
-  /** Resolves with the committed result. Throws if the request cannot begin. */
+  /** Resolves with the committed result. Throws synchronously if the request can't be submitted. */
   submit(request: Request, options: ClientOptions | undefined): Promise<Proposed<CallResult>> {
     const { node, layer, clock, operation } = this.#dependencies;
     const rejection = this.#rejectionOf(request, options?.signal);
@@ -55,7 +58,8 @@ export class ClientRequests {
     const caller = new Waiting<Proposed<CallResult>>(clock.now(), options, "unknown");
     caller.operation = operation;
     if (request.type === "call") caller.calls = callsIn(request);
-    // The redirect of a follower is routine, and must not appear as an error in a trace.
+    // Don't create spans on a follower. Redirecting a client to the leader is routine and shouldn't
+    // show up in traces as an error.
     const spans = layer.leadingTerm === undefined ? undefined : leaderSpans(request, node);
     if (spans) caller.promise.then(({ result }) => spans.onResult(result), spans.onFailure);
     const parts = { layer, timer: this.#waiting, hasLeft: options?.hasLeft };
@@ -63,7 +67,7 @@ export class ClientRequests {
     return caller.promise;
   }
 
-  /** Rejects all present and future requests, and cancels the timer. */
+  /** Rejects all pending and future requests and cancels the timer. */
   close(errorOf: (outcome: Outcome) => QuorateError): void {
     this.#errorOfClose = errorOf;
     for (const request of this.#waiting.all()) {
@@ -77,7 +81,8 @@ export class ClientRequests {
     if (this.#errorOfClose !== undefined) return this.#errorOfClose("none");
     if (signal?.aborted === true) return aborted(signal.reason, "none");
     if (request.type !== "call" || request.engine === TABLES) return undefined;
-    // Other engines trust their requests, because only nodes make them.
+    // Keep clients away from the other engines, which assume that every request comes from a
+    // trusted node.
     const { engine } = request;
     const message = `clients can call only tables, but the request is for the engine ${engine}`;
     return new QuorateError({ code: "QUORATE_INPUT_INVALID", reason: "malformedBytes", message });
@@ -103,7 +108,8 @@ class ClientRequest implements Submission, Wakeable {
     this.wakeAtMs = caller.deadlineMs;
     this.#caller = caller;
     this.#timer = timer;
-    // A client closes its session just before it leaves.
+    // Only drop calls when the client disconnects. A client closes its session right before
+    // disconnecting, and that request still needs to run.
     this.#hasLeft = request.type === "call" ? hasLeft : undefined;
     this.#key = timer.add(this);
   }
@@ -127,7 +133,10 @@ class ClientRequest implements Submission, Wakeable {
     this.#caller.reject(error);
   }
 
-  /** Called at the deadline. A request that is still queued is dropped, so it has no effect. */
+  /**
+   * Times out the request. If it's still queued, it's withdrawn and is guaranteed to have no
+   * effect.
+   */
   wake(): void {
     const message = `the call was not committed within ${this.#caller.timeoutMs} ms`;
     const isWithdrawn = this.#layer.withdraw(this);

@@ -1,8 +1,9 @@
-// Forwards the requests of a follower to its leader. The requests of one turn share one message,
-// one timer and one response. `Forwarder` is the follower's side, `handleForwarded` the leader's.
+// Forwards requests from a follower to the leader. Requests submitted in the same turn are batched
+// so that they share one message, timer and response. `Forwarder` runs on the follower and
+// `handleForwarded` runs on the leader.
 //
-//   message:  type · term of the leader · id of the follower · the requests
-//   response: one reply for each request: its kind, then its result or its error
+//   message:  type · leader's term · follower's ID · requests
+//   response: one reply per request, consisting of a kind followed by a result or error
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -26,7 +27,10 @@ import { type RemoteCallers, RemoteRequest, type Reply } from "./remote-callers.
 export type ForwardedSubmission = Submission & {
   /** How long to wait for the leader's response. */
   readonly timeoutMs: number;
-  /** Called if no response arrives. The leader may have stopped while it ran the request. */
+  /**
+   * Called if the leader doesn't respond, which may mean that it crashed while executing the
+   * request.
+   */
   onNoResponse(error: QuorateError): void;
 };
 
@@ -35,7 +39,7 @@ type ForwarderDependencies = {
   readonly peers: PeerCalls;
   readonly clock: Clock;
   readonly limits: MessageLimits;
-  /** Returns the current leader, or the error with which requests fail while there is none. */
+  /** Returns the current leader or, if there isn't one, the error to fail requests with. */
   readonly findLeader: () => { readonly id: NodeId; readonly term: number } | QuorateError;
 };
 
@@ -44,27 +48,38 @@ type ReceivingLeader = {
   readonly layer: Pick<CallLayer, "leadingTerm" | "submit">;
   readonly callers: RemoteCallers;
   readonly limits: MessageLimits;
-  /** Returns the error for the requests of a term that this node does not lead now. */
+  /**
+   * Builds the error for a request addressed to a term in which this node isn't currently the
+   * leader.
+   */
   readonly notLeading: (term: number) => QuorateError;
 };
 
-/** The limits of one message. A single request may exceed `payloadBytes`. */
+/**
+ * Per-message limits. A request larger than `payloadBytes` is still sent, in a message of its own.
+ */
 export type MessageLimits = { readonly payloadBytes: number; readonly requests: number };
 
 const MAX_PAYLOAD_BYTES = 32 * 1024;
 const MAX_REQUESTS = 128;
-/** The space reserved for the header of a request, or for its error or short completion. */
+/**
+ * Space reserved per request, for its header on the way out and its error or short completion on
+ * the way back.
+ */
 const BYTES_PER_REQUEST = 512;
-/** A completion up to this size fits the reserved space, so the response always contains it. */
+/**
+ * Completions up to this size fit in the reserved space, so they're always included in the
+ * response.
+ */
 const SHORT_COMPLETION_BYTES = 256;
 const kinds = { result: 0, failure: 1, readFromLog: 2 } as const;
 
 const writer = new Encoder();
 
 /**
- * Returns limits that keep a message smaller than the largest command, so that every transport
- * carries it. If a transport dropped the message, the follower would send the same calls again and
- * again until they time out.
+ * Returns limits that keep forwarded messages below the maximum command size, which every transport
+ * can deliver. If the transport dropped an oversized message, the follower would keep resending the
+ * same calls until they timed out.
  */
 export function messageLimits(maxCommandBytes: number): MessageLimits {
   const halfBytes = maxCommandBytes / 2;
@@ -74,11 +89,11 @@ export function messageLimits(maxCommandBytes: number): MessageLimits {
   };
 }
 
-/** Collects the requests of a turn on a follower, and sends them to the leader. */
+/** Batches the requests that a follower receives during one turn and sends them to the leader. */
 export class Forwarder {
   readonly #dependencies: ForwarderDependencies;
   readonly #keepAlives: KeepAlives;
-  /** The submissions of each message that waits for its response. */
+  /** Submissions that are awaiting a response, grouped by the message they were sent in. */
   readonly #inFlight = new Set<readonly Submission[]>();
   readonly #unsent = new Set<ForwardedSubmission>();
 
@@ -102,7 +117,10 @@ export class Forwarder {
     return this.#unsent.delete(submission);
   }
 
-  /** Asks the leader to drop a call that still waits there. The call may run nevertheless. */
+  /**
+   * Asks the leader to drop a call that it hasn't executed yet. This is best effort, so the call
+   * may still run.
+   */
   cancel(call: ShortRequestId): void {
     this.#keepAlives.cancel(call);
   }
@@ -150,7 +168,8 @@ export class Forwarder {
       replies = submissions.map(() => readReply(reader));
     } catch (error) {
       const failure = isQuorateError(error) && error.retryable ? error : unreadable(to);
-      // A busy leader has responded, so these requests are not suspected of having stopped it.
+      // A "busy" reply proves that the leader is alive, so the poison guard shouldn't suspect these
+      // requests of crashing it.
       const hasResponded = failure.details["isPeerBusy"] === true;
       for (const submission of submissions) {
         if (hasResponded) submission.onFailure(failure);
@@ -167,13 +186,16 @@ export class Forwarder {
   }
 }
 
-/** Submits forwarded requests on the leader. Resolves with the response when all have ended. */
+/**
+ * Submits forwarded requests on the leader, and resolves with the encoded response once they have
+ * all finished.
+ */
 export async function handleForwarded(
   message: Uint8Array,
   { node, layer, callers, limits, notLeading }: ReceivingLeader,
 ): Promise<Uint8Array> {
   const reader = new Decoder(message);
-  reader.byte(); // the type of the message
+  reader.byte(); // skip the message type
   const term = reader.wholeNumber(0);
   const from = reader.string();
   const requests = [];
@@ -190,9 +212,9 @@ export async function handleForwarded(
   });
   for (const submission of submissions) {
     submission.spans = leaderSpans(submission.request, node);
-    // A rejection promises that the request has no effect. Suppose that this node rejects the
-    // message, is elected again, and then receives a duplicate of it. Without this check of the
-    // term, the duplicate would run.
+    // Only accept requests addressed to the current term. Otherwise this node could reject a
+    // message, promising that it had no effect, then win a later election and execute a duplicate
+    // of the same message.
     if (layer.leadingTerm !== term) submission.onFailure(notLeading(term));
     else layer.submit(submission);
   }
@@ -206,8 +228,9 @@ export async function handleForwarded(
 }
 
 /**
- * Returns a value that is equal for the submissions that may share a message. The response waits
- * for all its requests, so a call that one engine blocks would delay the calls of other engines.
+ * Returns a key that determines which submissions can share a message. The leader only responds
+ * once every request in a message has finished, so if engines were mixed, a call blocked in one
+ * engine would hold up calls to the others.
  */
 function groupOf(submission: Submission): unknown {
   const { request } = submission;
@@ -215,7 +238,7 @@ function groupOf(submission: Submission): unknown {
   return request.travelsAlone === true ? submission : request.engine;
 }
 
-/** Splits the submissions into groups that each fit one message. */
+/** Splits submissions into groups small enough to send as one message each. */
 function* inMessages(
   submissions: readonly ForwardedSubmission[],
   { payloadBytes, requests }: MessageLimits,
@@ -244,9 +267,10 @@ function writeReply(reply: Reply, { payloadBytes }: MessageLimits): void {
     return;
   }
   const { index, term, replayed, completion } = reply;
-  // A transport would drop a response that is too large. The follower finds the omitted completion
-  // in its own cache when it has applied the effect batch. A provisional completion is in no batch,
-  // so its engine limits its size.
+  // Leave out large completions, because the transport would drop an oversized response. The
+  // follower can read them from its own result cache once it has applied the batch. Provisional
+  // completions (index 0) never appear in a batch and have to be sent, so the engine limits their
+  // size instead.
   const canOmit = index > 0 && completion.length > SHORT_COMPLETION_BYTES;
   if (canOmit && writer.length + completion.length > payloadBytes) {
     writer.byte(kinds.readFromLog);
@@ -268,7 +292,9 @@ function readReply(reader: Decoder): Reply {
   };
 }
 
-/** Returns the error that `encodeFailure` has encoded. `decodeResult` reports it by throwing. */
+/**
+ * Decodes an error written by `encodeFailure`. `decodeResult` throws such errors, hence the catch.
+ */
 function readFailure(bytes: Uint8Array): QuorateError {
   try {
     decodeResult(bytes);

@@ -1,16 +1,18 @@
-// Tells the leader which forwarded calls still have a caller. Its side is remote-callers.ts.
+// Sends keep-alives that tell the leader which forwarded calls still have a caller waiting for
+// them. See remote-callers.ts for the leader's side.
 //
-// Raft's heartbeats cannot do that. They continue in the worker while the application hangs, and a
-// restarted process responds to them in place of the process that made the calls.
+// Raft heartbeats can't be used for this. The worker thread keeps answering them while the
+// application is hung, and after a restart they're answered by a new process that knows nothing
+// about the calls.
 //
-//   keep-alive: type · the number of sessions · the sessions that wait · the cancelled calls
+//   keep-alive: type · session count · sessions with waiting calls · cancelled calls
 
 import type { Clock } from "@quorate/contracts";
 import { bytesOf, Decoder } from "@quorate/state/internal";
 import type { RequestId } from "@quorate/state/protocol";
 import { callTypes } from "../../peer-calls.ts";
 
-/** The fields of a request id that identify a call. */
+/** The subset of a request ID that's needed to identify a call. */
 export type ShortRequestId = Pick<RequestId, "session" | "sequence">;
 
 export type KeepAlive = {
@@ -21,21 +23,24 @@ export type KeepAlive = {
 type KeepAliveDependencies = {
   readonly clock: Clock;
   readonly payloadBytes: number;
-  /** Returns the sessions with a call that waits for the leader's response. */
+  /** Returns the sessions that have at least one call awaiting the leader's response. */
   readonly waitingSessions: () => ReadonlySet<number>;
-  /** Rejects unless the leader acknowledges the message. */
+  /** Resolves once the leader acknowledges the message, and rejects if it doesn't. */
   readonly send: (message: Uint8Array) => Promise<unknown>;
 };
 
 export const KEEP_ALIVE_MS = 200;
-/** The most bytes of an encoded `ShortRequestId`. */
+/** The maximum encoded size of a `ShortRequestId`. */
 const NUMBER_BYTES = 18;
-/** Further calls are not cancelled. They may run, which their outcome `unknown` allows. */
+/**
+ * Cancellations beyond this limit are dropped. That's safe because the caller has already been told
+ * that the outcome is `unknown`, so the call is allowed to run.
+ */
 const MAX_CANCELLED = 10_000;
 
 export class KeepAlives {
   readonly #dependencies: KeepAliveDependencies;
-  /** Each keep-alive repeats these calls until the leader has acknowledged them. */
+  /** Cancellations are resent with every keep-alive until the leader acknowledges them. */
   readonly #cancelled = new Set<ShortRequestId>();
   #cancelTimer: (() => void) | undefined;
   #isSendingSoon = false;
@@ -45,7 +50,7 @@ export class KeepAlives {
     this.#dependencies = dependencies;
   }
 
-  /** Sends keep-alives until no call waits. */
+  /** Starts sending periodic keep-alives. They stop automatically when no calls are waiting. */
   start(): void {
     const { clock, waitingSessions } = this.#dependencies;
     this.#cancelTimer ??= clock.schedule(clock.now() + KEEP_ALIVE_MS, () => {
@@ -56,7 +61,9 @@ export class KeepAlives {
     });
   }
 
-  /** Reports at once that the caller of a call has given up. */
+  /**
+   * Tells the leader that a caller has given up, without waiting for the next periodic keep-alive.
+   */
   cancel(call: ShortRequestId): void {
     if (this.#cancelled.size >= MAX_CANCELLED) return;
     this.#cancelled.add(call);
@@ -80,7 +87,8 @@ export class KeepAlives {
       await send(encodeKeepAlive({ sessions: waitingSessions(), cancelled }));
       for (const call of cancelled) this.#cancelled.delete(call);
     } catch {
-      // The next keep-alive repeats the calls. If none follows, they expire on the leader.
+      // It's safe to ignore the failure. The next keep-alive resends the cancellations, and if
+      // there isn't one, the leader expires the calls anyway.
     }
   }
 }
@@ -92,10 +100,10 @@ function encodeKeepAlive({ sessions, cancelled }: KeepAlive): Uint8Array {
   });
 }
 
-/** Throws `QUORATE_INPUT_INVALID/malformedBytes`. */
+/** Throws `QUORATE_INPUT_INVALID/malformedBytes` if the message can't be decoded. */
 export function decodeKeepAlive(message: Uint8Array): KeepAlive {
   const reader = new Decoder(message);
-  reader.byte(); // the type of the message
+  reader.byte(); // skip the message type
   const sessions = new Set<number>();
   for (let left = reader.wholeNumber(0); left > 0; left -= 1) sessions.add(reader.wholeNumber(0));
   const cancelled: ShortRequestId[] = [];

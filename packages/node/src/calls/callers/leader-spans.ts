@@ -1,5 +1,6 @@
-// Continues the traces of followers and clients on the leader. A span lasts from the arrival of a
-// request until its response. It is never active: one turn runs the commands of many callers.
+// Creates the leader-side spans for traces that started on a follower or client. Each span covers a
+// request from arrival to response. The spans are never made active, because a single turn executes
+// commands for many different callers.
 
 import { callSpan, isTracing, Span, type TracedNode } from "@quorate/state/internal";
 import {
@@ -12,13 +13,16 @@ import {
   TABLES,
 } from "@quorate/state/protocol";
 
-/** The spans of one request: one for each traced call. */
+/** Ends the spans for a request, which has one span per traced call. */
 export type LeaderSpans = {
   readonly onResult: (result: CallResult) => void;
   readonly onFailure: (error: unknown) => void;
 };
 
-/** Returns undefined unless both the caller and this node record traces. */
+/**
+ * Starts the spans for a request. Returns undefined unless both the caller and this node have
+ * tracing enabled.
+ */
 export function leaderSpans(request: Request, node: TracedNode): LeaderSpans | undefined {
   if (request.type !== "call" || request.traceparents === undefined) return undefined;
   if (!isTracing()) return undefined;
@@ -32,7 +36,8 @@ export function leaderSpans(request: Request, node: TracedNode): LeaderSpans | u
         const completion = completions === undefined ? result : completions[position];
         if (completion?.type === "rejected") span?.fail(completion);
         span?.set({ "quorate.term": result.term, "quorate.replayed": result.replayed });
-        // A statement of an open transaction is in no entry yet.
+        // Statements inside an open transaction haven't been logged yet, so they don't have an
+        // index.
         if (result.index > 0) span?.set({ "quorate.index": result.index });
         span?.end();
       }
@@ -53,12 +58,15 @@ function spansOfTables(request: CallRequest, node: TracedNode): (Span | undefine
       return parent === undefined ? undefined : callSpan(call, node, parent);
     });
   } catch {
-    // The request is malformed, and the leader rejects it when it runs.
+    // Skip tracing for a malformed request. The leader will reject it when it tries to execute it.
     return [];
   }
 }
 
-/** Only the engine can read the statements. The caller's span describes them. */
+/**
+ * The span doesn't include the SQL, since only the engine can decode it and the caller's span
+ * already describes it.
+ */
 function spansOfSql({ traceparents }: CallRequest, node: TracedNode): Span[] {
   const parent = traceparents?.[0];
   if (parent === undefined) return [];
@@ -70,7 +78,7 @@ function completionsIn(result: unknown): readonly Completion[] {
   try {
     return decodeCompletions(result, 0);
   } catch {
-    // A faulty client has sent a bundle under the number of a single call.
+    // This happens if a buggy client reuses a single call's sequence number for a bundle.
     return [];
   }
 }

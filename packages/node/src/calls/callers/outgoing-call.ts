@@ -1,5 +1,5 @@
-// One call of this node. The record of its attempts decides the `outcome` of its error.
-// own-calls.ts decides when to retry it.
+// Tracks a call made by this node across all of its attempts, since together they determine the
+// `outcome` reported if the call fails. The retry policy lives in own-calls.ts.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted, copyError } from "@quorate/contracts/internal";
@@ -11,19 +11,19 @@ import type { ForwardedSubmission } from "./forwarding.ts";
 import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../retry.ts";
 import type { Wakeable } from "./shared-timer.ts";
 
-/** The request of a call, before it has a session and a number. */
+/** A request that hasn't been assigned a session and sequence number yet. */
 export type Task =
   | Omit<CallRequest, "requestId">
   | { readonly type: "openSession" }
   | { readonly type: "keepSession" };
 
-/** The part of `OwnCalls` that decides how a call continues. */
+/** The callbacks through which `OwnCalls` decides what happens to a call next. */
 export type CallOwner = {
   send(call: OutgoingCall): void;
   onResult(call: OutgoingCall, result: EncodedResult, request: Request): void;
   onFailure(call: OutgoingCall, error: QuorateError): void;
   onDeadline(call: OutgoingCall): void;
-  /** Called before `onEnd` if an attempt may still wait on a leader. */
+  /** Called before `onEnd` if one of the call's attempts may still be queued on a leader. */
   onGivenUp(call: OutgoingCall): void;
   onEnd(call: OutgoingCall, error: QuorateError | undefined): void;
 };
@@ -34,23 +34,29 @@ export class OutgoingCall implements Wakeable {
   readonly startMs: number;
   readonly deadlineMs: number;
   wakeAtMs: number;
-  /** The key of this call in the owner's `SharedTimer`. */
+  /** Identifies this call in the owner's `SharedTimer`. */
   key = 0;
   isOver = false;
   session: CallerSession | undefined;
   requestId: RequestId | undefined;
-  /** Only a call with an idempotency key has it. */
+  /** Only set for calls that have an idempotency key. */
   start: CallStart | undefined;
   /** The number of failed attempts. */
   failures = 0;
   lastError: QuorateError | undefined;
-  /** The attempts under the current number. Attempts under an earlier number have no effect. */
+  /**
+   * Attempts made with the current sequence number. Attempts with earlier numbers are known to have
+   * had no effect.
+   */
   readonly attempts: Attempts<Attempt>;
   readonly #owner: CallOwner;
   readonly #resolve: (result: CallResult) => void;
   readonly #reject: (error: unknown) => void;
   readonly #signal: AbortSignal | undefined;
-  /** The latest attempt, until it is withdrawn. Only its failure decides the next step. */
+  /**
+   * The latest attempt, unless it was withdrawn. Failures of older attempts don't trigger a retry
+   * or end the call.
+   */
   #current: Attempt | undefined;
   #attemptMs = FIRST_ATTEMPT_MS;
 
@@ -73,16 +79,16 @@ export class OutgoingCall implements Wakeable {
     this.#signal?.addEventListener("abort", this);
   }
 
-  /** Takes the latest attempt back if it still waits in a queue. Returns the call's outcome. */
+  /** Withdraws the latest attempt if it's still queued, and returns the call's outcome so far. */
   withdraw(): Outcome {
     const attempt = this.#current;
     this.#current = undefined;
     if (attempt?.destination.withdraw(attempt) === true) this.attempts.ruleOut(attempt);
-    // A request about a session changes no data.
+    // Session requests don't modify any data, so their outcome is always "none".
     return this.task.type === "call" ? this.attempts.outcome : "none";
   }
 
-  /** Makes an attempt. It may end before this method returns. */
+  /** Starts a new attempt, which may complete synchronously. */
   submitTo(destination: Destination<ForwardedSubmission>, request: Request): void {
     const attempt = new Attempt(this, { destination, request, timeoutMs: this.#attemptMs });
     this.attempts.begin(attempt);
@@ -92,8 +98,9 @@ export class OutgoingCall implements Wakeable {
   }
 
   /**
-   * Releases the sequence number. Before a further attempt, call this only if no attempt under that
-   * number can take effect. Otherwise the call could take effect twice.
+   * Releases the call's sequence number. If the call is going to be retried, this is only safe when
+   * no attempt with the old number can still take effect. Otherwise the call could be applied
+   * twice.
    */
   dropNumber(): void {
     if (this.requestId !== undefined) this.session?.settle(this.requestId.sequence);
@@ -107,7 +114,10 @@ export class OutgoingCall implements Wakeable {
     return this.#current === attempt;
   }
 
-  /** A result removes the doubt: either it ends the call, or it is a rejection without effect. */
+  /**
+   * Once an attempt has a result, its outcome is no longer in doubt: the result either completes
+   * the call or is a rejection that had no effect.
+   */
   onResult(attempt: Attempt, result: EncodedResult): void {
     if (!this.attempts.open.includes(attempt)) return;
     this.attempts.ruleOut(attempt);
@@ -121,7 +131,7 @@ export class OutgoingCall implements Wakeable {
 
   onNoResponse(attempt: Attempt, error: QuorateError): void {
     this.attempts.onLost(attempt, error);
-    // The leader may be slow and not lost, so the next attempt waits longer for its response.
+    // The leader may just be slow rather than down, so give the next attempt a longer timeout.
     this.#attemptMs = Math.min(2 * this.#attemptMs, MAX_ATTEMPT_MS);
     if (this.isCurrent(attempt)) this.#owner.onFailure(this, error);
   }
@@ -131,7 +141,10 @@ export class OutgoingCall implements Wakeable {
     else this.#owner.send(this);
   }
 
-  /** Handles the abort of the signal. The call is its own listener, which saves an allocation. */
+  /**
+   * Handles the signal's abort event. Using the call itself as the listener avoids allocating a
+   * closure.
+   */
   handleEvent(): void {
     this.reject(aborted(this.#signal?.reason, this.withdraw()));
   }
@@ -140,13 +153,13 @@ export class OutgoingCall implements Wakeable {
     if (this.#end(undefined)) this.#resolve(result);
   }
 
-  /** Rejects with `cause`, corrected to the combined outcome of all attempts. */
+  /** Rejects the call with `cause`, adjusting its outcome to account for all of the attempts. */
   reject(cause: QuorateError): void {
     const error = withOutcome(cause, this.withdraw());
     if (this.#end(error)) this.#reject(error);
   }
 
-  /** Returns false if the call has already ended. */
+  /** Cleans up after the call. Returns false if it had already ended. */
   #end(error: QuorateError | undefined): boolean {
     if (this.isOver) return false;
     this.isOver = true;
@@ -158,7 +171,7 @@ export class OutgoingCall implements Wakeable {
   }
 }
 
-/** One submission of a call, to the local leader or to a remote leader. */
+/** A single submission of a call to the leader, which may be this node or a remote one. */
 class Attempt implements ForwardedSubmission {
   readonly request: Request;
   readonly isFromNode = true;

@@ -1,9 +1,9 @@
-// The calls that a node makes itself, such as `node.call`. This is the caller's half of "each
-// call takes effect once" (thesis 6.3).
+// Handles calls that originate on this node, such as `node.call`. This is the caller's side of
+// exactly-once execution (thesis 6.3).
 //
-// Each call gets a sequence number in the node's session. It is submitted locally if this node
-// leads, and forwarded otherwise. It is retried under the same sequence number until it has a
-// result or its deadline has passed.
+// Each call is assigned a sequence number in the node's session, then submitted locally if this
+// node is the leader or forwarded if it isn't. The call is retried with the same sequence number
+// until it gets a result or times out.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
@@ -34,7 +34,10 @@ import { pauseMsAfter } from "../../retry.ts";
 import { SharedTimer } from "./shared-timer.ts";
 
 export type OwnCallOptions = CallOptions & {
-  /** When a call with an idempotency key began, if it may have waited since. */
+  /**
+   * The original start time of a call with an idempotency key, in case it was delayed before being
+   * submitted.
+   */
   readonly start?: CallStart;
 };
 
@@ -46,15 +49,23 @@ type OwnCallsDependencies = {
   readonly forwarder: Pick<Forwarder, "submit" | "withdraw" | "cancel">;
   readonly clock: Clock;
   readonly operation: Operation;
-  /** New calls are rejected while the bodies of all pending calls have this size. */
+  /**
+   * New calls are rejected once the bodies of the pending calls add up to this many bytes, unless
+   * they come from a lock holder.
+   */
   readonly maxBytes: number;
-  /** Limits the calls that wait for a session to open. An open session has a limit of its own. */
+  /**
+   * The maximum number of pending calls. New calls are rejected beyond this limit, unless they come
+   * from a lock holder. It mainly matters while a session is being opened, because an open session
+   * has its own limit on calls in flight.
+   */
   readonly maxCalls: number;
 };
 
 /**
- * Each call acknowledges the earlier results, which frees them in the cache of every node. An
- * idle node sends a separate acknowledgement once its results have this size.
+ * Results are normally acknowledged by the next call, which lets every node evict them from its
+ * cache. If a node goes idle with at least this many bytes unacknowledged, it sends an explicit
+ * acknowledgement.
  */
 const UNACKNOWLEDGED_BYTES = 64 * 1024;
 const ACKNOWLEDGE_AFTER_MS = 1000;
@@ -65,7 +76,10 @@ export class OwnCalls implements CallOwner {
   #sizeBytes = 0;
   #session: CallerSession | undefined;
   #usedAtMs = 0;
-  /** The request that opens a session. It has no deadline, and ends when no call waits for it. */
+  /**
+   * The pending request to open a session. It never times out, but is aborted once no calls are
+   * waiting for it.
+   */
   #opening: OutgoingCall | undefined;
   #unacknowledgedBytes = 0;
   #cancelAcknowledgement: (() => void) | undefined;
@@ -77,8 +91,8 @@ export class OwnCalls implements CallOwner {
   }
 
   /**
-   * Resolves with the committed result or rejection. Throws if the node is closed or
-   * busy, or if the signal is already aborted.
+   * Resolves with the committed result, which may be a rejection. Throws synchronously if the node
+   * is closed or busy, or if the signal has already been aborted.
    */
   submit(task: Task, options: OwnCallOptions): Promise<CallResult> {
     const { timeoutMs = DEFAULT_TIMEOUT_MS, signal, start } = options;
@@ -88,8 +102,8 @@ export class OwnCalls implements CallOwner {
     const isFull = this.#calls.size >= maxCalls || this.#sizeBytes >= maxBytes;
     if (isFull && !holdsLock(task)) throw busy("calls of this node");
     const startMs = this.#dependencies.clock.now();
-    // Replace a session that was idle for half of its timeout. If it expired while this call is in
-    // flight, the outcome of the call would be unknown.
+    // Start a new session if the old one has been idle for more than half its timeout. Otherwise it
+    // might expire while this call is in flight, leaving the outcome unknown.
     const idleMs = startMs - this.#usedAtMs;
     if (this.#session !== undefined && idleMs > this.#session.timeoutMs / 2) {
       this.#session = undefined;
@@ -102,29 +116,30 @@ export class OwnCalls implements CallOwner {
     return call.promise;
   }
 
-  /** Retries all calls at once, because the previous leader may never respond. */
+  /** Retries all pending calls immediately, since the previous leader may never respond. */
   onNewLeader(): void {
     for (const call of this.#calls.all()) this.send(call);
   }
 
-  /** Rejects all calls in flight. Later calls throw the same error. */
+  /** Rejects all pending calls and makes future calls throw the same error. */
   close(errorOfClose: (outcome: Outcome) => QuorateError): void {
     this.#errorOfClose ??= errorOfClose;
     for (const call of this.#calls.all()) call.reject(errorOfClose(call.withdraw()));
-    // Cancel the timers last, because the end of the last call may plan an acknowledgement.
+    // Cancel the timers last, because rejecting the final call may schedule an acknowledgement.
     this.#calls.stop();
     this.#cancelAcknowledgement?.();
   }
 
-  /** Makes the next attempt of a call. */
+  /** Starts the call's next attempt. */
   send(call: OutgoingCall): void {
     if (call.isOver) return;
     const { layer, forwarder } = this.#dependencies;
-    // An attempt that has not left its queue must not make the next one a retry.
+    // Withdraw the previous attempt first. If it never left the queue, the new attempt shouldn't be
+    // marked as a retry.
     call.withdraw();
     const request = this.#requestOf(call);
     if (request === undefined) return;
-    // An earlier attempt may have committed although its response was lost.
+    // Check the local cache in case an earlier attempt committed but its response was lost.
     const committed = request.type === "call" ? layer.committedResult(request) : undefined;
     if (committed !== undefined) {
       this.onResult(call, committed, request);
@@ -143,14 +158,15 @@ export class OwnCalls implements CallOwner {
     } else if (call.start?.correctBy(result) === true) {
       this.send(call);
     } else if (dependsOnRelease(result)) {
-      // The next leader may run a release that accepts the call. The rejection is cached under the
-      // current number, so the next attempt needs a new number.
+      // The next leader may be running an application version that accepts this call. Retry with a
+      // new sequence number, because the rejection is cached under the current one.
       call.dropNumber();
       this.#retryLater(call, errorOf(result));
     } else if (result.code === "QUORATE_SESSION_UNKNOWN") {
       this.#onSessionLost(call, errorOf(result));
     } else if (result.code === "QUORATE_BUSY") {
-      // These rejections are not cached, so an earlier attempt may still run. Keep the number.
+      // Busy rejections aren't cached, so an earlier attempt could still run. Keep the same
+      // sequence number so that the call can't be applied twice.
       this.#retryLater(call, errorOf(result));
     } else if (request.type === "call") {
       call.resolve(result);
@@ -166,7 +182,7 @@ export class OwnCalls implements CallOwner {
 
   onDeadline(call: OutgoingCall): void {
     const timeoutMs = Math.round(call.deadlineMs - call.startMs);
-    // A call without a session was never sent. It reports why the session could not be opened.
+    // If the call never got a session, it was never sent, so report why opening the session failed.
     const error = call.lastError ?? (call.session ? undefined : this.#opening?.lastError);
     if (error !== undefined) call.reject(error);
     else if (call.session && call.withdraw() === "none") call.reject(stillQueued(timeoutMs));
@@ -186,7 +202,7 @@ export class OwnCalls implements CallOwner {
       if (error === undefined) operation.succeeded(call.startMs, count);
       else operation.failed(error, count);
     }
-    // If only the request for a session is left, no call needs that session any more.
+    // Stop trying to open a session if there are no calls left to use it.
     if (this.#calls.size === 1) this.#opening?.reject(aborted(undefined, "none"));
     if (this.#calls.size === 0) this.#acknowledgeLater();
   }
@@ -198,8 +214,8 @@ export class OwnCalls implements CallOwner {
   }
 
   /**
-   * Returns the request for the next attempt. Returns undefined if the call must wait for a
-   * session, or was rejected because too many calls wait.
+   * Builds the request for the call's next attempt. Returns undefined if the call has to wait for a
+   * session, or if it was rejected because too many calls are pending.
    */
   #requestOf(call: OutgoingCall): Request | undefined {
     const { task } = call;
@@ -237,8 +253,9 @@ export class OwnCalls implements CallOwner {
   }
 
   /**
-   * One old call can hold the whole window, for example while it waits for a write lock. Rejecting
-   * the later calls would also reject the call that releases this lock. So they get a new session.
+   * Moves on to a new session when the current session's window is full. A single old call can
+   * stall the window, for example while it waits for a write lock. If we simply rejected later
+   * calls, we'd also reject the one that releases the lock.
    */
   #onWindowFull(call: OutgoingCall, full: CallerSession): void {
     call.dropNumber();
@@ -253,7 +270,9 @@ export class OwnCalls implements CallOwner {
     this.send(call);
   }
 
-  /** Frees the results of a session that takes no further calls. They could fill the cache. */
+  /**
+   * Acknowledges the last results of a retired session so that they don't fill up the result cache.
+   */
   #acknowledgeReplaced(session: CallerSession): void {
     if (this.#errorOfClose !== undefined) return;
     const startMs = this.#dependencies.clock.now();
@@ -266,8 +285,8 @@ export class OwnCalls implements CallOwner {
 
   #onSessionLost(call: OutgoingCall, error: QuorateError): void {
     if (call.session === this.#session) this.#session = undefined;
-    // An earlier attempt may have taken effect, and its result was deleted with the session. An
-    // attempt in a new session could take effect a second time.
+    // If an earlier attempt may have taken effect, we can't safely retry. Its cached result was
+    // deleted along with the session, so a retry in a new session could apply the call twice.
     if (call.withdraw() !== "none") {
       call.reject(error);
       return;
@@ -294,13 +313,13 @@ export class OwnCalls implements CallOwner {
     this.send(opening);
   }
 
-  /** Sends or rejects the calls that have waited for a session. */
+  /** Sends the calls that were waiting for a session, or rejects them if it couldn't be opened. */
   #onOpened(result: CallerSession | QuorateError): void {
     this.#opening = undefined;
     this.#usedAtMs = this.#dependencies.clock.now();
     if (result instanceof CallerSession) this.#session = result;
-    // `onEnd` aborts an opening that no call needs. A call that has arrived just after that must
-    // not fail: sending it opens another session.
+    // An abort isn't a real failure: `onEnd` aborts the open request when no calls need it. If a
+    // call arrived just afterwards, resending it will open another session.
     const hasFailed = result instanceof QuorateError && result.code !== "QUORATE_ABORTED";
     for (const call of this.#calls.all()) {
       if (call.session !== undefined) continue;
@@ -324,8 +343,8 @@ export class OwnCalls implements CallOwner {
       this.#cancelAcknowledgement = undefined;
       if (this.#calls.size > 0 || this.#session === undefined) return;
       this.#unacknowledgedBytes = 0;
-      // The unacknowledged results may fill the cache, and block the calls of all other sessions.
-      // So the acknowledgement is repeated for as long as the session lasts.
+      // Keep retrying the acknowledgement for the lifetime of the session, because unacknowledged
+      // results could fill the cache and block calls from every other session.
       const { timeoutMs } = this.#session;
       this.submit({ type: "keepSession" }, { timeoutMs }).catch(() => {});
     });

@@ -1,8 +1,9 @@
-// Drops the forwarded calls that wait on this leader when their callers are gone.
+// Cancels forwarded calls that are waiting on this leader once their callers have gone away.
 //
-// Otherwise each waiting transaction of a dead follower would get the write lock in turn, and keep
-// it until its idle limit. So a call waits only while its follower sends keep-alives. That one rule
-// covers a follower that is killed, closed, paused, cut off, restarted or removed.
+// Without this, each transaction queued by a dead follower would acquire the write lock in turn and
+// hold it until the idle timeout. A call is therefore only kept while its follower sends
+// keep-alives, which covers followers that are killed, closed, paused, partitioned, restarted or
+// removed.
 
 import type { Clock, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -12,18 +13,17 @@ import { type EncodedResult, requestIdOf, type Submission } from "../submission.
 import { type ShortRequestId, KEEP_ALIVE_MS, type KeepAlive } from "./keep-alives.ts";
 import type { LeaderSpans } from "./leader-spans.ts";
 
-/** The leader's reply to one request. */
 export type Reply = EncodedResult | QuorateError;
 
 /**
- * About one second. Silence is counted in ticks and not read from the clock: after a long statement
- * of this leader, the keep-alives of healthy followers are still unread.
+ * About one second. We count ticks instead of measuring elapsed time because a long-running
+ * statement can block the leader, leaving keep-alives from healthy followers unread.
  */
 const MAX_SILENT_TICKS = 5;
 
 export class RemoteCallers {
   readonly #clock: Clock;
-  /** The requests of each message that has no response yet, and its sender. */
+  /** Maps the requests in each unanswered message to the node that sent them. */
   readonly #messages = new Map<readonly RemoteRequest[], NodeId>();
   #cancelTimer: (() => void) | undefined;
 
@@ -49,7 +49,8 @@ export class RemoteCallers {
   }
 
   /**
-   * Cancels without waiting for missed keep-alives. A follower that is alive sends its calls again.
+   * Cancels a peer's calls immediately instead of waiting for it to miss keep-alives. If the
+   * follower is still alive, it will resend them.
    */
   onDisconnected(peer: NodeId): void {
     for (const [requests, from] of this.#messages) {
@@ -76,7 +77,10 @@ export class RemoteCallers {
     if (this.#messages.size > 0) this.#planTick();
   }
 
-  /** Skips the requests about sessions, which never wait for an engine. */
+  /**
+   * Yields the pending calls. Session requests are skipped because they're never blocked by an
+   * engine.
+   */
   *#calls(): Generator<[RemoteRequest, ShortRequestId]> {
     for (const requests of this.#messages.keys()) {
       for (const request of requests) {
@@ -87,7 +91,7 @@ export class RemoteCallers {
   }
 }
 
-/** A request that another node has forwarded. It replies exactly once. */
+/** A request forwarded by another node. Guarantees that the reply is only delivered once. */
 export class RemoteRequest implements Submission {
   readonly request: Request;
   readonly isFromNode = true;
@@ -111,11 +115,15 @@ export class RemoteRequest implements Submission {
     this.#reply(error);
   }
 
-  /** Replies at once, because the other requests of the message wait for this reply. */
+  /**
+   * Cancels the request and replies immediately, so that it doesn't hold up the response to the
+   * other requests in its message.
+   */
   cancel(): void {
     if (this.#onReply === undefined) return;
     this.isCancelled = true;
-    // The outcome is not `none`, because the request may have run, and only wait for its commit.
+    // The outcome has to be `unknown`, because the request may already have run and be waiting to
+    // commit.
     this.onFailure(outcomeUnknown("the leader lost contact with the caller while the call waited"));
   }
 

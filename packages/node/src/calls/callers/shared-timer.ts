@@ -1,16 +1,16 @@
-// One timer for the deadlines and pauses of many calls. A timer for each call would cost more than
-// running its command.
+// Drives the deadlines and retry delays of many calls from a single timer. Creating a timer per
+// call would cost more than executing the command itself.
 
 import type { Clock } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
 
 export type Wakeable = {
-  /** The monotonic time at which `wake` is due; Infinity for never. */
+  /** The monotonic time at which to call `wake`, or Infinity for never. */
   readonly wakeAtMs: number;
   wake(nowMs: number): void;
 };
 
-/** The shortest time between two ticks. Each tick visits all items. */
+/** Ticks are rate-limited because each one scans every item. */
 const MIN_TICK_MS = 10;
 
 export class SharedTimer<Item extends Wakeable> {
@@ -29,7 +29,7 @@ export class SharedTimer<Item extends Wakeable> {
     return this.#items.size;
   }
 
-  /** Returns the key for `remove`. */
+  /** Adds an item and returns the key to pass to `remove`. */
   add(item: Item): number {
     const key = this.#nextKey;
     this.#nextKey += 1;
@@ -38,11 +38,15 @@ export class SharedTimer<Item extends Wakeable> {
     return key;
   }
 
-  /** Plans a tick for this time. Call it when `wakeAtMs` of an item has become earlier. */
+  /**
+   * Ensures that a tick is scheduled for `wakeAtMs`. Must be called whenever an item's wake time
+   * moves earlier.
+   */
   schedule(wakeAtMs: number): void {
     const atMs = Math.max(wakeAtMs, this.#lastTickMs + MIN_TICK_MS);
     if (atMs >= this.#tickAtMs) return;
-    // If the caller's stack overflows here, the other items keep their timer.
+    // Set the new timer before cancelling the old one, so that a stack overflow here can't leave
+    // the other items without a timer.
     const cancelTick = this.#clock.schedule(atMs, () => this.#tick());
     this.#cancelTick?.();
     this.#cancelTick = cancelTick;
@@ -53,13 +57,13 @@ export class SharedTimer<Item extends Wakeable> {
     this.#items.delete(key);
   }
 
-  /** Returns the items in the order in which they were added. */
+  /** Returns all items in insertion order. */
   all(): Item[] {
     const entries = this.#items.entries().toSorted(([a], [b]) => a - b);
     return entries.map(([, item]) => item);
   }
 
-  /** Cancels the timer, so that it keeps no process alive. */
+  /** Cancels the timer so that it doesn't keep the process alive. */
   stop(): void {
     this.#cancelTick?.();
     this.#tickAtMs = Infinity;

@@ -1,5 +1,6 @@
-// The state that every node derives from the log: the engines, the cached results, the revision
-// and the time. No user code runs here. A node applies an effect batch by copying its bytes.
+// The state that every node derives from the log: the engines, the result cache, the revision and
+// the cluster time. No user code runs here, since applying an effect batch only involves copying
+// its data.
 
 import type { EntryId } from "@quorate/contracts";
 import type { Engine } from "@quorate/state";
@@ -8,12 +9,15 @@ import { type BatchName, databaseFound, isSameName, versionUnknown } from "../fo
 import { FragmentAssembler } from "../format/fragments.ts";
 import { ResultCache } from "./result-cache.ts";
 
-/** A restore skips at least this many revisions, because the lost cluster may have used them. */
+/**
+ * The minimum number of revisions to skip after a restore, since the original cluster may have used
+ * them after the backup was taken.
+ */
 const RESTORE_MARGIN = 2 ** 40;
-/** Keeps revisions safe integers even if the clock is far in the future. */
+/** Keeps revisions within the safe integer range even if the clock is set far in the future. */
 const MAX_REVISION_BY_CLOCK = 2 ** 52;
 
-/** The part of an engine that follows the log. */
+/** The subset of an engine that's needed to replay the log. */
 export type CopyingEngine = Pick<Engine, "apply" | "confirm" | "restore">;
 
 export class CommittedState<E extends CopyingEngine = Engine> {
@@ -23,7 +27,10 @@ export class CommittedState<E extends CopyingEngine = Engine> {
   lastBatch: BatchName = { term: 0, counter: 0 };
   revision = 0;
   elapsedMs = 0;
-  /** The time of a restore whose `onRestore` has not taken effect yet, in ms since 1970. */
+  /**
+   * When the cluster was restored, in ms since the Unix epoch. Cleared once `onRestore` has taken
+   * effect.
+   */
   restoredAt: number | undefined;
 
   constructor(engines: readonly E[]) {
@@ -31,26 +38,32 @@ export class CommittedState<E extends CopyingEngine = Engine> {
   }
 
   /**
-   * Returns false for a batch that every node must skip.
+   * Returns false if the batch must be skipped. Every node reaches the same decision.
    *
-   * The calls of a batch have run on the writes of its predecessor. Suppose that the proposal of
-   * batch 1 is rejected, and batch 2 commits. Applying batch 2 would publish values that were
-   * computed from writes that never took effect.
+   * The calls in a batch were executed on top of the previous batch's writes. If the proposal for
+   * batch 1 is rejected but batch 2 commits, applying batch 2 would expose values computed from
+   * writes that never took effect.
    */
   accepts({ name, predecessor }: EffectBatch, entry: EntryId): boolean {
-    // A delayed proposal can reach Raft after its node was elected again. The `elapsedMs` of that
-    // batch would be outdated.
+    // A delayed proposal can reach Raft after its node has been re-elected in a later term. Skip
+    // the batch, because its `elapsedMs` would be stale.
     if (name.term !== entry.term) return false;
     return isSameName(predecessor, this.lastBatch);
   }
 
-  /** Commits a batch whose writes are pending in the engines of this node. */
+  /**
+   * Commits a batch that this node executed itself, whose writes are already pending in its
+   * engines.
+   */
   confirm(batch: EffectBatch, entryId: EntryId): void {
     this.#advance(batch, entryId);
     for (const engine of this.engines) engine.confirm();
   }
 
-  /** Commits a batch by copying its effects. Returns a promise only if an engine does. */
+  /**
+   * Commits a batch by copying its effects into the engines. Runs synchronously unless an engine
+   * returns a promise.
+   */
   apply(batch: EffectBatch, entryId: EntryId): Promise<void> | undefined {
     this.#advance(batch, entryId);
     let applying: Promise<void> | undefined;
@@ -59,7 +72,7 @@ export class CommittedState<E extends CopyingEngine = Engine> {
       const engine = this.engines[number];
       if (engine === undefined && number === DATABASE) throw databaseFound("log");
       if (engine === undefined) throw versionUnknown(`effects for the engine ${number}`);
-      // If an earlier engine is asynchronous, this engine waits for it.
+      // Apply the sections in order, waiting for any earlier engine that's asynchronous.
       const applied = applying?.then(() => engine.apply(section)) ?? engine.apply(section);
       if (applied instanceof Promise) applying = applied;
     }
@@ -67,17 +80,18 @@ export class CommittedState<E extends CopyingEngine = Engine> {
   }
 
   /**
-   * Applies the first entry of a restored cluster.
+   * Applies the first entry of a cluster that was restored from a backup.
    *
-   * The lost cluster may have continued after the backup. So all sessions end, and the revision
-   * jumps beyond those that the lost cluster may have used. The jump depends on the time, so that
-   * two restores of one backup use different revisions.
+   * The original cluster may have kept running after the backup was taken, so this ends all
+   * sessions and advances the revision past any that it could have used. The new revision is based
+   * on the time of the restore, so that restoring the same backup twice doesn't reuse revisions.
    */
   restore(restoredAt: number): void {
     for (const session of this.results.sessions.keys()) this.results.end(session);
     const byClock = Math.min(restoredAt * 1000, MAX_REVISION_BY_CLOCK);
-    // The revision of a cluster that was itself restored is near the clock, or ahead of it. With a
-    // fixed jump from there, two restores of that cluster would use the same revisions.
+    // If the cluster has been restored before, its revision is already close to or ahead of the
+    // clock. Add whole margins to the clock value in that case, because a fixed jump from the
+    // current revision would give two restores the same revisions.
     const missingMargins = Math.ceil((this.revision + RESTORE_MARGIN - byClock) / RESTORE_MARGIN);
     this.revision = byClock + Math.max(0, missingMargins) * RESTORE_MARGIN;
     this.restoredAt = restoredAt;

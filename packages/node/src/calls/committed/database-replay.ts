@@ -1,5 +1,5 @@
-// Reads the effects for the database from a snapshot and a log, without a node. It skips the same
-// batches as `CallLayer.apply`, and keeps no tables.
+// Replays the database's effects from a snapshot and log without starting a node. It skips the same
+// batches as `CallLayer.apply`, and ignores the tables.
 
 import type { ClusterData } from "@quorate/raft";
 import type { Engine } from "@quorate/state";
@@ -10,7 +10,7 @@ import { loadSnapshot } from "../format/snapshot.ts";
 import { CommittedState, type CopyingEngine } from "./committed-state.ts";
 
 type Replayed = Pick<ClusterData, "entries"> & {
-  /** The bytes of the snapshot, without the pages in front of them. */
+  /** The snapshot's contents, excluding the database pages at the start. */
   readonly snapshot: AsyncIterable<Uint8Array> | undefined;
 };
 
@@ -18,14 +18,14 @@ const ignoringEngine: CopyingEngine = {
   apply() {},
   confirm() {},
   async restore(chunks) {
-    // The next section begins where this section ends.
+    // Drain this section so that the reader advances to the next one.
     for await (const _ of chunks) continue;
   },
 };
 
 /**
- * Makes the calls that the engine of a follower would receive. Without an engine, it rejects with
- * `QUORATE_STORAGE_MISMATCH/database` if it finds a database.
+ * Feeds the snapshot and log to `engine` as if it were running on a follower. If no engine is given
+ * and the data contains a database, rejects with `QUORATE_STORAGE_MISMATCH/database`.
  */
 export async function replayDatabase(
   { snapshot, entries }: Replayed,

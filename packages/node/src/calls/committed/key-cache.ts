@@ -1,9 +1,9 @@
-// The part of the result cache that is indexed by idempotency key. Keys age by `elapsedMs`. So
-// every node deletes a key at the same effect batch, and neither a wrong clock nor an outage
-// shortens its window.
+// Caches results by idempotency key. Expiry is based on cluster time (`elapsedMs`), so every node
+// deletes a key at the same effect batch, and neither clock errors nor outages can shorten its
+// retry window.
 //
-// A key is deleted half a window after its window has ended, because a retry that began in time may
-// still be on its way.
+// Keys are kept for an extra half window, because a retry that started just in time may still be in
+// flight.
 
 import { type CachedResult, sizeOf } from "../format/cache-changes.ts";
 
@@ -11,31 +11,37 @@ export type CachedKey = {
   readonly key: string;
   readonly result: CachedResult;
   readonly windowMs: number;
-  /** The end of its window: the last `elapsedMs` at which a retry may begin. */
+  /** The end of the key's window, i.e. the last `elapsedMs` at which a retry may start. */
   readonly keptUntilMs: number;
-  /** True if the key has a later record. This old record is still in its queue. */
+  /**
+   * True if a newer record has superseded this one. The old record stays in its queue until it
+   * expires.
+   */
   isReplaced: boolean;
 };
 
-/** The keys of one window, oldest first. The positions before `oldest` are empty. */
+/** The keys that share a window length, oldest first. Slots before `oldest` are empty. */
 type Queue = { readonly windowMs: number; keys: (CachedKey | undefined)[]; oldest: number };
 
-/** Limits the work of one batch after a long idle time. */
+/** Bounds the expiry work done for a single batch after a long idle period. */
 const MAX_EXPIRIES = 10_000;
 
 export class KeyCache {
   sizeBytes = 0;
-  /** The cache has every key whose window ends at this `elapsedMs` or later. */
+  /** Every key whose window ends at or after this `elapsedMs` is guaranteed to still be cached. */
   completeSinceMs = 0;
   readonly #byKey = new Map<string, CachedKey>();
-  /** One queue for each length of window, so that long-lived keys do not delay the others. */
+  /**
+   * Each window length has its own queue, so that long-lived keys don't delay the expiry of
+   * short-lived ones.
+   */
   #queues: Queue[] = [];
 
   get size(): number {
     return this.#byKey.size;
   }
 
-  /** The earliest `elapsedMs` at which a key expires; Infinity without keys. */
+  /** The `elapsedMs` at which the next key expires, or Infinity if the cache is empty. */
   get nextExpiryMs(): number {
     const times = this.#queues.map(({ keys, oldest }) => storedUntilMs(keys[oldest]));
     return Math.min(...times) + 1;
@@ -61,7 +67,7 @@ export class KeyCache {
     this.#queues = this.#queues.filter(({ keys }) => keys.length > 0);
   }
 
-  /** Returns the current keys for a snapshot, in the same order on all nodes. */
+  /** Returns the live keys to include in a snapshot. The order is the same on every node. */
   view(): readonly CachedKey[] {
     const lists = this.#queues.map(({ keys }) =>
       keys.filter((kept): kept is CachedKey => kept?.isReplaced === false),
@@ -75,8 +81,8 @@ export class KeyCache {
       if (kept === undefined || elapsedMs <= storedUntilMs(kept)) break;
       queue.keys[queue.oldest] = undefined;
       queue.oldest += 1;
-      // A replaced key must not count towards the limit. Snapshots omit such keys, so a node that
-      // has started from a snapshot would otherwise delete more keys than the others.
+      // Don't count replaced keys towards the limit. Snapshots leave them out, so a node that
+      // started from a snapshot would otherwise expire more keys than its peers and diverge.
       if (kept.isReplaced) continue;
       this.#byKey.delete(kept.key);
       this.sizeBytes -= sizeOfKey(kept);

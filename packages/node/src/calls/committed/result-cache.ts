@@ -1,10 +1,10 @@
-// The sessions and the committed results, by sequence number and by idempotency key. This is the
-// nodes' half of "each call takes effect once" (thesis 6.3): a duplicate call gets its first
-// result from here.
+// Stores sessions and committed results, indexed by sequence number and by idempotency key. This is
+// the server side of exactly-once execution (thesis 6.3): a duplicate call gets the original result
+// from this cache instead of running again.
 //
-// The cache is replicated state. A result leaves it only when its caller acknowledges it, its
-// session ends, or its key expires. leader/deduplicator.ts adds the results of pending effect
-// batches.
+// The cache is part of the replicated state. A result is only removed when the caller acknowledges
+// it, its session ends or its key expires. Results from batches that haven't committed yet are
+// tracked in leader/deduplicator.ts.
 
 import type { EntryId } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
@@ -19,24 +19,27 @@ import { KeyCache } from "./key-cache.ts";
 
 export type Session = {
   readonly opened: OpenedSession;
-  /** The `elapsedMs` of the last batch with a request of the session. */
+  /** The `elapsedMs` of the last batch that contained a request from this session. */
   usedAtMs: number;
-  /** The caller has received the results of all lower sequence numbers. They are discarded. */
+  /**
+   * The caller has received the results for all sequence numbers below this one, so they've been
+   * discarded.
+   */
   acknowledgedBelow: number;
-  /** By sequence number. */
+  /** Keyed by sequence number. */
   readonly results: RecentMap<CachedResult>;
 };
 
 export type ResultsSize = {
   readonly sessions: number;
   readonly idempotencyKeys: number;
-  /** The memory of the cached results, which `maxResultBytes` limits. */
+  /** The memory used by cached results, which is limited by `maxResultBytes`. */
   readonly resultBytes: number;
 };
 
 export class ResultCache {
   readonly keys: KeyCache = new KeyCache();
-  /** The number of the session that was opened last. */
+  /** The ID of the most recently opened session. */
   lastSession = 0;
   readonly #sessions = new Map<number, Session>();
   #sessionBytes = 0;
@@ -57,7 +60,10 @@ export class ResultCache {
     };
   }
 
-  /** Applies the changes of a batch, and records the batch's index and term in its results. */
+  /**
+   * Applies a batch's changes to the cache, stamping its results with the batch's log index and
+   * term.
+   */
   commit(changes: CacheChanges, entryId: EntryId, elapsedMs: number): void {
     for (const opened of changes.opened) this.open(opened, elapsedMs);
     for (const [id, use] of changes.used) {
@@ -65,8 +71,8 @@ export class ResultCache {
       const session = this.#sessions.get(id);
       if (session !== undefined) this.#use(session, use, elapsedMs);
     }
-    // A call that was found by its key had its effect in an earlier batch. Later duplicates must
-    // report the index of that batch.
+    // A duplicate that was matched by idempotency key took effect in an earlier batch. Copy that
+    // batch's index so that further retries report where the call was really applied.
     for (const { session, sequence, key } of changes.duplicates) {
       const result = changes.used.get(session)?.results.get(sequence);
       const first = this.keys.get(key);
@@ -123,7 +129,8 @@ export class ResultCache {
     const from = session.acknowledgedBelow;
     if (below <= from) return;
     session.acknowledgedBelow = below;
-    // `below` comes from the caller and can be huge. A loop up to it could take hours.
+    // `below` is supplied by the caller and could be huge, in which case counting up to it would
+    // take hours. Scan the cached results instead.
     if (below - from > session.opened.maxInFlight) {
       for (const [sequence] of session.results.entries()) {
         if (sequence < below) this.#discard(session, sequence);

@@ -1,36 +1,41 @@
-// The changes that one effect batch makes to the sessions and the cached results, and their bytes.
-// committed/result-cache.ts applies them.
+// Defines and encodes the changes that an effect batch makes to the sessions and cached results.
+// They're applied by committed/result-cache.ts.
 
 import type { Decoder, Encoder, OpenedSession } from "@quorate/state/internal";
 
-/** The first result of a call. Every duplicate of the call receives it. */
+/** The original result of a call, which is returned for every duplicate of that call. */
 export type CachedResult = {
-  /** Detects a different request that uses the same sequence number or key. */
+  /** Used to detect when a different request reuses the same sequence number or key. */
   readonly requestHash: number;
-  /** Undefined for a retry that is started but has not run. See poison-guard.ts. */
+  /**
+   * Undefined for a retry whose start has been logged but which hasn't run yet. See
+   * poison-guard.ts.
+   */
   readonly completion: Uint8Array | undefined;
-  /** For a retry that is started, the `clearedStarts` of its request. */
+  /** For a logged start, the value of `clearedStarts` in the request that was started. */
   readonly clearedStarts?: number;
-  /** The index and term of the batch in the log. Both are 0 while the batch is pending. */
+  /** The batch's log index and term. Both are 0 until the batch commits. */
   index: number;
   term: number;
 };
 
-/** The calls of one session within a batch. */
+/** One session's activity within a batch. */
 export type SessionUse = {
   acknowledgedBelow: number;
-  /** By sequence number. */
+  /** Keyed by sequence number. */
   readonly results: Map<number, CachedResult>;
 };
 
-/** A call with a request id that was found by its key, with the result of an earlier batch. */
+/**
+ * A call that has a request ID and whose idempotency key matched a result from an earlier batch.
+ */
 export type Duplicate = {
   readonly session: number;
   readonly sequence: number;
   readonly key: string;
 };
 
-/** The estimated memory of the objects around a cached completion. */
+/** The estimated memory overhead of a cached result, excluding the completion itself. */
 export const OVERHEAD_BYTES = 400;
 
 export function sizeOf({ completion }: CachedResult): number {
@@ -38,21 +43,20 @@ export function sizeOf({ completion }: CachedResult): number {
 }
 
 export class CacheChanges {
-  /** The sessions that the batch opens. */
   readonly opened: OpenedSession[] = [];
-  /** The sessions that have requests in the batch, by their numbers. */
+  /** The sessions that have requests in this batch, keyed by session ID. */
   readonly used: Map<number, SessionUse> = new Map();
-  /** The sessions that were closed or have expired. */
+  /** Sessions that were closed or expired in this batch. */
   readonly ended: Set<number> = new Set();
-  /** The new results by idempotency key. */
+  /** New results, indexed by idempotency key. */
   readonly keys: Map<string, CachedResult> = new Map();
   readonly duplicates: Duplicate[] = [];
   /**
-   * How long the keys of this batch are kept. It is logged, so that a later leader with a shorter
-   * window does not delete them early.
+   * How long to keep this batch's idempotency keys. The window is stored in the log so that a later
+   * leader configured with a shorter one doesn't expire the keys early.
    */
   readonly keyWindowMs: number;
-  /** The memory of the new results. Only the leader counts it. */
+  /** The memory used by the new results. Only tracked on the leader. */
   sizeBytes = 0;
 
   constructor(keyWindowMs: number) {
@@ -107,7 +111,7 @@ export class CacheChanges {
     }
   }
 
-  /** Records that a session is in use, and which results its caller has received. */
+  /** Marks a session as active and records which results its caller has acknowledged. */
   use(session: number, acknowledgedBelow: number): SessionUse {
     const use = this.used.get(session);
     if (use === undefined) {
@@ -115,7 +119,8 @@ export class CacheChanges {
       this.used.set(session, first);
       return first;
     }
-    // Requests may arrive out of order, and an older request acknowledges fewer results.
+    // Requests can arrive out of order, so don't let an older one move the acknowledgement
+    // backwards.
     use.acknowledgedBelow = Math.max(use.acknowledgedBelow, acknowledgedBelow);
     return use;
   }
@@ -142,8 +147,8 @@ export function writeResult(writer: Encoder, result: CachedResult): void {
 
 export function readResult(reader: Decoder): CachedResult {
   const requestHash = reader.wholeNumber(0);
-  // `value` copies the bytes. A view would keep the whole entry in memory while the result is
-  // cached.
+  // Use `value` because it copies the bytes. A view would pin the whole log entry in memory for as
+  // long as the result is cached.
   const completion = reader.value();
   if (completion === undefined) {
     return { requestHash, completion, clearedStarts: reader.wholeNumber(0), index: 0, term: 0 };

@@ -1,32 +1,32 @@
-// An effect batch contains the effects and results of the calls that a leader has run in one turn.
-// This file defines the batch and its bytes.
+// Defines and encodes effect batches. An effect batch holds the writes and results of the calls
+// that the leader executed in one turn.
 
 import { Decoder, Encoder } from "@quorate/state/internal";
 import { CacheChanges } from "./cache-changes.ts";
 import { type BatchName, encodeEntry, readName } from "./entries.ts";
 import { split } from "./fragments.ts";
 
-/** The number of the database's engine in requests, batches and snapshots. */
+/** The engine number that identifies the database in requests, batches and snapshots. */
 export const DATABASE = 1;
 
 export type EffectBatch = {
   readonly name: BatchName;
-  /** The batch on whose writes the calls have run. */
+  /** The previous batch, whose writes this batch's calls depend on. */
   readonly predecessor: BatchName;
-  /** The time of the cluster when the leader sealed the batch. */
+  /** The cluster time at which the leader sealed the batch. */
   readonly elapsedMs: number;
-  /** The highest revision after the calls of this batch. */
+  /** The latest revision once this batch has been applied. */
   readonly revision: number;
-  /** True if the batch has the effects of `onRestore`. */
+  /** True if the batch includes the effects of `onRestore`. */
   readonly endsRestore: boolean;
   readonly results: CacheChanges;
-  /** The effects of each engine, by its number. */
+  /** Each engine's effects, indexed by engine number. */
   readonly sections: readonly Uint8Array[];
 };
 
 const writer = new Encoder();
 
-/** Returns the log entries of a batch. Each carries at most `fragmentBytes` of the batch. */
+/** Encodes a batch as one or more log entries, each with at most `fragmentBytes` of payload. */
 export function encodeEffectBatch(batch: EffectBatch, fragmentBytes: number): Uint8Array[] {
   const { predecessor, elapsedMs, revision, endsRestore, results, sections } = batch;
   writer.values(predecessor.term, predecessor.counter, elapsedMs, revision, endsRestore);

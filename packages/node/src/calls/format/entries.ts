@@ -1,23 +1,23 @@
-// The entries that the call layer appends to the log, and their bytes.
+// Defines and encodes the log entries written by the call layer.
 
 import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { Decoder, Encoder } from "@quorate/state/internal";
 
 /**
- * The unique name of an effect batch: the term of its leader, and a counter within that term.
+ * Uniquely identifies an effect batch by the leader's term and a counter within that term.
  *
- * A count of applied batches would not be unique. Suppose that the proposal of batch 5 times out,
- * and the leader makes another batch 5. If the first batch 5 commits after all, batch 6 would be
- * accepted, although it builds on the writes of the second.
+ * Simply counting applied batches wouldn't be unique. Suppose the proposal for batch 5 times out
+ * and the leader creates another batch 5. If the first one commits after all, batch 6 would be
+ * accepted even though it depends on the writes of the second.
  */
 export type BatchName = { readonly term: number; readonly counter: number };
 
-/** A range of the bytes of a batch. A batch takes effect with its last fragment. */
+/** A slice of an encoded batch. The batch only takes effect when its last fragment is applied. */
 export type Fragment = {
   readonly type: "fragment";
   readonly name: BatchName;
-  /** The position within the batch, from 0. */
+  /** The zero-based position of this fragment within the batch. */
   readonly position: number;
   readonly isLast: boolean;
   readonly bytes: Uint8Array;
@@ -25,19 +25,22 @@ export type Fragment = {
 
 export type LayerEntry =
   | Fragment
-  /** An entry without effect. When it is applied, every earlier batch is applied or lost. */
+  /**
+   * A no-op entry. Once it's applied, every earlier batch has either been applied or been lost for
+   * good.
+   */
   | { readonly type: "barrier"; readonly name: BatchName }
-  /** The first entry of a restored cluster. `restoredAt` counts ms since 1970. */
+  /** The first entry of a restored cluster. `restoredAt` is in ms since the Unix epoch. */
   | { readonly type: "restore"; readonly restoredAt: number };
 
-/** The largest size of a fragment's entry without its `bytes`. */
+/** The maximum size of a fragment entry, excluding its payload. */
 export const FRAGMENT_HEADER_BYTES = 32;
 
 const kinds = { fragment: 0x30, barrier: 0x31, restore: 0x32 } as const;
-/** The kinds up to this value are reserved for later versions of Quorate. */
+/** Unused kinds up to this value are reserved for future versions of Quorate. */
 const LAST_RESERVED_KIND = 0x3f;
 
-// The annotation keeps the encoder out of bundles that use only `RaftNode`.
+// The annotation lets bundlers drop the encoder from applications that only use `RaftNode`.
 const writer = /* @__PURE__ */ new Encoder();
 
 export function isSameName(one: BatchName, other: BatchName): boolean {
@@ -56,11 +59,11 @@ export function encodeEntry(entry: LayerEntry): Uint8Array {
 }
 
 /**
- * Returns undefined for bytes that this layer has not written, such as a direct proposal to the
- * Raft node. Every node ignores such an entry.
+ * Decodes a log entry. Returns undefined if the entry wasn't written by this layer, for example
+ * because it was proposed directly to the Raft node. All nodes ignore those entries.
  *
- * Throws `QUORATE_VERSION_MISMATCH/log` for an entry of a later version of Quorate. Newer nodes
- * apply that entry, so ignoring it would make this node's state diverge.
+ * Throws `QUORATE_VERSION_MISMATCH/log` if the entry was written by a newer version of Quorate.
+ * Newer nodes will apply it, so ignoring it would cause this node's state to diverge.
  */
 export function decodeEntry(bytes: Uint8Array): LayerEntry | undefined {
   try {
@@ -71,13 +74,19 @@ export function decodeEntry(bytes: Uint8Array): LayerEntry | undefined {
   }
 }
 
-/** The error that stops a node whose version of Quorate is too old for the log or a snapshot. */
+/**
+ * Builds the fatal error for a log entry or snapshot that this version of Quorate is too old to
+ * read.
+ */
 export function versionUnknown(found: string): QuorateError {
   const message = `the data of the cluster has ${found}, which this version of Quorate cannot read`;
   return new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "log", message });
 }
 
-/** Returns the error of a node that finds data of `@quorate/sqlite`, but lacks its engine. */
+/**
+ * Builds the error for a node that finds `@quorate/sqlite` data but wasn't started with the SQLite
+ * engine.
+ */
 export function databaseFound(place: "log" | "snapshot"): QuorateError {
   const message = `the ${place} contains a SQLite database, but this node was started without it`;
   return new QuorateError({ code: "QUORATE_STORAGE_MISMATCH", reason: "database", message });
@@ -109,8 +118,9 @@ function readEntry(reader: Decoder): LayerEntry | undefined {
 }
 
 /**
- * Returns the first command of a restored state, for `writeNewCluster`. It runs `onRestore`.
- * `restoredAt` counts ms since 1970. Default: now.
+ * Returns the command to pass to `writeNewCluster` as the first entry of a restored cluster, which
+ * causes `onRestore` to run. `restoredAt` is in milliseconds since the Unix epoch and defaults to
+ * the current time.
  */
 export function restoreCommand(restoredAt: number = Date.now()): Uint8Array {
   checkArgument(schema.count, "restoredAt", restoredAt);

@@ -1,4 +1,4 @@
-// Splits an effect batch into fragments that each fit a log entry, and joins them again.
+// Splits an effect batch into fragments that each fit in a log entry, and reassembles them.
 
 import { snapshotBytes } from "@quorate/contracts/internal";
 import { type BatchName, type Fragment, isSameName } from "./entries.ts";
@@ -23,7 +23,7 @@ export function join(fragments: readonly Fragment[]): Uint8Array {
   return snapshotBytes(fragments.map(({ bytes }) => bytes));
 }
 
-/** Collects the fragments of a batch until its last fragment is applied. */
+/** Buffers a batch's fragments until the last one is applied. */
 export class FragmentAssembler {
   #fragments: readonly Fragment[] = [];
 
@@ -32,10 +32,11 @@ export class FragmentAssembler {
   }
 
   /**
-   * Returns all fragments of a batch when its last fragment is added, and undefined before.
+   * Adds a fragment. Returns all of the batch's fragments if it's now complete, or undefined
+   * otherwise.
    *
-   * A batch with a gap never completes. A gap appears if the proposal of one fragment is rejected
-   * and the next fragment commits.
+   * A batch with a missing fragment never completes. This can happen if the proposal for one
+   * fragment is rejected but the next one commits.
    */
   add(fragment: Fragment): readonly Fragment[] | undefined {
     const previous = this.#fragments.at(-1);

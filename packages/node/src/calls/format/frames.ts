@@ -1,15 +1,18 @@
-// The framing of a snapshot. A snapshot is written in chunks, but a store may split its bytes
-// at other offsets. So each chunk has a header:
+// Snapshot framing. Snapshots are written in chunks, but the store doesn't have to preserve chunk
+// boundaries, so each chunk is prefixed with a header:
 //
-//   section (one byte) · length (four bytes) · chunk
+//   section (1 byte) · length (4 bytes) · chunk
 
 import { QuorateError } from "@quorate/contracts";
 
 const HEADER_BYTES = 5;
-/** Far above the largest real chunk. It keeps a corrupted length from allocating gigabytes. */
+/**
+ * Stops a corrupted length field from causing a multi-gigabyte allocation. Real chunks are much
+ * smaller.
+ */
 const MAX_CHUNK_BYTES = 256 * 1024 * 1024;
 
-/** Yields each chunk after its header. */
+/** Prefixes each chunk with a frame header. */
 export function* framed(section: number, chunks: Iterable<Uint8Array>): Generator<Uint8Array> {
   for (const chunk of chunks) {
     const header = new Uint8Array(HEADER_BYTES);
@@ -32,14 +35,16 @@ export function snapshotCorrupt(problem: string, cause?: unknown): QuorateError 
 export class FrameReader {
   readonly #source: AsyncIterator<Uint8Array>;
   #unread: Uint8Array = new Uint8Array(0);
-  /** The header of the next chunk, if it has already been read. */
+  /** The next chunk's header, if we've already peeked at it. */
   #header: Uint8Array | undefined;
 
   constructor(source: AsyncIterable<Uint8Array>) {
     this.#source = source[Symbol.asyncIterator]();
   }
 
-  /** Returns the section of the next chunk; undefined at the end. */
+  /**
+   * Returns the section that the next chunk belongs to, or undefined at the end of the snapshot.
+   */
   async nextSection(): Promise<number | undefined> {
     if (this.#header === undefined && (await this.#hasMore())) {
       this.#header = await this.#read(HEADER_BYTES);
@@ -47,13 +52,15 @@ export class FrameReader {
     return this.#header?.[0];
   }
 
-  /** Returns true if the bytes in place of the next header begin with this ASCII string. */
+  /**
+   * Returns true if the bytes where the next header should be start with the given ASCII prefix.
+   */
   async startsWith(prefix: string): Promise<boolean> {
     await this.nextSection();
     return String.fromCodePoint(...(this.#header ?? [])).startsWith(prefix);
   }
 
-  /** Yields the next chunks as long as they belong to this section. */
+  /** Yields chunks until the end of the given section. */
   async *chunks(section: number): AsyncGenerator<Uint8Array> {
     while ((await this.nextSection()) === section && this.#header !== undefined) {
       const length = new DataView(this.#header.buffer).getUint32(1);

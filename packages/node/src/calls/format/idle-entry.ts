@@ -1,5 +1,6 @@
-// Recognises the entries without a write, such as those in which an idle leader logs its time: see
-// leader/idle-time.ts. They wait for the next write, so that an idle cluster uploads nothing.
+// Identifies log entries that don't contain any writes, such as the ones an idle leader uses to
+// record the cluster time (see leader/idle-time.ts). Archiving these is deferred until the next
+// real write, so that an idle cluster doesn't upload anything.
 
 import type { Entry } from "@quorate/contracts";
 import { decodeEffectBatch } from "./effect-batch.ts";

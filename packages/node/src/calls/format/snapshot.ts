@@ -1,10 +1,10 @@
-// Writes and loads the snapshot of a `CommittedState`. Equal states give equal bytes. The sections
-// are, in this order:
+// Saves and loads snapshots of a `CommittedState`. The encoding is deterministic, so equal states
+// produce identical bytes. A snapshot has the following sections, in order:
 //
-//   position    the last effect batch, the revision and the time
-//   fragments   the fragments of a batch that is not complete yet
-//   results     the sessions and the cached results
-//   engines     one section for each engine
+//   position    the last effect batch, the revision and the cluster time
+//   fragments   the fragments of an incomplete batch, if there is one
+//   results     sessions and cached results
+//   engines     one section per engine
 
 import { fullCodeOf, messageOf } from "@quorate/contracts";
 import { Decoder, Encoder } from "@quorate/state/internal";
@@ -29,12 +29,15 @@ import {
 import { framed, FrameReader, snapshotCorrupt } from "./frames.ts";
 
 const FORMAT = "quorate-calls-1";
-/** `@quorate/sqlite` puts its pages before the sections, and removes them before it loads those. */
+/**
+ * Marks a snapshot that starts with database pages. `@quorate/sqlite` prepends the pages, and
+ * strips them again before loading the sections.
+ */
 export const DATABASE_PREFIX = "QSQL";
 const CHUNK_BYTES = 16 * 1024;
-/** The section of an engine is `firstEngine` plus its number. */
+/** An engine's section ID is `firstEngine` plus its engine number. */
 const sections = { position: 0, fragments: 1, results: 2, firstEngine: 16 } as const;
-/** The kinds of records in the section `results`. */
+/** Record types in the `results` section. */
 const records = { session: 0, sessionResult: 1, keyedResult: 2 } as const;
 
 type SessionView = Omit<Session, "results"> & {
@@ -42,8 +45,8 @@ type SessionView = Omit<Session, "results"> & {
 };
 
 /**
- * Captures the current state, and returns an iterator over its chunks. The chunks are encoded on
- * demand, and later changes of the state do not affect them.
+ * Captures a point-in-time snapshot and returns an iterator over its chunks. The chunks are encoded
+ * lazily, but aren't affected by later changes to the state.
  */
 export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array> {
   const position = encodePosition(state);
@@ -67,7 +70,8 @@ export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array
   const chunks = allChunks();
   const snapshot = {
     next: () => chunks.next(),
-    // A generator that has not started does not run its `finally`, so release the engines here too.
+    // Release the engines here as well, because a generator doesn't run its `finally` block if it
+    // was never started.
     return: () => {
       release();
       return chunks.return(undefined);
@@ -78,7 +82,8 @@ export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array
 }
 
 /**
- * Replaces the state. Rejects with `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_MISMATCH/log`.
+ * Replaces `state` with the contents of a snapshot. Rejects with `QUORATE_SNAPSHOT_CORRUPT` or
+ * `QUORATE_VERSION_MISMATCH/log` if the snapshot can't be read.
  */
 export async function loadSnapshot(
   state: CommittedState<CopyingEngine>,
@@ -199,7 +204,10 @@ function loadResults(results: ResultCache, chunk: Uint8Array): void {
   }
 }
 
-/** Writes a result with its index and term. In a batch, these follow from the entry. */
+/**
+ * Writes a result along with its index and term. Batches don't need these, because they're implied
+ * by the log entry.
+ */
 function writePlacedResult(writer: Encoder, result: CachedResult): void {
   writeResult(writer, result);
   writer.values(result.index, result.term);

@@ -1,17 +1,20 @@
-// The calls that an engine cannot run yet, for example because another caller has its write lock.
-// They wait here in their order, so that the leader can run the calls of other engines.
+// Holds calls that an engine can't execute yet, for example because another caller has the write
+// lock. Parking them here, in arrival order, lets the leader keep serving calls to other engines.
 
 import { outcomeUnknown } from "@quorate/raft/internal";
 import type { Engine } from "@quorate/state";
 import { requestIdOf, sizeOf, type Submission } from "../submission.ts";
 
-/** Under overload, a search for each rejected call would take quadratic time. */
+/**
+ * Sweeps are rate-limited, since scanning the list for every rejected call would take quadratic
+ * time under overload.
+ */
 const SWEEP_EVERY_MS = 10;
 
 export class BlockedCalls {
   sizeBytes = 0;
   readonly #engines: readonly Engine[];
-  /** One submission for each call, oldest call first. */
+  /** Holds one submission per call, oldest first. */
   readonly #calls = new Map<unknown, Submission>();
   #nextSweepMs = -Infinity;
 
@@ -19,12 +22,12 @@ export class BlockedCalls {
     this.#engines = engines;
   }
 
-  /** The number of calls whose callers still wait. */
+  /** The number of blocked calls that haven't been cancelled. */
   get size(): number {
     return [...this.#calls.values()].filter(({ isCancelled }) => !isCancelled).length;
   }
 
-  /** True if `take` has a call. */
+  /** True if `take` would return a call. */
   get canContinue(): boolean {
     if (this.#calls.size === 0) return false;
     const request = this.#calls.values().next().value?.request;
@@ -32,12 +35,12 @@ export class BlockedCalls {
   }
 
   /**
-   * A follower retries a call that waits for long, and then awaits only the latest attempt. That
-   * attempt takes the place of the earlier one.
+   * Adds a blocked call, replacing any earlier attempt of the same call. Followers retry calls that
+   * have been blocked for a long time, and only wait for the latest attempt.
    *
-   * In a place of its own, it could wait for the lock that the earlier attempt has taken. And
-   * pending attempts would fill the limit for calls between nodes, so that this leader would
-   * drop the calls of the lock's holder.
+   * If the retry were queued separately, it could end up waiting for a lock acquired by the earlier
+   * attempt. Stale attempts would also use up the limit on calls between nodes, causing the leader
+   * to drop calls from the lock holder.
    */
   add(submission: Submission): void {
     const call = identityOf(submission);
@@ -48,12 +51,13 @@ export class BlockedCalls {
       return;
     }
     this.#calls.set(call, inPlaceOf(earlier, submission));
-    // A rejection would promise that the call has no effect. But if the transport has duplicated a
-    // message, the caller knows of only one attempt, and its call still runs.
+    // Report an unknown outcome, since a rejection would promise that the call had no effect. If
+    // the transport duplicated the message, the caller only knows about one attempt, and the call
+    // is still going to run.
     earlier.onFailure(outcomeUnknown("a later attempt of the call waits in its place"));
   }
 
-  /** Returns the oldest call, unless its engine still blocks it. */
+  /** Removes and returns the oldest call, unless it's still blocked. */
   take(): Submission | undefined {
     const oldest = this.canContinue ? this.#calls.entries().next().value : undefined;
     if (oldest === undefined) return undefined;
@@ -63,7 +67,7 @@ export class BlockedCalls {
     return submission;
   }
 
-  /** Returns false if the submission does not wait here. */
+  /** Removes a submission. Returns false if it wasn't in the list. */
   remove(submission: Submission): boolean {
     const call = identityOf(submission);
     if (this.#calls.get(call) !== submission) return false;
@@ -72,7 +76,7 @@ export class BlockedCalls {
     return true;
   }
 
-  /** Frees the room of the calls whose callers have given up. */
+  /** Frees up space by removing calls whose callers have given up. */
   sweep(nowMs: number): void {
     if (nowMs < this.#nextSweepMs) return;
     this.#nextSweepMs = nowMs + SWEEP_EVERY_MS;
@@ -96,7 +100,10 @@ function identityOf(submission: Submission): unknown {
   return requestId === undefined ? submission : `${requestId.session}/${requestId.sequence}`;
 }
 
-/** Keeps the earlier request. The later one is marked as a retry, but no leader was lost. */
+/**
+ * Pairs the original request with the latest attempt's callbacks. The newer request is marked as a
+ * retry, which would trigger the poison guard even though no leader has failed.
+ */
 function inPlaceOf({ request }: Submission, latest: Submission): Submission {
   return {
     request,

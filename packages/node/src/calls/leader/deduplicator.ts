@@ -1,8 +1,7 @@
-// Decides on the leader whether a call is new or a duplicate, and opens and ends sessions (thesis
-// 6.3).
+// Detects duplicate calls on the leader, and manages the lifecycle of sessions (thesis 6.3).
 //
-// It searches the pending effect batches before the committed cache, because a duplicate can arrive
-// before the batch of the first attempt has committed.
+// Lookups check the pending effect batches before the committed cache, because a duplicate can
+// arrive before the original call has committed.
 
 import type { Random } from "@quorate/contracts";
 import { randomId } from "@quorate/raft/internal";
@@ -18,29 +17,29 @@ import {
 import type { ResultCache, Session } from "../committed/result-cache.ts";
 import { CacheChanges, type CachedResult, sizeOf } from "../format/cache-changes.ts";
 
-/** The result of looking up a call by its sequence number and its idempotency key. */
+/** The result of looking up a call by sequence number and idempotency key. */
 export type Lookup =
-  /** The call has no result yet. `started` is present if a leader has logged its start. */
+  /** The call doesn't have a result yet. `started` is set if a leader has logged its start. */
   | { readonly type: "new"; readonly started: CachedResult | undefined }
-  /** The call is a duplicate, and `result` is its first result. */
+  /** The call is a duplicate, and `result` is the original result. */
   | {
       readonly type: "duplicate";
       readonly result: CachedResult;
       readonly completion: Uint8Array;
       readonly isByKey: boolean;
     }
-  /** The call must not run. This rejection is not cached. */
+  /** The call must be rejected without running. The rejection isn't cached. */
   | { readonly type: "rejected"; readonly completion: Completion }
-  /** The key belongs to another request until it expires. */
+  /** The idempotency key is in use by a different request and hasn't expired yet. */
   | { readonly type: "keyTaken"; readonly completion: Completion; readonly requestHash: number };
 
 const unknownCall: Lookup = { type: "new", started: undefined };
 const done: Completion = { type: "ok", value: undefined };
-/** The shortest time between two searches for expired sessions. Each search visits all sessions. */
+/** Session expiry checks are rate-limited because each one scans every session. */
 const MIN_EXPIRY_INTERVAL_MS = 1000;
 /**
- * The sessions beyond `maxSessions` that only nodes may open. If clients could take all sessions,
- * a node would never become ready, and could not renew its locks.
+ * Extra sessions on top of `maxSessions` that are reserved for nodes. If clients could use up every
+ * session, a node wouldn't be able to become ready or renew its locks.
  */
 const RESERVED_SESSIONS = 1000;
 
@@ -50,7 +49,7 @@ export class Deduplicator {
   readonly #committed: ResultCache;
   readonly #limits: StateLimits;
   #open: CacheChanges;
-  /** The changes of all pending batches, newest first. The first element is `#open`. */
+  /** The changes made by every pending batch, newest first. The first element is always `#open`. */
   #changes: readonly CacheChanges[];
 
   constructor(committed: ResultCache, limits: StateLimits) {
@@ -61,7 +60,9 @@ export class Deduplicator {
     this.nextExpiryMs = committed.sessions.size > 0 ? 0 : Infinity;
   }
 
-  /** Returns the changes of the open batch. They stay pending until `confirm`. */
+  /**
+   * Closes the open batch and returns its changes, which remain pending until `confirm` is called.
+   */
   seal(): CacheChanges {
     const sealed = this.#open;
     this.#open = new CacheChanges(this.#limits.keyWindowMs);
@@ -69,12 +70,12 @@ export class Deduplicator {
     return sealed;
   }
 
-  /** Forgets the changes of the oldest pending batch, which the committed cache now contains. */
+  /** Drops the oldest pending batch's changes now that they're in the committed cache. */
   confirm(): void {
     this.#changes = this.#changes.slice(0, -1);
   }
 
-  /** Looks a call up by its number, and then by its key. */
+  /** Looks up a call by sequence number first, then by idempotency key. */
   lookUp(request: CallRequest, requestHash: number, elapsedMs: number): Lookup {
     const { requestId, key, beganMs = 0 } = request;
     const byId = requestId === undefined ? unknownCall : this.#lookUpId(requestId, requestHash);
@@ -82,12 +83,14 @@ export class Deduplicator {
     const keyed = key === undefined ? undefined : this.#findKey(key);
     const byKey = compare(keyed, requestHash, true);
     if (byKey.type !== "new") return byKey;
-    // The key may have been deleted while this call was on its way, or waited in a queue.
+    // The idempotency key may have expired while this call was in flight or queued, in which case
+    // we can't tell whether the call is a duplicate.
     const { completeSinceMs } = this.#committed.keys;
     if (key !== undefined && beganMs < completeSinceMs) {
       return { type: "rejected", completion: tooLateForKey({ elapsedMs, completeSinceMs }) };
     }
-    // Evicting a result would let its call run twice. So a full cache rejects new calls.
+    // Reject new calls when the cache is full. Evicting a result instead could let its call run
+    // twice.
     const { maxResultBytes } = this.#limits;
     if (this.#sizeBytes >= maxResultBytes && !this.#unblocksAcknowledgement(requestId)) {
       const message = `the results that are kept for retries fill ${maxResultBytes} bytes`;
@@ -102,8 +105,8 @@ export class Deduplicator {
   }
 
   /**
-   * Saves the result of a key under a sequence number too. A duplicate with that number then finds
-   * the result even after the key has expired.
+   * Caches a result that was found by idempotency key under the call's sequence number as well, so
+   * that retries can still find it after the key expires.
    */
   saveDuplicate(requestId: RequestId, key: string, first: CachedResult): void {
     this.saveById(requestId, { ...first });
@@ -123,8 +126,9 @@ export class Deduplicator {
     if (this.#committed.sessions.size + pending >= limit) {
       return rejectedWith("QUORATE_BUSY", `${maxSessions} sessions are open`, { maxSessions });
     }
-    // Session numbers can be guessed. Without the secret, a caller could read the results of
-    // another session, or occupy its sequence numbers so that its calls never run.
+    // Session IDs are guessable, so each session also gets a random secret. Otherwise an attacker
+    // could read another session's results, or use up its sequence numbers so that its calls never
+    // run.
     const secret = [randomId(random), randomId(random)].join("");
     const session = this.#committed.lastSession + pending + 1;
     const opened = { session, secret, maxInFlight, timeoutMs };
@@ -145,7 +149,7 @@ export class Deduplicator {
     return done;
   }
 
-  /** Ends the sessions that were idle for their timeout. Returns true if there were any. */
+  /** Ends sessions that have exceeded their idle timeout. Returns true if any were ended. */
   expireSessions(elapsedMs: number): boolean {
     const endedBefore = this.#open.ended.size;
     const hasOpened = this.#changes.some(({ opened }) => opened.length > 0);
@@ -168,20 +172,23 @@ export class Deduplicator {
   }
 
   /**
-   * True if a call may run although the cache is full, because its result lets the caller
-   * acknowledge later results.
+   * Returns true if a call should be allowed despite a full cache, because completing it lets the
+   * caller acknowledge later results.
    *
-   * Suppose that call 1 of a session is delayed, and the results of calls 2 to 100 fill the cache.
-   * The caller can acknowledge them only after call 1. Rejecting call 1 would block all sessions.
+   * Suppose call 1 in a session is delayed and the results of calls 2 to 100 fill the cache. The
+   * caller can't acknowledge them until call 1 completes, so rejecting call 1 would block every
+   * session.
    */
   #unblocksAcknowledgement(requestId: RequestId | undefined): boolean {
     if (requestId === undefined || requestId.sequence !== requestId.acknowledgedBelow) return false;
-    // If the keys alone fill the cache, an acknowledgement would not help.
+    // Acknowledgements don't free idempotency keys, so they won't help if those alone fill the
+    // cache.
     if (this.#committed.keys.sizeBytes >= this.#limits.maxResultBytes) return false;
     const results = this.#findSession(requestId)?.results.entries() ?? [];
     const later = results.filter(([sequence]) => sequence > requestId.sequence);
     const laterBytes = later.reduce((sum, [, result]) => sum + sizeOf(result), 0);
-    // Without this bound, each of 10,000 sessions could add one large result to a full cache.
+    // Cap the overshoot. Otherwise 10,000 sessions could each add a large result to a cache that's
+    // already full.
     return laterBytes > 0 && this.#sizeBytes - laterBytes < 2 * this.#limits.maxResultBytes;
   }
 
@@ -198,8 +205,8 @@ export class Deduplicator {
       acknowledgedBelow = Math.max(acknowledgedBelow, use.acknowledgedBelow);
       result ??= use.results.get(sequence);
     }
-    // An acknowledged result is no longer cached. Without this rejection, a late duplicate would
-    // look like a new call, and run again.
+    // Acknowledged results have been evicted from the cache, so a late duplicate would look like a
+    // new call and run again unless we reject it here.
     if (sequence < acknowledgedBelow) {
       const message = `the result of call ${sequence} was acknowledged and is no longer kept`;
       return rejected("QUORATE_RESULT_DISCARDED", message, { sequence });
@@ -213,7 +220,8 @@ export class Deduplicator {
   }
 
   /**
-   * Searches only the committed sessions, because a caller receives the secret after the commit.
+   * There's no need to check pending sessions, because the caller only learns the secret once its
+   * session has committed.
    */
   #findSession({ session: id, secret }: SessionName): Session | undefined {
     const session = this.#committed.sessions.get(id);
@@ -233,7 +241,7 @@ export class Deduplicator {
   }
 }
 
-/** Classifies a request by the result that is cached under its number or key. */
+/** Classifies a request by comparing it with the result cached under its sequence number or key. */
 function compare(result: CachedResult | undefined, requestHash: number, isByKey: boolean): Lookup {
   if (result === undefined) return unknownCall;
   if (result.requestHash !== requestHash) {
@@ -246,7 +254,7 @@ function compare(result: CachedResult | undefined, requestHash: number, isByKey:
   return { type: "duplicate", result, completion: result.completion, isByKey };
 }
 
-/** Compares in constant time, so that the duration does not reveal where the strings differ. */
+/** Compares in constant time to prevent timing attacks on the session secret. */
 function isSameSecret(known: string, given: string): boolean {
   let difference = known.length ^ given.length;
   for (let at = 0; at < known.length; at += 1) {

@@ -1,22 +1,28 @@
-// Decides when an idle leader logs its time in an empty effect batch.
+// Decides when an idle leader should record the cluster time by logging an empty effect batch.
 //
-// The next leader continues from the `elapsedMs` of the last batch. If an idle leader never logged
-// its time, each election would set the time back, and a record might never expire.
+// A new leader resumes from the `elapsedMs` of the last batch. If idle leaders never logged the
+// time, every election would turn the clock back, and records might never expire.
 
 const MIN_INTERVAL_MS = 1000;
 const MAX_INTERVAL_MS = 60_000;
 
-/** All times are values of `elapsedMs`. */
+/** All times are in cluster time (`elapsedMs`). */
 type IdleDetails = {
   readonly termBeganMs: number;
   readonly loggedMs: number;
-  /** The earliest deadline of an engine; Infinity if there is none. */
+  /** The earliest deadline across all engines, or Infinity if there isn't one. */
   readonly deadlineMs: number;
-  /** True if there are sessions or keys. Their expiry only frees memory, so it is not urgent. */
+  /**
+   * True if there are any sessions or idempotency keys. Expiring them only frees memory, so it
+   * isn't urgent.
+   */
   readonly hasResults: boolean;
 };
 
-/** Returns the `elapsedMs` at which the leader seals an empty batch; Infinity for never. */
+/**
+ * Returns the `elapsedMs` at which the leader should next log an empty batch, or Infinity for
+ * never.
+ */
 export function nextLoggingMs({
   termBeganMs,
   loggedMs,
@@ -24,8 +30,8 @@ export function nextLoggingMs({
   hasResults,
 }: IdleDetails): number {
   if (deadlineMs === Infinity) return hasResults ? loggedMs + MAX_INTERVAL_MS : Infinity;
-  // With this interval, an election loses at most half of the term's duration, and at most a
-  // quarter of the time until the deadline.
+  // Choose the interval so that an election turns the clock back by at most half the length of the
+  // term so far, and at most a quarter of the time left until the deadline.
   const intervalMs = Math.min(loggedMs - termBeganMs, (deadlineMs - loggedMs) / 4, MAX_INTERVAL_MS);
   return loggedMs + Math.max(MIN_INTERVAL_MS, Math.floor(intervalMs));
 }

@@ -1,13 +1,13 @@
-// The call layer during one term of leadership. In each turn, the leader runs the queued
-// requests, seals their effects as one effect batch, and proposes that batch. If two batches are
-// already in flight, the batch stays open for the next turn. Start at `#turn`. These turns have
-// their own timer, and are separate from the turns of the driver.
+// Implements the leader's side of the call layer for a single term. On each *turn*, the leader
+// executes the queued requests, seals their effects into a batch and proposes it. If two batches
+// are already in flight, the batch stays open until a later turn. These turns have their own timer
+// and are independent of the driver's turns. Start reading at `#turn`.
 //
-//   pipeline.ts         runs requests, and holds the pending batches
-//   deduplicator.ts     finds the first result of a duplicate call
-//   sealed-batches.ts   proposes batches, and responds to their callers
-//   blocked-calls.ts    keeps the calls that wait for an engine, for example for its write lock
-//   ../poison-guard/    protects the leader from a call that may have stopped its predecessor
+//   pipeline.ts         executes requests and holds the pending batches
+//   deduplicator.ts     finds the original result of a duplicate call
+//   sealed-batches.ts   proposes batches and responds to their callers
+//   blocked-calls.ts    holds calls that are waiting for an engine, e.g. for its write lock
+//   ../poison-guard/    protects the leader from calls that may have crashed its predecessor
 
 import { type Clock, type Condition, messageOf, QuorateError } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
@@ -32,12 +32,12 @@ export type LeaderDependencies = PipelineDependencies &
   };
 
 /**
- * A leader begins with a barrier, a log entry without writes. It needs another barrier after each
- * undo.
+ * The leader must commit a *barrier* (a no-op log entry) at the start of its term and after every
+ * undo before it can execute calls.
  *
- * At those moments, earlier batches may still commit. Calls would run on a state that lacks the
- * writes of those batches, and their own batches would be skipped. When the barrier is applied,
- * every earlier batch is applied or lost, and the leader starts running.
+ * At those points, earlier batches may still commit. Any calls executed in the meantime wouldn't
+ * see their writes, so the resulting batches would be skipped. Once the barrier is applied, every
+ * earlier batch has either been applied or been lost, and it's safe to proceed.
  */
 type Phase =
   | { readonly type: "needsBarrier" }
@@ -52,13 +52,19 @@ type Running = {
   readonly proposer: BatchProposer;
 };
 
-/** A turn runs requests for at most this long. Then the process can handle other inputs. */
+/** The maximum time that a turn spends executing requests before yielding to the event loop. */
 const TURN_BUDGET_MS = 10;
-/** Long enough for committing the largest batch. */
+/**
+ * The pause announced to followers while a large batch commits. This is enough for the largest
+ * batch.
+ */
 const LARGE_BATCH_PAUSE_MS = 2000;
-/** The pause before a rejected barrier is proposed again, unless a request arrives. */
+/** How long to wait before retrying a rejected barrier. A new request triggers the retry sooner. */
 const BARRIER_RETRY_MS = 1000;
-/** Keys expire in steps of this length. Otherwise each expiring key would need a batch. */
+/**
+ * Key expiry times are rounded up to this granularity, so that each expiring key doesn't need its
+ * own batch.
+ */
 const KEY_EXPIRY_STEP_MS = 1000;
 
 export class Leader {
@@ -69,11 +75,11 @@ export class Leader {
   readonly #guard: PoisonGuard;
   readonly #blocked: BlockedCalls;
   #phase: Phase = { type: "needsBarrier" };
-  /** The counter of the next batch or barrier. */
+  /** The counter to use in the name of the next batch or barrier. */
   #counter = 1;
   /**
-   * The time of the cluster and the local clock at the first barrier of this term. The time
-   * continues from here, so the time without a leader does not count.
+   * The cluster time and local clock reading at this term's first barrier. Cluster time resumes
+   * from here, so periods without a leader aren't counted.
    */
   #origin: { readonly elapsedMs: number; readonly activeMs: number } | undefined;
   #expectedPauseMs = 0;
@@ -88,8 +94,8 @@ export class Leader {
   }
 
   /**
-   * The time of the cluster: the milliseconds during which it has had a running leader. Undefined
-   * until the first barrier of this term is applied.
+   * The cluster time, which is the total number of milliseconds for which the cluster has had an
+   * active leader. Undefined until this term's first barrier is applied.
    */
   get elapsedMs(): number | undefined {
     if (this.#origin === undefined) return undefined;
@@ -97,7 +103,7 @@ export class Leader {
     return this.#origin.elapsedMs + Math.floor(ledMs);
   }
 
-  /** The error with which this leader rejects all writes after `onRestore` has failed. */
+  /** If `onRestore` failed on this leader, the error that all writes are rejected with. */
   get rejection(): QuorateError | undefined {
     return this.#phase.type === "rejecting" ? this.#phase.error : undefined;
   }
@@ -106,11 +112,12 @@ export class Leader {
     return this.#blocked.size;
   }
 
-  /** Queues a request for the next turn. It fails with `QUORATE_BUSY` if the queue is full. */
+  /** Queues a request for the next turn, or fails it with `QUORATE_BUSY` if the queue is full. */
   submit(submission: Submission): void {
     const { maxUncommittedBytes } = this.#dependencies.log;
-    // Requests about sessions have a higher limit. The calls that fill the queue may be waiting for
-    // the memory that an acknowledgement frees. They may likewise wait for the holder of a lock.
+    // Give session requests and calls from a lock holder a higher limit. The calls filling the
+    // queue may be waiting for an acknowledgement to free up memory, or for the lock to be
+    // released.
     const { request } = submission;
     const isOrdinary = request.type === "call" && request.holdsLock !== true;
     const limitBytes = isOrdinary ? maxUncommittedBytes : 2 * maxUncommittedBytes;
@@ -127,12 +134,12 @@ export class Leader {
     return this.#blocked.remove(submission) || this.#queue.remove(submission);
   }
 
-  /** Runs a turn, because an engine may no longer block its calls. */
+  /** Schedules a turn to check whether any blocked calls can now run. */
   wake(): void {
     this.#turns.runSoon();
   }
 
-  /** Starts running calls if the applied barrier is the one that this leader waits for. */
+  /** Starts executing calls if this is the barrier that the leader has been waiting for. */
   onBarrier(name: BatchName): void {
     if (this.#phase.type !== "awaitsBarrier" || !isSameName(name, this.#phase.name)) return;
     const { committed, log, callers } = this.#dependencies;
@@ -144,12 +151,12 @@ export class Leader {
     this.#turns.runSoon();
   }
 
-  /** Returns the oldest pending batch if it has this name. */
+  /** Returns the oldest pending batch if its name matches. */
   pendingBatch(name: BatchName): EffectBatch | undefined {
     return this.#phase.type === "running" ? this.#phase.pipeline.oldestNamed(name) : undefined;
   }
 
-  /** Called when the batch that `pendingBatch` returned is committed. */
+  /** Called once the batch returned by `pendingBatch` has committed. */
   onConfirmed({ counter }: BatchName): void {
     if (this.#phase.type === "running") this.#phase.pipeline.confirm();
     this.#guard.onConfirmed(counter);
@@ -157,8 +164,8 @@ export class Leader {
   }
 
   /**
-   * Drops all pending writes, and queues the unsealed requests again. A sealed batch is never
-   * proposed a second time: if it is lost, its callers retry their calls.
+   * Discards all pending writes and requeues the requests that haven't been sealed yet. Sealed
+   * batches are never proposed again; if one is lost, it's up to its callers to retry.
    */
   undo(): void {
     const phase = this.#phase;
@@ -171,7 +178,7 @@ export class Leader {
     this.#turns.runSoon();
   }
 
-  /** Ends the term. Requests that were not proposed fail with `error`. */
+  /** Stops leading, and fails any requests that haven't been proposed with `error`. */
   end(error: QuorateError): void {
     this.undo();
     this.#phase = { type: "ended" };
@@ -188,25 +195,26 @@ export class Leader {
       return;
     }
     const { pipeline } = phase;
-    // One reading serves the whole turn. Its requests arrived earlier, so no call sees a time from
-    // before it was sent.
+    // Read the clock once for the whole turn. All of its requests have already arrived, so no call
+    // can observe a time earlier than when it was sent.
     const elapsedMs = this.#now();
     if (pipeline.hasRoom) this.#runDue(pipeline, elapsedMs);
     this.#runQueued(pipeline, elapsedMs);
-    // An interrupted call causes an undo.
+    // Stop here if a call was interrupted, since that triggers an undo.
     if (this.#phase !== phase) return;
     this.#guard.startNext(this.#counter, (submission) => pipeline.logStart(submission, elapsedMs));
     if (pipeline.canSeal) this.#seal(phase);
-    // An engine that rejects its pending writes causes an undo too.
+    // Sealing can also trigger an undo, if an engine rejects its pending writes.
     if (this.#phase !== phase) return;
-    // If the pipeline is full, `onConfirmed` plans the next turn.
+    // If the pipeline is full, leave it to `onConfirmed` to schedule the next turn.
     if (pipeline.hasRoom) this.#planNextTurn(pipeline);
-    // Keep the followers from starting an election while a slow step blocks this event loop.
+    // Warn the followers if slow work is about to block the event loop, so that they don't start an
+    // election.
     const batchPauseMs = pipeline.hasLargeBatch ? LARGE_BATCH_PAUSE_MS : 0;
     this.#expectPause(Math.max(batchPauseMs, this.#guard.expectedPauseMs));
   }
 
-  /** Runs requests until the queue is empty, the batch is full, or the turn's budget is spent. */
+  /** Executes requests until the queue is empty, the batch is full or the turn runs out of time. */
   #runQueued(pipeline: Pipeline, elapsedMs: number): void {
     const { clock } = this.#dependencies;
     const endMs = clock.now() + TURN_BUDGET_MS;
@@ -232,8 +240,8 @@ export class Leader {
   }
 
   /**
-   * Blocked calls have a limit of their own. If they filled the queue, the leader would reject the
-   * call that ends their wait.
+   * Blocked calls have their own size limit. If they counted against the main queue, they could
+   * fill it and cause the leader to reject the very call that would unblock them.
    */
   #block(submission: Submission): void {
     const { log, clock } = this.#dependencies;
@@ -243,7 +251,7 @@ export class Leader {
     else this.#blocked.add(submission);
   }
 
-  /** Runs the work that time alone causes: the expiry of records, sessions and keys. */
+  /** Runs time-driven work, namely expiring records, sessions and idempotency keys. */
   #runDue(pipeline: Pipeline, elapsedMs: number): void {
     const { deduplicator } = pipeline;
     pipeline.runDue(elapsedMs);
@@ -277,7 +285,10 @@ export class Leader {
     return deadlineMs;
   }
 
-  /** Returns when an empty batch is due. It logs the time, so that expired keys are deleted. */
+  /**
+   * Returns when the next empty batch is due. Empty batches advance the logged time, which is what
+   * causes expired keys to be deleted.
+   */
   #nextEmptyBatchMs(): number {
     const { results, elapsedMs } = this.#dependencies.committed;
     const loggingMs = nextLoggingMs({
@@ -326,8 +337,8 @@ export class Leader {
   }
 
   /**
-   * Runs `onRestore`. If it throws, this leader rejects all writes, because they would continue as
-   * if no data had been lost. Reads continue.
+   * Runs `onRestore`. If it throws, this leader rejects all writes, since they would otherwise
+   * proceed as though no data had been lost. Reads aren't affected.
    */
   #runRestore(pipeline: Pipeline, restoredAt: number): void {
     try {
@@ -356,8 +367,8 @@ export class Leader {
 }
 
 /**
- * Turns the error of a barrier into an error for the queued requests. The outcome of the barrier
- * may be unknown, but these requests were never proposed, so they have no effect.
+ * Converts a barrier's error into one for the queued requests. Even if the barrier's outcome is
+ * unknown, the requests themselves were never proposed, so we know that they had no effect.
  */
 function withoutEffect(cause: QuorateError): QuorateError {
   if (cause.outcome === "none") return cause;

@@ -1,6 +1,7 @@
-// The pending effect batches of a leader. Requests run in the open batch, and see the writes of the
-// sealed batches that are still in flight. So the leader does not wait for a commit before it runs
-// the next call. An undo discards the whole pipeline, and the leader creates a new one.
+// Holds the leader's pending effect batches. Requests execute in the open batch and see the writes
+// of sealed batches that are still in flight, so the leader doesn't have to wait for one call to
+// commit before running the next. An undo discards the whole pipeline, after which the leader
+// creates a new one.
 
 import { messageOf, type Random } from "@quorate/contracts";
 import type { Engine, EngineContext, StateLimits } from "@quorate/state";
@@ -32,31 +33,42 @@ export type PipelineDependencies = {
 };
 
 /**
- * - `held`: the request has run, and its caller waits for the batch.
- * - `responded`: the call is provisional, and its caller has received the completion.
- * - `blocked`: the engine cannot run the call yet. See blocked-calls.ts.
+ * What happened when the pipeline tried to run a request:
+ *
+ * - `held`: the request was executed, and its caller is waiting for the batch to be applied.
+ * - `responded`: the call was provisional, so its caller has already received the completion.
+ * - `blocked`: the engine can't execute the call yet. See blocked-calls.ts.
  */
 export type RunResult = "held" | "responded" | "blocked" | NoRun;
 
 type SealedBatch = { readonly batch: EffectBatch; readonly callers: readonly WaitingCaller[] };
 
 /**
- * The most sealed batches that wait for their commit. One batch is written to the disk while the
- * next one waits. A higher limit would only make the batches smaller.
+ * The maximum number of sealed batches awaiting commit. Two is enough to have one batch ready while
+ * the other is being written to disk, and allowing more would just make the batches smaller.
  */
 const MAX_IN_FLIGHT = 2;
-/** An open batch of this size takes no further calls. */
+/** The open batch stops accepting new calls once it reaches this size. */
 const FULL_BYTES = 256 * 1024;
-/** A batch of this size ends a bundle early, because its commit blocks the event loop for long. */
+/**
+ * A bundle is cut short if its batch reaches this size, because committing a large batch blocks the
+ * event loop for a long time.
+ */
 const LARGE_BYTES = 8 * FULL_BYTES;
-/** Results of this size end a bundle early, because they must fit one message. */
+/**
+ * A bundle is cut short if its results reach this size, because they have to fit in a single
+ * message.
+ */
 const LARGE_RESULTS_BYTES = 512 * 1024;
-/** The estimated memory of the objects around a waiting caller. */
+/** The estimated memory overhead of each waiting caller. */
 const CALLER_BYTES = 64;
 
 export class Pipeline {
   readonly deduplicator: Deduplicator;
-  /** True if the open batch has anything to log: a result, an effect, or only the time. */
+  /**
+   * True if the open batch needs to be logged, whether for its results, its effects or just its
+   * timestamp.
+   */
   mustSeal = false;
   readonly #dependencies: PipelineDependencies;
   readonly #term: number;
@@ -64,7 +76,7 @@ export class Pipeline {
   #inFlight: readonly EffectBatch[] = [];
   #callers: WaitingCaller[] = [];
   #callersBytes = 0;
-  /** The calls that have begun and are not complete, oldest first. */
+  /** Calls that have started but haven't completed yet, oldest first. */
   #running: readonly RunningCall[] = [];
   #revision: number;
   #endsRestore = false;
@@ -77,12 +89,18 @@ export class Pipeline {
     this.deduplicator = new Deduplicator(dependencies.committed.results, dependencies.limits);
   }
 
-  /** True if the open batch takes another call. A bundle in progress may always continue. */
+  /**
+   * True if the open batch can accept another call. A bundle that's in progress is always allowed
+   * to continue.
+   */
   get hasRoom(): boolean {
     return this.isInBundle || this.#openBytes < FULL_BYTES;
   }
 
-  /** True if `continueBundle` must be called before the next request runs. */
+  /**
+   * True if a bundle is in progress, in which case `continueBundle` must be called before running
+   * another request.
+   */
   get isInBundle(): boolean {
     return this.#running.at(-1)?.nextBody !== undefined;
   }
@@ -91,7 +109,7 @@ export class Pipeline {
     return this.#inFlight.length === 0 && !this.mustSeal;
   }
 
-  /** True if a batch is in flight whose commit blocks the event loop for long. */
+  /** True if an in-flight batch is large enough that committing it will stall the event loop. */
   get hasLargeBatch(): boolean {
     return this.#inFlight.some(({ sections }) =>
       sections.some(({ length }) => length > LARGE_BYTES),
@@ -103,7 +121,8 @@ export class Pipeline {
   }
 
   /**
-   * The requests of the open batch. They were not proposed, so they may run again after an undo.
+   * The requests in the open batch. They haven't been proposed, so it's safe to run them again
+   * after an undo.
    */
   get unsealed(): Submission[] {
     const running = this.#running.map(({ call }) => call);
@@ -116,14 +135,17 @@ export class Pipeline {
     return sizeBytes;
   }
 
-  /** Runs a request, or finds its first result if it is a duplicate. */
+  /** Executes a request or, if it's a duplicate, reuses the original result. */
   run(submission: Submission, elapsedMs: number): RunResult {
     const { request } = submission;
     if (request.type !== "call") return this.#changeSession(submission, request, elapsedMs);
     return this.#handleCall(submission, request, elapsedMs);
   }
 
-  /** Runs the next call of the bundle in progress, or ends the bundle. */
+  /**
+   * Executes the next call in the current bundle, or cuts the bundle short if it has grown too
+   * large.
+   */
   continueBundle(elapsedMs: number): void {
     const bundle = this.#running.at(-1);
     if (bundle?.nextBody === undefined) return;
@@ -134,7 +156,10 @@ export class Pipeline {
     this.#finishComplete();
   }
 
-  /** Logs that a postponed call is about to run. Returns false if it got a completion instead. */
+  /**
+   * Logs the start of a call that the poison guard postponed. Returns false if the call turned out
+   * to be a duplicate or was rejected.
+   */
   logStart(submission: Submission, elapsedMs: number): boolean {
     const { request } = submission;
     if (request.type !== "call") return false;
@@ -149,7 +174,7 @@ export class Pipeline {
     return true;
   }
 
-  /** Runs the work of the engines that is due, such as the expiry of records. */
+  /** Runs any scheduled engine work that's due, such as expiring records. */
   runDue(elapsedMs: number): void {
     for (const engine of this.#dependencies.committed.engines) {
       if (elapsedMs < engine.nextDueMs) continue;
@@ -158,7 +183,7 @@ export class Pipeline {
     }
   }
 
-  /** Runs `onRestore` of all engines. Throws their error. */
+  /** Runs `onRestore` for every engine. Errors propagate to the caller. */
   runRestore(restoredAt: number, elapsedMs: number): void {
     for (const engine of this.#dependencies.committed.engines) {
       this.#revision += engine.runRestore(restoredAt, this.#contextAt(elapsedMs));
@@ -168,8 +193,8 @@ export class Pipeline {
   }
 
   /**
-   * Closes the open batch, and returns it with the callers that wait for it. Returns undefined if
-   * an engine rejects its pending writes. Undo the pipeline then.
+   * Closes the open batch and returns it along with its waiting callers. Returns undefined if an
+   * engine rejects its pending writes, in which case the pipeline must be undone.
    */
   seal(counter: number, elapsedMs: number): SealedBatch | undefined {
     const { committed } = this.#dependencies;
@@ -194,13 +219,13 @@ export class Pipeline {
     return { batch, callers };
   }
 
-  /** Returns the oldest batch in flight if it has this name. */
+  /** Returns the oldest in-flight batch if its name matches. */
   oldestNamed(name: BatchName): EffectBatch | undefined {
     const [oldest] = this.#inFlight;
     return oldest !== undefined && isSameName(oldest.name, name) ? oldest : undefined;
   }
 
-  /** Removes the oldest batch in flight, which is committed. */
+  /** Removes the oldest in-flight batch once it has committed. */
   confirm(): void {
     this.#inFlight = this.#inFlight.slice(1);
     this.deduplicator.confirm();
@@ -227,13 +252,14 @@ export class Pipeline {
     }
   }
 
-  /** Runs a call, unless it is a duplicate or must wait. */
+  /** Executes a call unless it's a duplicate or has to wait. */
   #handleCall(submission: Submission, request: CallRequest, elapsedMs: number): RunResult {
     const engine = this.#dependencies.committed.engines[request.engine];
     if (engine === undefined) return this.#encodeAndHold(submission, engineUnknown(request));
     const { body } = request;
-    // Without a number or a key, a duplicate cannot be recognised, so no result is cached.
-    // Only tables take this short way, because other engines may block a call or spread it.
+    // Fast path: a call without a sequence number or key can't be deduplicated, so there's no point
+    // in caching its result. This is limited to tables, because other engines may block a call or
+    // spread it over several batches.
     if (isAnonymous(request) && !request.isBundle && request.engine === TABLES) {
       const { completion } = this.#execute(engine, request, elapsedMs);
       return this.#hold(submission, completion);
@@ -290,14 +316,15 @@ export class Pipeline {
   }
 
   /**
-   * Caches the completion of a call, and lets its caller wait for the batch. Rejections are cached
-   * too. Otherwise a late duplicate could succeed after the caller was told that the call had no
-   * effect.
+   * Caches a call's completion and holds the response until the batch is applied. Rejections are
+   * cached too, because otherwise a late duplicate could succeed after the caller had been told
+   * that the call had no effect.
    */
   #finish(running: RunningCall): RunResult {
     const { submission, request, requestHash } = running.call;
     const { completion: view, dependsOnRelease = false } = running.result();
-    // The completion may be a view of a shared buffer, which the cache must not keep in memory.
+    // Copy the completion, since it may be a view that would pin a shared buffer in memory while
+    // it's cached.
     const completion = view.slice();
     this.#save(request, { requestHash, completion, index: 0, term: 0 }, !dependsOnRelease);
     return this.#hold(submission, completion);
@@ -314,11 +341,11 @@ export class Pipeline {
   }
 
   /**
-   * Caches a result under the sequence number and the key of its call.
+   * Caches a result under the call's sequence number and idempotency key.
    *
-   * A call with a request id saves only a final result under its key. If this release lacks the
-   * command, the caller retries the call under a new request id and the same key, and must not find
-   * that rejection.
+   * If the call has a request ID, only a final result is cached under the key. When this
+   * application version doesn't define the command, the caller retries with a new request ID but
+   * the same key, and that retry mustn't get the old rejection back.
    */
   #save({ requestId, key }: CallRequest, result: CachedResult, isFinal: boolean): void {
     if (requestId !== undefined) this.deduplicator.saveById(requestId, result);
@@ -328,8 +355,9 @@ export class Pipeline {
   }
 
   /**
-   * Handles a call that must not run. Its caller waits for the open batch like any other, because
-   * the first result may be in a pending batch that never commits.
+   * Handles a call that's a duplicate or has been rejected. The response is still held until the
+   * open batch is applied, because the original result may be in a pending batch that never
+   * commits.
    */
   #holdDuplicate(
     submission: Submission,
@@ -338,7 +366,8 @@ export class Pipeline {
   ): RunResult {
     if (lookup.type === "rejected") return this.#encodeAndHold(submission, lookup.completion);
     if (lookup.type === "keyTaken") {
-      // Cache this rejection. Otherwise a late duplicate could run after the key has expired.
+      // Cache the rejection by sequence number, or a late duplicate could run once the key has
+      // expired.
       const completion = encodeCompletion(lookup.completion).slice();
       const rejection = { requestHash: lookup.requestHash, completion, index: 0, term: 0 };
       if (requestId !== undefined) this.deduplicator.saveById(requestId, rejection);
@@ -355,7 +384,7 @@ export class Pipeline {
     return this.#hold(submission, encodeCompletion(completion));
   }
 
-  /** Adds a caller to the open batch. It receives `completion` when that batch is applied. */
+  /** Adds a caller to the open batch, to be sent `completion` once the batch is applied. */
   #hold(submission: Submission, completion: Uint8Array, first?: CachedResult): RunResult {
     this.#callers.push({ submission, completion, first });
     this.#callersBytes += CALLER_BYTES + completion.length;

@@ -1,5 +1,5 @@
-// The hash that is cached with a result. It distinguishes a duplicate from a different request
-// that uses the same sequence number or idempotency key.
+// Computes the request hash that's cached with each result. The hash distinguishes a true duplicate
+// from a different request that reuses the same sequence number or idempotency key.
 
 import { Hash } from "@quorate/state/internal";
 import type { CallRequest } from "@quorate/state/protocol";
@@ -7,15 +7,16 @@ import type { CallRequest } from "@quorate/state/protocol";
 type Crypto = { hash?(algorithm: string, bytes: Uint8Array, encoding: "hex"): string };
 type Runtime = { readonly process?: { getBuiltinModule?(name: string): unknown } };
 
-/** The most hexadecimal digits that fit a safe integer. */
+/** The maximum number of hex digits that fit in a safe integer. */
 const DIGITS = 13;
 
 /**
- * Returns the hash of a request as a safe integer.
+ * Hashes a request to a safe integer.
  *
- * The secret of a session protects its sequence numbers, so a fast hash is enough for them. A key
- * can be guessed, so it needs SHA-256. Otherwise an attacker could send a request with the key and
- * the hash of an administrator's later call. That call would get a response, but never run.
+ * A fast hash is good enough for sequence numbers, which are protected by the session secret.
+ * Idempotency keys can be guessed, so those requests use SHA-256. Otherwise an attacker could craft
+ * a request with the same key and hash as a future call from an administrator, which would then get
+ * a response without ever running.
  */
 export function hashOfRequest({ engine, body, key }: CallRequest): number {
   const crypto = key === undefined ? undefined : findCrypto();
@@ -31,8 +32,8 @@ export function hashOfRequest({ engine, body, key }: CallRequest): number {
 }
 
 /**
- * An import would break the bundles for browsers. A node in a browser has no untrusted callers,
- * so the fast hash is enough there.
+ * Looks up `node:crypto` at run time, because importing it would break browser bundles. A node
+ * running in a browser doesn't have untrusted callers, so it can fall back to the fast hash.
  */
 function findCrypto(): Crypto | undefined {
   return (globalThis as Runtime).process?.getBuiltinModule?.("node:crypto") as Crypto | undefined;

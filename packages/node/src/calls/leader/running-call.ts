@@ -1,19 +1,19 @@
-// A call from the moment at which the leader begins it, until its completion is in an effect batch.
-// Most calls are complete at once. Two things take longer:
+// Tracks a call from when the leader starts executing it until its completion is added to an effect
+// batch. Most calls complete immediately, with two exceptions:
 //
-// - A bundle has several bodies under one sequence number, and may need several turns.
-// - The effects of a large call need several batches.
+// - A bundle contains several bodies under one sequence number, and may take several turns to run.
+// - A large call's effects may be spread over several batches.
 //
-// One rule covers both: the completion is logged in the batch that makes the effects visible. If an
-// earlier batch had it and the last one were lost, a retry would report a success without an
-// effect.
+// In both cases, the completion is logged in the batch that makes the effects visible. If it were
+// logged earlier and the final batch were lost, a retry would report success for a call that never
+// took effect.
 
 import type { Engine, EngineRun } from "@quorate/state";
 import { Encoder } from "@quorate/state/internal";
 import { type CallRequest, encodeCompletion } from "@quorate/state/protocol";
 import type { Submission } from "../submission.ts";
 
-/** A call that is no duplicate. */
+/** A call that's known not to be a duplicate. */
 export type NewCall = {
   readonly submission: Submission;
   readonly request: CallRequest;
@@ -25,7 +25,7 @@ const writer = new Encoder();
 
 export class RunningCall {
   readonly call: NewCall;
-  /** The size of the completions so far. */
+  /** The total size of the completions so far. */
   sizeBytes = 0;
   #bodies: readonly Uint8Array[];
   readonly #runs: EngineRun[] = [];
@@ -35,28 +35,28 @@ export class RunningCall {
     this.#bodies = bodies;
   }
 
-  /** The body that runs next; undefined when all have run. */
+  /** The next body to execute, or undefined if they have all run. */
   get nextBody(): Uint8Array | undefined {
     return this.#bodies[this.#runs.length];
   }
 
-  /** True if the open batch gets the last of the effects. */
+  /** True once all of the call's remaining effects will be included in the open batch. */
   get isComplete(): boolean {
     return this.nextBody === undefined && !this.call.engine.hasBacklog;
   }
 
-  /** Records the run of `nextBody`. */
+  /** Records the result of executing `nextBody`. */
   add(run: EngineRun): void {
     this.#runs.push(run);
     this.sizeBytes += run.completion.length;
   }
 
-  /** Ends a bundle early. Its caller sends the remaining calls again. */
+  /** Cuts a bundle short. The caller will resend the calls that didn't run. */
   skipRest(): void {
     this.#bodies = [];
   }
 
-  /** Returns the completion of the whole request. */
+  /** Returns the completion for the request as a whole. */
   result(): Pick<EngineRun, "completion" | "dependsOnRelease"> {
     const single = this.call.request.isBundle ? undefined : this.#runs[0];
     if (single !== undefined) return single;

@@ -1,6 +1,6 @@
-// An effect batch is sealed when it takes no further calls. `BatchProposer` splits sealed batches
-// into fragments, one for each log entry, and proposes them in order. `WaitingCallers` holds the
-// results back until their batch is applied.
+// Handles effect batches after they're *sealed*, i.e. closed to further calls. `BatchProposer`
+// splits each batch into fragments, one per log entry, and proposes them in order. `WaitingCallers`
+// holds back each response until its batch has been applied.
 
 import { type EntryId, QuorateError } from "@quorate/contracts";
 import { failureOf, outcomeUnknown } from "@quorate/raft/internal";
@@ -11,12 +11,15 @@ import type { Log } from "../log.ts";
 import type { Submission } from "../submission.ts";
 
 /**
- * Small enough for the default limits of every transport, so that any later leader can send it.
- * Sizes of values are often powers of two. Without the margin, their keys and results would need
- * one more entry.
+ * Fragments are small enough for every transport's default limits, so that any future leader can
+ * replicate them. The extra 16 KiB is there because value sizes are often powers of two, and the
+ * accompanying keys and results would otherwise spill into another entry.
  */
 const MAX_FRAGMENT_BYTES = (512 + 16) * 1024;
-/** The most bytes in flight. A large batch at once would exceed `maxUncommittedBytes`. */
+/**
+ * The maximum number of bytes in flight. Proposing a large batch all at once would exceed
+ * `maxUncommittedBytes`.
+ */
 const MAX_WINDOW_BYTES = 4 * 1024 * 1024;
 
 type EncodedFragment = {
@@ -25,7 +28,7 @@ type EncodedFragment = {
   readonly isLast: boolean;
 };
 
-/** Proposes the batches of one pipeline. An undo closes it. */
+/** Proposes the batches from a single pipeline, and is closed when that pipeline is undone. */
 export class BatchProposer {
   readonly #log: Log;
   readonly #callers: WaitingCallers;
@@ -34,7 +37,7 @@ export class BatchProposer {
   #inFlightBytes = 0;
   #isClosed = false;
 
-  /** `onFailure` must undo the pipeline, because later batches build on the failed proposal. */
+  /** `onFailure` must undo the pipeline, because later batches depend on the one that failed. */
   constructor(log: Log, callers: WaitingCallers, onFailure: () => void) {
     this.#log = log;
     this.#callers = callers;
@@ -53,8 +56,8 @@ export class BatchProposer {
   }
 
   /**
-   * Stops proposing, and rejects the callers of each batch whose last fragment was not proposed.
-   * Such a batch can never take effect.
+   * Stops proposing. Any batch whose last fragment hasn't been proposed can never take effect, so
+   * its callers are rejected.
    */
   close(): void {
     this.#isClosed = true;
@@ -76,16 +79,16 @@ export class BatchProposer {
     const sizeBytes = entry.length;
     this.#inFlightBytes += sizeBytes;
     const onApplied = (): void => {
-      // `apply` of the call layer has already responded to the callers, unless it skipped the
-      // batch.
+      // `CallLayer.apply` has already responded to the callers unless it skipped the batch, so this
+      // only rejects the callers of a skipped batch.
       if (isLast) this.#callers.reject(name, dropped);
       this.#inFlightBytes -= sizeBytes;
       this.#proposeWaiting();
     };
     const onFailed = (error: unknown): void => {
       const failure = failureOf(error, "QUORATE_INVARIANT_VIOLATED");
-      // If the outcome of an earlier fragment is unknown, the batch may still commit under the next
-      // leader. The last fragment then decides.
+      // If an earlier fragment's outcome is unknown, the batch may still commit under the next
+      // leader, so wait for the outcome of the last fragment before rejecting the callers.
       if (isLast || failure.outcome === "none") this.#callers.reject(name, () => failure);
       if (!this.#isClosed) this.#onFailure();
     };
@@ -96,19 +99,23 @@ export class BatchProposer {
 export type WaitingCaller = {
   readonly submission: Submission;
   readonly completion: Uint8Array;
-  /** For a duplicate, the first result. The caller receives the index and term of that result. */
+  /**
+   * If the call is a duplicate, the original result, whose index and term are reported to the
+   * caller.
+   */
   readonly first: CachedResult | undefined;
 };
 
 type CallersOfBatch = { readonly name: BatchName; readonly callers: readonly WaitingCaller[] };
 
 /**
- * The callers of the sealed batches that are neither applied nor lost yet.
+ * Holds the callers of sealed batches until each batch is either applied or lost.
  *
- * Rejections and errors wait too, because they may depend on a pending write that never commits.
+ * Rejections and errors are held back too, because they may depend on a pending write that never
+ * commits.
  *
- * The callers go on waiting after an undo. A batch that was proposed before a transfer of
- * leadership usually commits, and its callers then get a result instead of an unknown outcome.
+ * Callers keep waiting after an undo. A batch proposed just before a leadership transfer usually
+ * still commits, so this gives them a real result instead of an unknown outcome.
  */
 export class WaitingCallers {
   #batches: readonly CallersOfBatch[] = [];
@@ -118,15 +125,15 @@ export class WaitingCallers {
   }
 
   /**
-   * Responds to the callers of a batch that was applied. A committed proposal is not enough for
-   * this, because a committed batch may be skipped.
+   * Responds to the callers of a batch once it has been applied. It isn't enough for the proposal
+   * to commit, because a committed batch can still be skipped.
    */
   resolve(name: BatchName, entryId: EntryId): void {
     for (const { submission, completion, first } of this.#take(name)) {
       const { index, term } = first ?? entryId;
-      // A pending result has index 0 until its batch is confirmed. After an undo, that batch is
-      // decoded from the log instead, so only the decoded copy of `first` gets the index. The
-      // caller's next attempt finds that copy in the cache.
+      // A pending result has index 0 until its batch is confirmed. After an undo, the batch is
+      // decoded from the log instead, so the index is set on the decoded copy and never on `first`.
+      // Make the caller retry, which will find that copy in the cache.
       if (index === 0) {
         submission.onFailure(outcomeUnknown("the leader changed before it resent the result"));
         continue;
@@ -135,7 +142,7 @@ export class WaitingCallers {
     }
   }
 
-  /** Rejects the callers of a batch. Does nothing if they already have a response. */
+  /** Rejects a batch's callers, unless they've already been sent a response. */
   reject(name: BatchName, makeError: () => QuorateError): void {
     const callers = this.#take(name);
     if (callers.length === 0) return;

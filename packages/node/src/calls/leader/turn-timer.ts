@@ -1,5 +1,5 @@
-// Schedules the turns of a leader. However many turns are requested, at most one deferred call and
-// one timer are active.
+// Schedules the leader's turns. Requests are coalesced, so there's never more than one deferred
+// callback and one timer outstanding.
 
 import type { Clock } from "@quorate/contracts";
 
@@ -18,7 +18,10 @@ export class TurnTimer {
     this.#onError = onError;
   }
 
-  /** Runs a turn after the inputs that are waiting now, so that they share an effect batch. */
+  /**
+   * Runs a turn after any pending input has been handled, so that requests arriving together share
+   * an effect batch.
+   */
   runSoon(): void {
     if (this.#isDeferred || this.#isStopped) return;
     this.#clock.defer(() => {
@@ -28,7 +31,10 @@ export class TurnTimer {
     this.#isDeferred = true;
   }
 
-  /** Runs a turn after `ms` milliseconds, unless an earlier timer is set. Infinity sets none. */
+  /**
+   * Runs a turn after `ms` milliseconds. Does nothing if an earlier timer is already set or `ms` is
+   * Infinity.
+   */
   runAfter(ms: number): void {
     if (ms <= 0) {
       this.runSoon();

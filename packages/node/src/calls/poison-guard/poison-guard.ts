@@ -1,28 +1,31 @@
-// The guard against poison commands. A poison command stops the leader that runs it, by an endless
-// loop or by exhausting the heap. Its caller retries, so it would stop every node in turn.
+// Protects the cluster from *poison commands*, which take down the leader that executes them by
+// looping forever or exhausting the heap. Because the caller keeps retrying, a single poison
+// command would otherwise take down every node in turn.
 //
-// Callers therefore mark their retries (`PoisonMarks`). A leader first commits that such a retry is
-// started, and then runs it under a time limit:
+// To prevent this, callers mark their retries (`PoisonMarks`). Before executing a marked retry, the
+// leader commits a *start record* for it, and then runs it under a time limit:
 //
-// - An endless loop exceeds the limit. The leader rejects the call as poison, and continues.
-// - An exhausted heap stops this leader too. The next leader finds a start without a result. It
-//   rejects the call if the caller reports that it has lost two leaders.
+// - An infinite loop hits the time limit, so the leader rejects the call as poison and carries on.
+// - Running out of memory still crashes this leader, but the next leader finds a start record with
+//   no result. It rejects the call if the caller also reports having lost two leaders.
 //
-// A start without a result also remains if the leader hands its leadership over at that moment.
-// That leader still responds with an error, which clears the start. The caller passes the number
-// of `clearedStarts` on, and the next leader starts the call again.
+// A start record is also left without a result if the leader transfers leadership at just that
+// moment. In that case the old leader is still alive and responds with an error, which *clears* the
+// start. The caller includes the `clearedStarts` count in its retry, and the next leader starts the
+// call again.
 //
-// A healthy call that takes longer than an election timeout also causes an election. So the new
-// leader announces a pause to its followers before it runs a retry.
+// A harmless call can also trigger an election simply by running for longer than the election
+// timeout, so the new leader warns its followers to expect a pause before it executes a retry.
 //
-// The leader and its pipeline know only the class below. They pass it every new call.
+// The leader and its pipeline only interact with `PoisonGuard`, passing every new call through it.
 //
-//   verdict.ts       decides whether a call is under suspicion
-//   start-queue.ts   keeps the retries until their start is committed
-//   time-limit.ts    interrupts JavaScript
-//   query-guard.ts   applies that limit to the retries of queries
+//   verdict.ts       decides whether a call is suspect
+//   start-queue.ts   holds retries until their start records commit
+//   time-limit.ts    interrupts long-running JavaScript
+//   query-guard.ts   applies the same time limit to retried queries
 //
-// SQL cannot be interrupted. worker/hang-notices.ts keeps it from blocking a second leader.
+// SQL can't be interrupted, so worker/hang-notices.ts is what stops it from blocking a second
+// leader.
 
 import type { Clock } from "@quorate/contracts";
 import type { EngineRun } from "@quorate/state";
@@ -35,18 +38,23 @@ import { TIME_LIMIT_MS, type TimeLimit, vmTimeLimit } from "./time-limit.ts";
 import { earlyRejection, poisonRejection, verdictOn } from "./verdict.ts";
 
 export type GuardOptions = {
-  /** Ends a retried call that runs for too long. Default: one second, with `node:vm`. */
+  /**
+   * Interrupts a retried call that runs for too long. Defaults to a one-second limit enforced by
+   * `node:vm`.
+   */
   readonly timeLimit?: TimeLimit | undefined;
 };
 
 /**
- * - `postponed`: the guard keeps the call, and returns it later from `take`.
- * - `interrupted`: the call has left the engines in an arbitrary state. Undo all pending writes,
- *   and queue the result of `afterInterruption`.
+ * The reasons why the guard may not return a result for a call:
+ *
+ * - `postponed`: the guard is holding the call and will return it from `take` later.
+ * - `interrupted`: the call was stopped midway, leaving the engines in an undefined state. The
+ *   leader must undo all pending writes and queue the submission returned by `afterInterruption`.
  */
 export type NoRun = "postponed" | "interrupted";
 
-/** The guard during one term of leadership. */
+/** Guards the leader against poison commands for the duration of one term. */
 export class PoisonGuard {
   readonly #term: number;
   readonly #clock: Clock;
@@ -54,8 +62,9 @@ export class PoisonGuard {
   readonly #timeLimit: TimeLimit;
   readonly #starts = new StartQueue();
   /**
-   * Every request that has exceeded the time limit. The undo for one request may drop the pending
-   * rejection of another. If that other request ran again, the two would alternate for ever.
+   * Remembers every request that has hit the time limit, not just the latest. The undo for one
+   * request can discard another's pending rejection, and if that one were executed again, the two
+   * would alternate forever.
    */
   readonly #timedOut = new WeakSet<CallRequest>();
 
@@ -66,24 +75,24 @@ export class PoisonGuard {
     this.#timeLimit = options.timeLimit ?? vmTimeLimit();
   }
 
-  /** The estimated memory of the postponed calls. */
+  /** The estimated memory used by postponed calls. */
   get sizeBytes(): number {
     return this.#starts.sizeBytes;
   }
 
-  /** True if `take` has a call. */
+  /** True if `take` would return a call. */
   get canContinue(): boolean {
     return this.#starts.hasStarted;
   }
 
-  /** For how long the next calls may block the event loop. */
+  /** How long the upcoming calls might block the event loop. */
   get expectedPauseMs(): number {
     return this.#starts.isStarting ? 2 * TIME_LIMIT_MS : 0;
   }
 
   /**
-   * Returns the result of `execute`, or the rejection of a poison command. `started` is the logged
-   * start of the call, if it has one.
+   * Runs `execute` and returns its result, unless the call has to be postponed or rejected as
+   * poison. `started` is the call's start record, if it has one.
    */
   run(
     call: NewCall,
@@ -92,7 +101,8 @@ export class PoisonGuard {
   ): EngineRun | NoRun {
     const { submission, request, engine } = call;
     const hasTimedOut = started !== undefined && this.#timedOut.has(request);
-    // Reading the clock for every call would be costly.
+    // Only read the clock for calls with a start record, as it's too expensive to do for every
+    // call.
     const ledMs = started === undefined ? 0 : this.#clock.now() - this.#electedAtMs;
     switch (verdictOn(request, { started, term: this.#term, ledMs, hasTimedOut })) {
       case "run":
@@ -117,16 +127,16 @@ export class PoisonGuard {
   }
 
   /**
-   * A retried bundle runs none of its calls. The caller then resends each call alone, so that the
-   * guard can find a harmful call.
+   * Returns false for a retried bundle, so that none of its calls run. The caller then resends them
+   * individually, which lets the guard isolate the one that's causing the problem.
    */
   allowsBundle({ isRetry }: CallRequest): boolean {
     return isRetry !== true;
   }
 
   /**
-   * Returns a submission that its caller can neither cancel nor withdraw. The rejection must be
-   * logged, or each retry of the call would block the leader for another second.
+   * Wraps an interrupted submission so that its caller can't cancel or withdraw it. The rejection
+   * has to reach the log, or every retry would block the leader for another second.
    */
   afterInterruption(submission: Submission): Submission {
     return {
@@ -138,24 +148,24 @@ export class PoisonGuard {
   }
 
   /**
-   * Logs the start of the next postponed calls in the batch with this counter. `logStart` returns
-   * false for a call that got a result or a rejection instead.
+   * Logs start records for the next postponed calls in the batch identified by `counter`.
+   * `logStart` returns false if a call already has a result or was rejected.
    */
   startNext(counter: number, logStart: (submission: Submission) => boolean): void {
     this.#starts.startNext(counter, this.#clock.now(), logStart);
   }
 
-  /** Returns the record that is logged in the place of a result when a retry starts. */
+  /** Builds the start record that's logged as a placeholder for a retry's result. */
   startOf({ clearedStarts = 0 }: CallRequest, requestHash: number): CachedResult {
     return { requestHash, completion: undefined, clearedStarts, index: 0, term: 0 };
   }
 
-  /** Call it when the batch with this counter is committed. */
+  /** Must be called when the batch identified by `counter` commits. */
   onConfirmed(counter: number): void {
     this.#starts.onConfirmed(counter);
   }
 
-  /** Returns a postponed call whose start is committed. */
+  /** Returns the next postponed call whose start record has committed. */
   take(): Submission | undefined {
     return this.#starts.takeStarted();
   }

@@ -1,8 +1,8 @@
-// Limits the harm of a slow query of tables.
+// Limits the damage that a slow table query can do.
 //
-// A client that gets no response sends its query or watch to the next node. An endless query
-// would so block all nodes. The client therefore marks those attempts as retries, and they run
-// under the time limit of retried commands.
+// A client that doesn't get a response resends its query or watch to another node, so a query that
+// never finishes would eventually hang every node. To prevent this, the client marks those attempts
+// as retries, and they run under the same time limit as retried commands.
 
 import { type Clock, type Incident, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state";
@@ -20,7 +20,10 @@ type GuardParts = GuardOptions & {
 export class QueryGuard {
   readonly #parts: GuardParts;
   readonly #timeLimit: TimeLimit;
-  /** The retries that have ended in time. The limit is too costly for every run of a watch. */
+  /**
+   * Retries that have already finished within the time limit once. They're exempt from then on,
+   * because enforcing the limit every time a watch reruns would be too expensive.
+   */
   readonly #proven = new WeakSet<Call>();
 
   constructor(parts: GuardParts) {
@@ -28,7 +31,10 @@ export class QueryGuard {
     this.#timeLimit = parts.timeLimit ?? vmTimeLimit();
   }
 
-  /** Returns the result of `read`. Throws its error, or `QUORATE_POISON_COMMAND`. */
+  /**
+   * Runs `read` and returns its result, propagating any error. Throws `QUORATE_POISON_COMMAND` if a
+   * retry exceeds the time limit.
+   */
   run(call: Call, read: () => unknown): unknown {
     const { clock, longWork } = this.#parts;
     const isSuspect = call.isRetry === true && !this.#proven.has(call);
@@ -40,7 +46,7 @@ export class QueryGuard {
     } finally {
       longWork.end();
       const durationMs = clock.now() - startMs;
-      // A worker has already warned during the query.
+      // If there's a worker thread, it has already logged a warning while the query was running.
       if (durationMs >= READ_LIMIT_MS && !longWork.isShared) this.#report(call, durationMs);
     }
   }

@@ -1,20 +1,21 @@
-// The retries that wait until their start is committed. See poison-guard.ts.
+// Holds retried calls until their start records have committed. See poison-guard.ts.
 
 import { copyError } from "@quorate/contracts/internal";
 import { type Submission, SubmissionQueue } from "../submission.ts";
 
 /**
- * At first, one call is started at a time, so that a crash of the leader is blamed only on that
- * call. But each start needs a commit, which is too slow for thousands of calls or for a slow disk.
- * So the number of calls that start together doubles at this interval.
+ * Calls are initially started one at a time, so that if the leader crashes, only the call
+ * responsible gets the blame. However, each start requires a commit, which is too slow with
+ * thousands of calls or a slow disk, so the number of calls started together doubles at this
+ * interval.
  */
 const DOUBLING_MS = 50;
 
-/** The retries of one leader. Each moves from `#waiting` through `#starting` to `#started`. */
+/** One leader's queue of retries. Each retry moves from `#waiting` to `#starting` to `#started`. */
 export class StartQueue {
   readonly #waiting = new SubmissionQueue();
   #waitingSinceMs = 0;
-  /** The calls whose start is in a pending effect batch, and the counter of that batch. */
+  /** The calls whose start records are in a pending batch, along with that batch's counter. */
   #starting: { readonly calls: Submission[]; readonly counter: number } | undefined;
   readonly #started = new SubmissionQueue();
 
@@ -22,12 +23,12 @@ export class StartQueue {
     return this.#waiting.sizeBytes;
   }
 
-  /** True if `takeStarted` has a call. */
+  /** True if `takeStarted` would return a call. */
   get hasStarted(): boolean {
     return this.#started.size > 0;
   }
 
-  /** True from the start of a call until it has run. */
+  /** True from when a call's start is logged until the call is taken for execution. */
   get isStarting(): boolean {
     return this.#starting !== undefined || this.hasStarted;
   }
@@ -39,8 +40,8 @@ export class StartQueue {
   }
 
   /**
-   * Starts the next calls in the batch with this counter, unless earlier retries have not run yet.
-   * `start` returns false for a call that got a result or a rejection instead.
+   * Starts the next group of calls in the batch identified by `counter`, provided that the previous
+   * group has run. `start` returns false if a call already has a result or was rejected.
    */
   startNext(counter: number, nowMs: number, start: (submission: Submission) => boolean): void {
     if (this.#waiting.size === 0 || this.isStarting) return;
@@ -61,7 +62,7 @@ export class StartQueue {
     this.#starting = undefined;
   }
 
-  /** Returns a call whose start is committed. */
+  /** Returns the next call whose start record has committed. */
   takeStarted(): Submission | undefined {
     return this.#started.take();
   }
@@ -73,7 +74,10 @@ export class StartQueue {
   }
 }
 
-/** Wraps the submission of a retry, so that its error clears its start. */
+/**
+ * Wraps a retry so that any error sent to the caller carries an incremented `clearedStarts`, which
+ * tells the next leader that the call didn't crash this one.
+ */
 export function clearingStart(submission: Submission): Submission {
   const { request } = submission;
   const before = request.type === "call" ? request.clearedStarts : undefined;

@@ -1,10 +1,13 @@
-// Interrupts a retry that runs for too long, such as an endless loop or a slow regular expression.
-// See poison-guard.ts.
+// Interrupts a retry that runs for too long, for example because of an infinite loop or a slow
+// regular expression. See poison-guard.ts.
 
 import { codeOf } from "@quorate/contracts";
 import { inInterruptibleContext } from "@quorate/contracts/internal";
 
-/** Returns the result of `run`, or undefined if `run` was interrupted at an arbitrary point. */
+/**
+ * Calls `run` and returns its result, or undefined if it timed out. `run` can be interrupted at any
+ * point.
+ */
 export type TimeLimit = <T extends object>(run: () => T, kind?: "query") => T | undefined;
 
 export const TIME_LIMIT_MS = 1000;
@@ -15,9 +18,9 @@ type Vm = {
 };
 type Runtime = { readonly process?: { getBuiltinModule?(name: string): unknown } };
 
-/** Returns a limit that uses `node:vm`. In browsers, it limits nothing. */
+/** Returns a time limit enforced by `node:vm`. In browsers, calls run without a limit. */
 export function vmTimeLimit(): TimeLimit {
-  // An import would break the bundles for browsers.
+  // Look the module up at run time, because importing it would break browser bundles.
   const vm = (globalThis as Runtime).process?.getBuiltinModule?.("node:vm") as Vm | undefined;
   if (vm === undefined) return (run) => run();
   const globals: { run?: () => void } = {};

@@ -1,49 +1,56 @@
-// Decides from the log and from the marks of its caller whether a call may have stopped a leader.
+// Decides whether a call may have crashed a leader, based on the log and the retry marks set by its
+// caller.
 
 import { type CallRequest, type Completion, rejectedWith } from "@quorate/state/protocol";
 import type { CachedResult } from "../format/cache-changes.ts";
 import { TIME_LIMIT_MS } from "./time-limit.ts";
 
 /**
- * - `run`: the call is under no suspicion.
- * - `needsStart`: the leader must first commit that it starts the call.
- * - `runLimited`: this leader has committed the start, and runs the call under the time limit.
- * - `tooEarly`: the previous leader may still clear its start, so the caller must retry.
- * - `poison`: the call must not run again.
+ * What the leader should do with a call:
+ *
+ * - `run`: the call isn't suspect, so execute it normally.
+ * - `needsStart`: commit a start record before executing the call.
+ * - `runLimited`: this leader has committed the start record, so execute the call under the time
+ *   limit.
+ * - `tooEarly`: the previous leader might still clear its start record, so make the caller retry.
+ * - `poison`: never execute the call again.
  */
 type Verdict = "run" | "needsStart" | "runLimited" | "tooEarly" | "poison";
 
 /**
- * The time that an error of the previous leader gets to reach its caller. Callers retry as soon as
- * they know a new leader, and count the attempts that are still open as lost.
+ * How long to allow for the previous leader's error to reach the caller. This is needed because
+ * callers retry as soon as they learn about a new leader, and count any unanswered attempts as
+ * lost.
  */
 export const CLEARING_MS = 1000;
 
 type Evidence = {
-  /** The logged start of the call, if it has one. */
+  /** The call's start record, if it has one. */
   readonly started: CachedResult | undefined;
-  /** The term of this leader. */
   readonly term: number;
-  /** The time since the election of this leader. */
+  /** The time since this leader was elected. */
   readonly ledMs: number;
   /** True if the call has exceeded the time limit on this leader. */
   readonly hasTimedOut: boolean;
 };
 
-/** Decides how a leader treats a call that has no result yet. */
+/** Decides what the leader should do with a call that doesn't have a result yet. */
 export function verdictOn(request: CallRequest, evidence: Evidence): Verdict {
   const { started, term, ledMs, hasTimedOut } = evidence;
   if (started === undefined) {
-    // The start of an anonymous call could never be found again, so it would be started for ever.
+    // A call without a request ID or key can't be matched to its start record, so requiring one
+    // would restart the call forever.
     const hasId = request.requestId !== undefined || request.key !== undefined;
     return request.isRetry === true && hasId ? "needsStart" : "run";
   }
-  // The start is recorded, but not committed yet.
+  // The start record exists but hasn't committed yet.
   if (started.index === 0) return "needsStart";
-  // The leader of this start has since responded with an error, so the call has not stopped it.
+  // The leader that logged this start record later responded with an error, so the call can't have
+  // crashed it.
   if ((request.clearedStarts ?? 0) > (started.clearedStarts ?? 0)) return "needsStart";
   if (started.term === term) return hasTimedOut ? "poison" : "runLimited";
-  // An earlier leader started the call. That counts only if the caller has lost that leader too.
+  // An earlier leader started the call, but that only suggests a crash if the caller lost contact
+  // with that leader as well.
   if (request.wasLostTwice !== true) return "needsStart";
   return ledMs < CLEARING_MS ? "tooEarly" : "poison";
 }

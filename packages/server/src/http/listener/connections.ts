@@ -1,7 +1,7 @@
-// Tracks the connections of the HTTP server, and decides when each request is passed to the app.
+// Tracks the HTTP server's connections and decides when to pass each request to the app.
 //
-// A client that sends or reads slowly costs a bounded amount of memory. It cannot keep out other
-// clients or health checks, because its connection is closed to make room for them.
+// Slow clients can only use a bounded amount of memory. They also can't lock out other clients or
+// health checks, because their connections are evicted when the server needs room.
 
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
@@ -9,37 +9,39 @@ import { writesOf } from "../request-writes.ts";
 import { respondToClientError, endWithProblem, sendProblem } from "../responses/early-problems.ts";
 import type { HttpLimits } from "./limits.ts";
 
-/** Only watches, snapshots and reads that wait for an index take longer. */
+/**
+ * The only requests expected to take longer than this are watches, snapshots and reads that wait
+ * for an index.
+ */
 const ORDINARY_REQUEST_MS = 5000;
 
-/** These requests monitor the node, so they are served even under overload. */
+/** Monitoring endpoints, which are served even when the node is overloaded. */
 const probeUrl = /^\/(?:livez|readyz|metrics|v1\/status)(?:[?#]|$)/;
 
-/** Passes a request on to the handler. */
 type Handler = (incoming: IncomingMessage, outgoing: ServerResponse) => void;
 
-/** A connection is busy while it has a request without a complete response, and otherwise idle. */
+/** A connection is busy if it has any unfinished responses, and idle otherwise. */
 type Connection = {
   readonly socket: Socket;
-  /** The responses that are not complete, the oldest first. */
+  /** Unfinished responses, oldest first. */
   readonly responses: ServerResponse[];
-  /** When the connection became busy or idle. */
+  /** When the connection last switched between busy and idle. */
   sinceMs: number;
-  /** Received bytes of the body of the oldest request. */
+  /** How much of the oldest request's body has been received. */
   bodyBytes: number;
-  /** True once the handler has received the oldest request. */
+  /** True once the oldest request has been passed to the handler. */
   isHandled: boolean;
 };
 
-/** All open connections of one server. */
+/** Manages an HTTP server's open connections. */
 export class Connections {
   readonly #limits: HttpLimits;
   readonly #handler: Handler;
   readonly #open = new Map<Socket, Connection>();
   #busyCount = 0;
   /**
-   * The connections whose requests arrived in this turn of the event loop. Handling them together
-   * keeps the code of each step in the processor's cache.
+   * Connections that received a request during this event loop iteration. Handling them as a batch
+   * keeps the code for each step in the CPU cache.
    */
   #arrived: Connection[] = [];
   #isTurnDue = false;
@@ -49,7 +51,9 @@ export class Connections {
     this.#handler = handler;
   }
 
-  /** Adds a connection. If there are too many, closes the connection that has been idle longest. */
+  /**
+   * Adds a connection. At the connection limit, this evicts the one that has been idle the longest.
+   */
   add(socket: Socket): void {
     if (this.#open.size >= this.#limits.maxConnections) {
       const oldest = this.#oldest((other) => !isBusy(other));
@@ -71,10 +75,10 @@ export class Connections {
     socket.once("close", () => this.#remove(connection));
   }
 
-  /** Queues a request behind the earlier requests of its connection. */
+  /** Queues a request behind any earlier ones on the same connection. */
   onRequest({ socket }: IncomingMessage, outgoing: ServerResponse): void {
-    // The parser still emits the requests that arrived together with the one that closed the
-    // socket.
+    // After a request causes the socket to be destroyed, the parser still emits any others that
+    // arrived with it.
     if (socket.destroyed) return;
     const connection = this.#open.get(socket);
     if (connection === undefined) {
@@ -88,13 +92,14 @@ export class Connections {
       connection.sinceMs = performance.now();
       this.#begin(connection, outgoing);
     } else if (waiting > this.#limits.maxPipelined) {
-      // Each response would need memory until its turn comes.
+      // Cap pipelining, because each queued response holds on to memory until its turn comes.
       socket.destroy();
     }
   }
 
   /**
-   * Closes a connection that has been silent for too long, unless its client waits for this node.
+   * Closes a connection that has been inactive for too long, unless the client is waiting for this
+   * node to respond.
    */
   onTimeout(socket: Socket): void {
     const connection = this.#open.get(socket);
@@ -104,8 +109,9 @@ export class Connections {
   }
 
   /**
-   * Closes a connection after invalid or late bytes. The client treats a problem as the response to
-   * its oldest request, so a problem is sent only if that request has had no effect.
+   * Closes a connection after malformed input or a request timeout. The client will take an error
+   * response as the answer to its oldest request, so we only send one if that request had no
+   * effect.
    */
   onClientError(error: Error, socket: Socket): void {
     const connection = this.#open.get(socket);
@@ -130,14 +136,15 @@ export class Connections {
 
   #handle(connection: Connection): void {
     const outgoing = connection.responses[0];
-    // The request may have been rejected while it waited for this turn.
+    // The request may have been rejected while it was queued.
     if (outgoing === undefined || !connection.socket.writable) return;
     const incoming = outgoing.req;
     connection.isHandled = true;
     if (incoming.complete) {
       connection.bodyBytes = incoming.readableLength;
     } else {
-      // A listener for `data` would start reading the body, but that is the handler's decision.
+      // Adding a `data` listener would start reading the body, so wait until the handler decides to
+      // read it.
       incoming.once("resume", () => {
         incoming.on("data", ({ length }: Uint8Array) => {
           if (connection.responses[0] === outgoing) connection.bodyBytes += length;
@@ -149,9 +156,9 @@ export class Connections {
   }
 
   /**
-   * Returns true if one more connection may be busy. At the limit, this closes the oldest
-   * connection that waits for its client, or else the oldest one that has been busy for unusually
-   * long.
+   * Returns true if there's room for another busy connection. At the limit, this evicts the oldest
+   * connection that's waiting on its client or, failing that, the oldest one that has been busy for
+   * an unusually long time.
    */
   #makeRoomFor(newest: Connection): boolean {
     const { maxConnections, probeConnections } = this.#limits;
@@ -164,7 +171,10 @@ export class Connections {
     return found !== undefined;
   }
 
-  /** Begins the next request of a connection whose oldest response is complete. */
+  /**
+   * Called when a response finishes. Starts the connection's next pipelined request, if there is
+   * one.
+   */
   #end(connection: Connection): void {
     if (!this.#open.has(connection.socket)) return;
     connection.responses.shift();
@@ -178,8 +188,8 @@ export class Connections {
   }
 
   /**
-   * Schedules one turn that handles all new requests, and then checks the memory of all
-   * connections.
+   * Schedules a single callback that handles all new requests and then enforces the memory limit
+   * across all connections.
    */
   #scheduleTurn(): void {
     if (this.#isTurnDue) return;
@@ -206,7 +216,9 @@ export class Connections {
     }
   }
 
-  /** Returns the matching connection that has been busy or idle for the longest time. */
+  /**
+   * Returns the matching connection that has been in its current state (busy or idle) the longest.
+   */
   #oldest(matches: (connection: Connection) => boolean): Connection | undefined {
     let oldest: Connection | undefined;
     for (const connection of this.#open.values()) {
@@ -238,22 +250,27 @@ function isBusy({ responses }: Connection): boolean {
 }
 
 /**
- * Returns true if the oldest request has had no response and no effect, and then rejects its later
- * writes. That is possible for a GET, and for a request that waits for its turn or for its body.
+ * Returns true if the oldest request hasn't responded or written anything, and blocks it from
+ * writing later. This only works for GET requests and for requests that are still queued or waiting
+ * for their body.
  */
 function ruleOutEffects({ responses: [oldest], isHandled }: Connection): boolean {
   if (oldest === undefined) return true;
   const { req, headersSent } = oldest;
   const waitsForBody = !req.complete && req.readableFlowing !== null;
   const canReject = !headersSent && (req.method === "GET" || !isHandled || waitsForBody);
-  // A route of the application may write in a GET, or before it reads the body.
+  // Check for writes too, because an application route might write during a GET or before reading
+  // the body.
   const writes = writesOf(oldest);
   if (!canReject || writes.mayHaveEffect) return false;
   writes.close();
   return true;
 }
 
-/** Returns whether the client has to send the rest of its request, or to read its response. */
+/**
+ * Returns true if we're waiting for the client to finish sending its request or to read the
+ * response.
+ */
 function waitsForClient({ socket, responses: [oldest] }: Connection): boolean {
   return oldest !== undefined && (!oldest.req.complete || socket.writableLength > 0);
 }

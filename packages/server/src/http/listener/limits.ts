@@ -1,40 +1,54 @@
-// The limits of the HTTP port.
+// Resource limits and timeouts for the HTTP port.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkOptionValues, type OptionTable } from "@quorate/contracts/internal";
 import { defaultsOf, limit } from "../../sockets/limit-rows.ts";
 
-/** The limits of requests, responses and connections. */
+/** Limits on HTTP requests, responses and connections. */
 export type HttpLimits = {
   /**
-   * Open connections. Beyond this limit, the connection that has been idle longest is closed.
-   * Default 1024.
+   * The maximum number of open connections. At the limit, the connection that has been idle the
+   * longest is closed. Defaults to 1024.
    */
   readonly maxConnections: number;
-  /** The part of `maxConnections` that is reserved for health checks. Default 64. */
+  /** How many of the `maxConnections` are reserved for health checks. Defaults to 64. */
   readonly probeConnections: number;
   /**
-   * Requests in flight on one connection. Beyond this limit, the connection is closed. Default 16.
+   * The maximum number of in-flight requests per connection. Connections that exceed this are
+   * closed. Defaults to 16.
    */
   readonly maxPipelined: number;
-  /** Open watches. Further watches fail with `QUORATE_BUSY`. Default 512. */
+  /**
+   * The maximum number of open watches. Additional watches fail with `QUORATE_BUSY`. Defaults to
+   * 512.
+   */
   readonly maxWatches: number;
-  /** Downloads of snapshots in progress. Further downloads fail with `QUORATE_BUSY`. Default 4. */
+  /**
+   * The maximum number of concurrent snapshot downloads. Additional downloads fail with
+   * `QUORATE_BUSY`. Defaults to 4.
+   */
   readonly maxSnapshots: number;
   /**
-   * Bytes of request bodies, and of responses that clients have not read yet. Beyond this limit,
-   * the connections of slow clients are closed, the longest busy first. Default 128 MiB.
+   * The maximum total bytes of request bodies and unread responses. When this is exceeded, slow
+   * clients are disconnected, starting with the connection that has been busy the longest. Defaults
+   * to 128 MiB.
    */
   readonly maxBufferedBytes: number;
-  /** Bytes of a request's URL and headers. Default 16 KiB. */
+  /** The maximum size of a request's URL and headers, in bytes. Defaults to 16 KiB. */
   readonly maxHeaderBytes: number;
-  /** Time for the headers of a request, in ms. Default 10 000. */
+  /** The timeout for receiving a request's headers, in milliseconds. Defaults to 10,000. */
   readonly headersTimeoutMs: number;
-  /** Time for a request with its body, in ms. Default 30 000. */
+  /**
+   * The timeout for receiving a whole request, including its body, in milliseconds. Defaults to
+   * 30,000.
+   */
   readonly requestTimeoutMs: number;
-  /** Time in which a client must read some of its response, in ms. Default 30 000. */
+  /**
+   * How long a client can go without reading any of its response, in milliseconds. Defaults to
+   * 30,000.
+   */
   readonly responseTimeoutMs: number;
-  /** How long an idle connection stays open, in ms. Default 60 000. */
+  /** How long to keep an idle connection open, in milliseconds. Defaults to 60,000. */
   readonly keepAliveTimeoutMs: number;
 };
 
@@ -55,10 +69,13 @@ export const httpLimitOptions: OptionTable<keyof HttpLimits> = {
   keepAliveTimeoutMs: limit(60_000, "idle connection timeout"),
 };
 
-/** The default limits of the HTTP port. */
+/** The HTTP port's default limits. */
 export const defaultHttpLimits: HttpLimits = defaultsOf(httpLimitOptions);
 
-/** Throws `QUORATE_OPTIONS_INVALID` for a wrong limit. `prefix` precedes its name. */
+/**
+ * Throws `QUORATE_OPTIONS_INVALID` if any limit is invalid. `prefix` is prepended to option names
+ * in the error.
+ */
 export function checkHttpLimits(prefix: string, given: Partial<HttpLimits>): void {
   checkOptionValues(httpLimitOptions, given, { prefix });
   const limits = { ...defaultHttpLimits, ...given };

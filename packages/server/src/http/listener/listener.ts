@@ -1,5 +1,5 @@
-// The HTTP server of a node. It sets the timeouts and limits of the sockets, responds to errors
-// below the level of routes, and shuts down in order.
+// A node's HTTP server. It sets socket timeouts and limits, responds to errors that happen before
+// routing, and handles graceful shutdown.
 
 import { createServer, type Server } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
@@ -17,27 +17,27 @@ import { Connections } from "./connections.ts";
 import { earlyProblem, sendProblem } from "../responses/early-problems.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 
-/** Serves one request, like `fetch` of a Hono app. Must not reject. */
+/** Serves a request, like a Hono app's `fetch`. Must not reject. */
 export type HttpHandler = (
   request: Request,
   bindings?: ServiceEnv["Bindings"],
 ) => Response | Promise<Response>;
 
-/** An HTTP server that listens. */
+/** A handle to a running HTTP server. */
 export type HttpListener = {
-  /** The address with the port that the system chose. */
+  /** The address that the server is bound to, including the port if the OS picked it. */
   readonly address: HostPort;
   /**
-   * Replaces the certificate and the authorities of an HTTPS server. Throws
-   * `QUORATE_TLS_FAILED/unusable`, and then changes nothing.
+   * Replaces an HTTPS server's certificate and CAs. If they can't be used, throws
+   * `QUORATE_TLS_FAILED/unusable` and keeps the old ones.
    */
   setTls(tls: CertificateSet): void;
   /**
-   * Stops accepting connections, waits at most `graceMs` for the requests in flight, and then
-   * closes all connections. Idempotent.
+   * Stops accepting connections, waits up to `graceMs` for in-flight requests to finish, and then
+   * closes all connections. Safe to call more than once.
    *
-   * The handler should already respond with `connection: close`. Otherwise clients keep sending
-   * requests on their open connections.
+   * By this point the handler should be responding with `connection: close`, or clients will keep
+   * sending requests on their existing connections.
    */
   close(graceMs: number): Promise<void>;
 };
@@ -45,18 +45,18 @@ export type HttpListener = {
 const IDLE_CHECK_MS = 20;
 
 type ListenOptions = {
-  /** Port 0 lets the system choose. */
+  /** Use port 0 to let the OS pick a free port. */
   readonly listen: HostPort & { readonly option?: string };
   readonly handler: HttpHandler;
   readonly onDefect: (error: unknown) => void;
   readonly limits?: Partial<HttpLimits>;
-  /** PEM strings. Default: plain HTTP. */
+  /** PEM-encoded TLS settings. Defaults to plain HTTP. */
   readonly tls?: CertificateSet | undefined;
 };
 
 /**
- * Starts to serve HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE`,
- * `QUORATE_OPTIONS_INVALID/address` or `QUORATE_TLS_FAILED/unusable`.
+ * Starts the HTTP server. Rejects with `QUORATE_ADDRESS_IN_USE`, `QUORATE_OPTIONS_INVALID/address`
+ * or `QUORATE_TLS_FAILED/unusable` if it can't start.
  */
 export async function listenHttp(options: ListenOptions): Promise<HttpListener> {
   checkArgument(
@@ -76,7 +76,8 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
     keepAliveTimeout: limits.keepAliveTimeoutMs,
     maxHeaderSize: limits.maxHeaderBytes,
     connectionsCheckingInterval: Math.ceil(limits.headersTimeoutMs / 4),
-    // `requestListener` checks this header, so that the response is a problem.
+    // `requestListener` checks the Host header instead, so that the error is sent as problem
+    // details.
     requireHostHeader: false,
   };
   const tlsParts = {
@@ -98,7 +99,8 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
   server.setTimeout(limits.responseTimeoutMs, (socket) => connections.onTimeout(socket));
   server.on("clientError", (error, socket: Socket) => connections.onClientError(error, socket));
   server.on("connect", ({ socket }) => {
-    // Node has removed its own listener for errors, and a reset would end the process.
+    // Node.js has already removed its own error listener, so without this a connection reset would
+    // crash the process.
     socket.on("error", () => {});
     connections.onClientError(new Error("this is no proxy"), socket);
   });
@@ -123,11 +125,12 @@ function requestListener(
   { handler, onDefect }: ListenOptions,
   tls: Pick<PortTls<never>, "remoteOf"> | undefined,
 ): ReturnType<typeof getRequestListener> {
-  // If the host application has let the library replace `Response`, this constant is an instance of
-  // the replacement, and the library would send it. A clone is always a real `Response`.
+  // If the application has let Hono's Node.js adapter override the global `Response`, this constant
+  // is an instance of the override, and the adapter would try to send it. A clone is always a
+  // native `Response`.
   const alreadySent = RESPONSE_ALREADY_SENT.clone();
   const handle: Parameters<typeof getRequestListener>[0] = async (request, bindings) => {
-    // The library also serves HTTP/2, but this server does not.
+    // The bindings type also covers HTTP/2, which this server doesn't use.
     const { incoming, outgoing } = bindings as HttpBindings;
     const { headers, httpVersion, socket } = incoming;
     if (headers.host === undefined && httpVersion !== "1.0") {
@@ -137,7 +140,8 @@ function requestListener(
     const env: ServiceEnv["Bindings"] = { incoming, outgoing, remote, request };
     const response = await handler(request, env);
     if (env.latestText === undefined || env.latestText.response !== response) return response;
-    // The library would read the body as a stream, which costs a third more CPU for a request.
+    // Write the text directly. The adapter would read the body as a stream, which costs a third
+    // more CPU per request.
     const { text } = env.latestText;
     outgoing.setHeaders(response.headers);
     outgoing.writeHead(response.status, { "content-length": Buffer.byteLength(text) });
@@ -145,11 +149,13 @@ function requestListener(
     return alreadySent;
   };
   return getRequestListener(handle, {
-    // By default, the library replaces `Request` and `Response` for the whole process.
+    // By default, the adapter replaces the global `Request` and `Response` classes for the whole
+    // process.
     overrideGlobalObjects: false,
-    // HTTP/1.0 has no Host header, and health checks of load balancers use it.
+    // A fallback for HTTP/1.0 requests without a Host header, which load balancers send as health
+    // checks.
     hostname: "localhost",
-    // The handler never rejects, so normally only requests with an invalid URL or host arrive here.
+    // The handler never rejects, so this is normally only called for an invalid URL or host.
     errorHandler: (error) => {
       if (error instanceof RequestError) {
         return earlyProblem("QUORATE_REQUEST_INVALID", error.message);
@@ -164,7 +170,8 @@ async function stop(server: Server, graceMs: number): Promise<void> {
   if (!server.listening) return;
   const timer = setTimeout(() => server.closeAllConnections(), graceMs);
   const closed = new Promise((resolve) => server.close(resolve));
-  // A stream that ends now leaves an idle connection, which a proxy would keep open for `graceMs`.
+  // Keep closing idle connections during shutdown. A stream that ends now leaves one behind, and a
+  // proxy would hold it open for the whole of `graceMs`.
   const sweeping = setInterval(() => server.closeIdleConnections(), IDLE_CHECK_MS);
   await closed;
   clearInterval(sweeping);

@@ -1,7 +1,8 @@
-// The middleware that admits a request to the routes. It runs every check that all routes share.
+// Middleware that runs the checks common to all routes before admitting a request.
 //
-// The checks are functions, not separate middleware. Each layer keeps several promises alive while
-// a write waits for its commit, which costs measurable time in the garbage collector.
+// The checks are plain functions rather than separate middleware, because each middleware layer
+// keeps several promises alive while a write waits to commit, which measurably increases garbage
+// collection time.
 
 import { clientPath } from "@quorate/client/protocol";
 import type { Hono, MiddlewareHandler } from "hono";
@@ -20,7 +21,7 @@ type AdmissionParts = {
   readonly access: AccessControl;
   readonly siteRules: SiteRules;
   readonly routes: readonly ListedRoute[];
-  /** Serves the health checks and the cluster page, which need no credentials. */
+  /** Serves the health checks and the dashboard, which don't require credentials. */
   readonly publicApp: Hono;
 };
 
@@ -35,8 +36,8 @@ export function admission(service: Service, parts: AdmissionParts): MiddlewareHa
     caller.countRequest();
 
     rejectOtherSites(c, service, siteRules);
-    // The route of `@quorate/client` checks the cluster itself, and rejects requests in its own
-    // protocol.
+    // Skip the `@quorate/client` route, which checks the cluster ID itself so that it can report a
+    // mismatch in its own protocol.
     if (c.req.path !== clientPath) checkCluster(service.node.raft, expectedClusterOf(c.req.raw));
     checkDefaultRole(c, routes);
 

@@ -1,4 +1,4 @@
-// Reads the token of a request, and handles requests without valid credentials.
+// Extracts bearer tokens and responds to requests that don't have valid credentials.
 
 import type { Context, Hono } from "hono";
 import type { StatusCode } from "hono/utils/http-status";
@@ -6,12 +6,15 @@ import type { ClientRejection } from "../../access/access-control.ts";
 import { earlyProblem } from "../responses/early-problems.ts";
 import { isHealthCheck } from "../routes/probes.ts";
 
-/** Returns the token in the header `Authorization`. */
+/** Returns the bearer token from the `Authorization` header. */
 export function tokenOf({ headers }: Request): string | undefined {
   return /^Bearer +(.*)$/i.exec(headers.get("authorization") ?? "")?.[1];
 }
 
-/** Responds with 401, except to health checks. No response has information about the cluster. */
+/**
+ * Responds with a 401 to everything except health checks, without revealing anything about the
+ * cluster.
+ */
 export async function handleUnauthenticated(
   c: Context,
   { code, detail }: ClientRejection,
@@ -22,13 +25,13 @@ export async function handleUnauthenticated(
   if (isGet && isHealthCheck(path)) {
     const response = await publicApp.fetch(request, {});
     if (path === "/livez" && response.ok) return c.newResponse(response.body, response);
-    // The reasons in the body would describe the cluster.
-    const status = response.status as StatusCode; // our own route has chosen it
+    // Drop the body, because the reasons it lists would leak details about the cluster.
+    const status = response.status as StatusCode; // set by our own route
     return c.body(null, status, { "cache-control": "no-store" });
   }
 
-  // A browser gets the cluster page as the body of the 401, because that page asks for a token.
-  // The page has the same bytes on every node.
+  // Send browsers the dashboard as the body of the 401, so that it can prompt for a token. The page
+  // is identical on every node, so it doesn't reveal anything.
   const wantsPage = isGet && path === "/" && c.req.header("accept")?.includes("text/html") === true;
   const page = wantsPage ? await publicApp.fetch(request, {}) : undefined;
   const { body, headers } =

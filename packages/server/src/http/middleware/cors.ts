@@ -1,7 +1,8 @@
-// CORS for the route of `@quorate/client`, so that a client in a browser can follow the leader.
+// CORS support for the `@quorate/client` route, so that browser clients can follow the leader to
+// another node.
 //
-// Hono's `cors` does not fit here. It responds to the preflight of every origin, whereas a rejected
-// page must get the same 401 as any other client without a token.
+// We can't use Hono's `cors` middleware because it answers preflights from every origin, and a
+// disallowed origin has to get the same 401 as any other client without a token.
 
 import { clusterIdHeader, keyWindowHeader } from "@quorate/client/protocol";
 import type { Clock, Incident } from "@quorate/contracts";
@@ -10,10 +11,13 @@ import { earlyProblem } from "../responses/early-problems.ts";
 import type { Service } from "../service.ts";
 import { isFromOwnPage, type SiteRules } from "./other-sites.ts";
 
-/** Any site can send requests, so the log has a limited number of origins in each period. */
+/** Any website can send us requests, so limit how many rejected origins are logged per period. */
 const ORIGIN_LOG = { maxOrigins: 16, periodMs: 600_000 };
 
-/** Adds the CORS headers for pages that may change the state. They permit tokens, not cookies. */
+/**
+ * Adds CORS headers for origins that are allowed to modify the state. The headers permit tokens but
+ * not cookies.
+ */
 export function clientCors(
   service: Service,
   { hostRules, onOriginRejected, isOpen }: SiteRules & { readonly isOpen: boolean },
@@ -22,13 +26,13 @@ export function clientCors(
     const origin = c.req.header("origin");
     if (origin === undefined) return next();
     const { method } = c.req;
-    // Requests without credentials get the headers too. With restricted access, only listed hosts
-    // count: headers for the pages of members would confirm the addresses of those members.
+    // Unauthenticated requests get CORS headers too, so only allow explicitly listed hosts when
+    // access is restricted. Allowing members' origins would let anyone confirm a member's address.
     const isAllowed = isOpen
       ? isFromOwnPage(service, c.req.raw, hostRules)
       : hostRules.hosts.some((host) => host === URL.parse(origin)?.hostname);
     if (!isAllowed) {
-      // `rejectOtherSites` reports a POST.
+      // POST requests are already reported by `rejectOtherSites`.
       if (method !== "POST") onOriginRejected(origin);
       return method === "GET" ? readableRejection() : next();
     }
@@ -39,14 +43,17 @@ export function clientCors(
       "access-control-expose-headers": `${clusterIdHeader}, ${keyWindowHeader}`,
       "access-control-max-age": "600",
     };
-    // A browser sends its preflight without credentials.
+    // Answer preflights before authentication, because browsers send them without credentials.
     if (method === "OPTIONS") return c.body(null, 204, headers);
     await next();
     for (const [name, value] of Object.entries(headers)) c.header(name, value);
   };
 }
 
-/** Returns the function that reports a rejected origin as an incident, once in each period. */
+/**
+ * Returns a function that reports rejected origins as incidents, at most once per origin per
+ * period.
+ */
 export function originReporter(
   clock: Clock,
   report: (incident: Incident) => void,
@@ -68,10 +75,10 @@ export function originReporter(
 }
 
 /**
- * Returns a rejection that every page may read. It has no information about the cluster.
+ * Returns an error response that any origin can read and that reveals nothing about the cluster.
  *
- * A browser hides the reason of a failed preflight, so a developer would suspect the network. The
- * client therefore sends GET after such a failure, and reports this response.
+ * Browsers hide the reason for a failed preflight, which makes it look like a network error. To get
+ * a useful message, the client follows up with a GET and reports this response.
  */
 function readableRejection(): Response {
   const response = earlyProblem("QUORATE_FORBIDDEN", "Pages of this origin are rejected.", {

@@ -1,6 +1,6 @@
-// The outermost middleware. It applies the rules that hold for every response of the Hono app,
-// including errors. The responses that the listener sends itself, such as to invalid HTTP, do not
-// pass here: see ../responses/early-problems.ts.
+// The outermost middleware, which post-processes every response from the Hono app, including
+// errors. It doesn't see responses that the listener sends itself, such as those for malformed HTTP
+// (see ../responses/early-problems.ts).
 
 import type { MiddlewareHandler } from "hono";
 import { replaceResponse } from "../responses/success.ts";
@@ -13,15 +13,16 @@ export function finishResponse(service: Service): MiddlewareHandler {
     try {
       await next();
     } catch (error) {
-      // Hono passes only instances of Error to `onError`.
+      // Hono only passes Error instances to `onError`, so any other thrown value ends up here.
       replaceResponse(c, errorResponse(c, service, error));
     }
     settleOutcome(c, service);
     const scope = findScope(c);
     if (scope !== undefined) scope.hasResponded = true;
-    // A connection that is kept alive would delay the shutdown.
+    // Disable keep-alive while draining, because open connections would delay shutdown.
     if (service.isDraining()) c.header("connection", "close");
-    // Hono drops the body of a response to HEAD without cancelling it, so a watch would stay open.
+    // Hono discards the body of a HEAD response without cancelling it, which would leave a watch
+    // open.
     if (c.req.method === "HEAD") c.res.body?.cancel().catch(() => {});
   };
 }

@@ -1,7 +1,7 @@
-// Protects a node from pages of other sites, in a browser that can reach it.
+// Protects a node from cross-site attacks through a browser that can reach it.
 //
-// Such a page can send requests to any address. It can also point its own host name at a node (DNS
-// rebinding), so that the browser treats the node as a part of that site.
+// A malicious web page can send requests to any address. It can also point its own host name at a
+// node (DNS rebinding), so that the browser treats the node as part of the same site.
 
 import { isIP } from "node:net";
 import type { Context } from "hono";
@@ -9,11 +9,17 @@ import { requestError } from "../responses/problem.ts";
 import { isHealthCheck } from "../routes/probes.ts";
 import type { Service } from "../service.ts";
 
-/** The names by which a node may be reached. */
+/** Controls which host names can be used to reach a node. */
 export type HostRules = {
-  /** The host names of proxies in front of this node, and of pages that may change its state. */
+  /**
+   * The host names of proxies in front of this node, and of websites that are allowed to modify its
+   * state.
+   */
   readonly hosts: readonly string[];
-  /** Rejects requests to other host names. Pages of other sites can never change the state. */
+  /**
+   * Whether to reject requests addressed to other host names. Other websites can't modify the state
+   * either way.
+   */
   readonly rejectsOtherHosts: boolean;
 };
 
@@ -22,17 +28,17 @@ export type SiteRules = {
   readonly onOriginRejected: (origin: string) => void;
 };
 
-/** Matches the most frequent URLs, which then need not be parsed. */
+/** A fast path that avoids parsing the most common URLs. */
 const loopbackUrl = /^https?:\/\/(?:localhost|127\.0\.0\.1)(?::\d+)?\//;
 const safeMethods = ["GET", "HEAD", "OPTIONS"];
 
 /**
- * Throws `QUORATE_FORBIDDEN/host` for a request to a foreign host name, and
- * `QUORATE_FORBIDDEN/origin` if a page of another site would change the state.
+ * Throws `QUORATE_FORBIDDEN/host` if the request is addressed to an unknown host name, or
+ * `QUORATE_FORBIDDEN/origin` if it's a cross-site request that could modify the state.
  */
 export function rejectOtherSites(c: Context, service: Service, rules: SiteRules): void {
   const { hostRules, onOriginRejected } = rules;
-  // Load balancers send any host name in their health checks.
+  // Exempt health checks, because load balancers send them with arbitrary host names.
   if (isHealthCheck(c.req.path)) return;
   if (hostRules.rejectsOtherHosts) checkHost(service, c.req.url, hostRules);
   if (safeMethods.includes(c.req.method) || !isFromPage(c.req.raw)) return;
@@ -45,7 +51,7 @@ export function rejectOtherSites(c: Context, service: Service, rules: SiteRules)
   throw requestError("QUORATE_FORBIDDEN", message, { reason: "origin" });
 }
 
-/** Returns true if the request comes from a page of this node, of a member, or of a listed host. */
+/** Returns true if the request's origin is this node, another member or a listed host. */
 export function isFromOwnPage(service: Service, request: Request, rules: HostRules): boolean {
   const page = URL.parse(request.headers.get("origin") ?? "");
   if (page === null) return false;
@@ -65,14 +71,16 @@ function checkHost(service: Service, url: string, rules: HostRules): void {
   throw requestError("QUORATE_FORBIDDEN", message, { reason: "host" });
 }
 
-/** A browser sends one of these headers with every unsafe request. Other programs do not. */
+/**
+ * Browsers send one of these headers with every state-changing request, while other clients don't.
+ */
 function isFromPage({ headers }: Request): boolean {
   const site = headers.get("sec-fetch-site");
   return headers.has("origin") || site === "cross-site" || site === "same-site";
 }
 
 function isOwnName(service: Service, name: string, { hosts }: HostRules): boolean {
-  // IP addresses and localhost cannot be rebound.
+  // IP addresses and localhost aren't vulnerable to DNS rebinding.
   if (name === "localhost" || name.endsWith(".localhost")) return true;
   if (isIP(name.replaceAll(/[[\]]/g, "")) !== 0) return true;
   return hosts.includes(name) || memberUrls(service).some((member) => member?.hostname === name);

@@ -1,4 +1,4 @@
-// The middleware that enforces the role of a route, and audits the routes for the role `admin`.
+// Middleware that enforces each route's required role and audits requests to admin routes.
 
 import { codeOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -14,10 +14,11 @@ import { declaring, defaultRoleOf, type ListedRoute } from "../route-list.ts";
 import { observeRequestBody } from "../streams/observed-bodies.ts";
 
 /**
- * Returns the middleware that rejects clients below a role with `QUORATE_FORBIDDEN`. Without it, a
- * route needs `read` for GET and `write` for other methods. A command always needs `write`.
+ * Returns middleware that rejects clients with `QUORATE_FORBIDDEN` unless they have at least the
+ * given role. By default, routes require `read` for GET and `write` for other methods. Calling a
+ * command always requires `write`.
  *
- * With `admin`, the request is also passed to the options `authorize` and `onAudit`.
+ * If the role is `admin`, the request is also passed to the `authorize` and `onAudit` callbacks.
  */
 export function requireRole(role: Role): MiddlewareHandler {
   checkArgument(schema.oneOf(...roles), "role", role);
@@ -28,12 +29,16 @@ export function requireRole(role: Role): MiddlewareHandler {
   });
 }
 
-/** Requires the role `write` for all methods but GET, unless the route has `requireRole`. */
+/**
+ * Requires the `write` role for methods other than GET and HEAD, unless the route uses
+ * `requireRole`.
+ */
 export function checkDefaultRole(c: Context, routes: readonly ListedRoute[]): void {
   const { caller } = scopeOf(c);
   const role = defaultRoleOf(c.req.method);
   if (caller.hasRole(role)) return;
-  // `app.use` and `app.all` both have the method ALL, but only middleware takes `next`.
+  // Both `app.use` and `app.all` register the ALL method, so tell them apart by whether the handler
+  // takes `next`.
   const matched = matchedRoutes(c).find(
     ({ method, handler }) => method !== "ALL" || !isMiddleware(findTargetHandler(handler)),
   );
@@ -81,7 +86,7 @@ async function permitAdmin(c: Context): Promise<void> {
   await caller.permissions.require(adminActions(`${method} ${routePath(c)}`));
 }
 
-/** Returns `ok`, or the code in the problem. */
+/** Returns `ok` for a successful response, or the error code from its problem details. */
 async function resultOf(response: Response): Promise<string> {
   if (response.ok) return "ok";
   const problem: unknown = await response

@@ -1,5 +1,5 @@
-// Counts the bytes and the event streams of a request against the limits of its client. An event
-// stream also ends when the client loses its access.
+// Counts a request's bytes and event streams against the client's limits. Also ends an event stream
+// if the client loses access.
 
 import type { Context } from "hono";
 import { routePath } from "hono/route";
@@ -12,7 +12,10 @@ export function countRequestBytes(c: Context): void {
   if (caller.hasByteLimit) observeRequestBody(c, (bytes) => caller.countBytes(bytes.length));
 }
 
-/** Throws `QUORATE_RATE_LIMITED` if the response would be one watch too many. */
+/**
+ * Counts a response against the client's limits. Throws `QUORATE_RATE_LIMITED` if it would exceed
+ * the watch limit.
+ */
 export function countResponse(c: Context): void {
   checkIsResponse(c);
   if (isRestrictedStream(c)) countWatch(c);
@@ -22,9 +25,12 @@ export function countResponse(c: Context): void {
   replaceResponse(c, observedResponse(c.res, { onBytes }));
 }
 
-/** Hono accepts any value as a response, and the listener would then fail without a problem. */
+/**
+ * Hono lets a handler return any value. Catch that here, because the listener would otherwise fail
+ * without sending problem details.
+ */
 function checkIsResponse(c: Context): void {
-  // `instanceof` would fail in a host that has replaced the global class.
+  // Avoid `instanceof`, which fails if the application has replaced the global `Response` class.
   if (c.finalized && typeof c.res.arrayBuffer === "function") return;
   c.res = undefined;
   const method = c.req.method === "HEAD" ? "GET" : c.req.method;
@@ -48,7 +54,7 @@ function countWatch(c: Context): void {
     release = caller.countWatch();
   } catch (error) {
     void response.body?.cancel();
-    // Otherwise Hono copies the headers of the stream to the problem.
+    // Clear the response, or Hono will copy the stream's headers to the error response.
     c.res = undefined;
     throw error;
   }

@@ -1,5 +1,5 @@
-// Reads the body of a request and parses JSON. The size limit is enforced before the whole body is
-// in memory, and every mistake is reported with its position.
+// Reads request bodies and parses them as JSON. The size limit is enforced before the whole body is
+// buffered, and parse errors include their position.
 
 import { messageOf } from "@quorate/contracts";
 import type { Context } from "hono";
@@ -10,7 +10,10 @@ import { findScope, rejectIfClientLeft, scopeOf, type ServiceEnv } from "../cont
 import { requestError } from "../responses/problem.ts";
 
 const MAX_BODY_BYTES = 1024 * 1024;
-/** Parsing, checking and encoding a larger body takes milliseconds. */
+/**
+ * Bodies larger than this take milliseconds to parse, validate and encode, so each gets its own
+ * event loop iteration.
+ */
 const LARGE_BODY_BYTES = 64 * 1024;
 
 const BODY_TAKEN_KEY = "quorateBodyTaken";
@@ -23,7 +26,7 @@ const decoder = new TextDecoder("utf-8", { fatal: true });
 const jsonType = /^application\/json[ \t]*(?:;[ \t]*charset="?utf-8"?[ \t]*)?;?$/i;
 let latestTurn: Promise<void> = Promise.resolve();
 
-/** The schema of a field that may be any JSON value that the state can store. */
+/** A schema that accepts any JSON value that can be stored in the state. */
 export const storableJson: v.GenericSchema<JsonValue> = v.pipe(
   v.custom<JsonValue>((value) => value !== undefined),
   v.check(
@@ -33,26 +36,26 @@ export const storableJson: v.GenericSchema<JsonValue> = v.pipe(
 );
 
 /**
- * Reads a body of at most 1 MiB as any JSON value that the state can store. Returns undefined for
- * an empty body. Rejects with `QUORATE_REQUEST_INVALID/contentType`, `QUORATE_TOO_LARGE`,
- * `QUORATE_REQUEST_INVALID/json` or `QUORATE_REQUEST_INVALID`, and with `QUORATE_ABORTED` if the
- * client has left.
+ * Reads a JSON body of up to 1 MiB and checks that it can be stored in the state. Returns undefined
+ * if the body is empty. Rejects with `QUORATE_REQUEST_INVALID/contentType`, `QUORATE_TOO_LARGE`,
+ * `QUORATE_REQUEST_INVALID/json` or `QUORATE_REQUEST_INVALID` for a bad request, or with
+ * `QUORATE_ABORTED` if the client has disconnected.
  *
- * With `unchecked`, the value may be one that the state cannot store, such as the infinite number
- * `1e999`. Use it for the input of a command that has a schema.
+ * Set `unchecked` to allow values that can't be stored, such as `1e999`, which parses as infinity.
+ * This is useful when the body is the input to a command that has its own schema.
  */
 export async function readJson(
   c: Context,
   options?: { readonly unchecked?: boolean },
 ): Promise<JsonValue | undefined> {
-  // Throws if `c` is not the context of an authenticated request.
+  // Called only to check that `c` belongs to an authenticated request.
   scopeOf(c);
   const value = await readBody(c, { mayBeEmpty: true });
   if (value !== undefined && options?.unchecked !== true) checkStorable(value, "The body");
   return value;
 }
 
-/** Parses a query parameter like `readJson` parses a body. */
+/** Parses a query parameter as JSON, with the same checks as `readJson`. */
 export function jsonInQuery(c: Context, name: string): JsonValue | undefined {
   const text = c.req.query(name);
   if (text === undefined) return undefined;
@@ -62,7 +65,7 @@ export function jsonInQuery(c: Context, name: string): JsonValue | undefined {
   return value;
 }
 
-/** Works like `readJson`, but leaves it to the caller to check that the value can be stored. */
+/** Like `readJson`, but the caller is responsible for checking that the value can be stored. */
 export async function readBody(
   c: Context,
   { mayBeEmpty }: { readonly mayBeEmpty: boolean },
@@ -96,32 +99,36 @@ export async function readBody(
   return body;
 }
 
-/** Returns false if the request certainly has no body. It is much faster than `hasBody`. */
+/** Returns false if the request definitely has no body. This is much cheaper than `hasBody`. */
 export function mayHaveBody(c: Context<ServiceEnv>): boolean {
   if (c.req.header("transfer-encoding") !== undefined) return true;
   const length = c.req.header("content-length");
   if (length !== undefined) return Number(length) > 0;
-  // A request that came through `handle` may have a body without either header.
+  // A request passed directly to `handle` can have a body even if neither header is set.
   return c.env?.incoming === undefined && c.req.raw.body !== null;
 }
 
-/** Consumes the request, because a chunked body may turn out to be empty. */
+/**
+ * Returns true if the request has a non-empty body. This consumes the request, because a chunked
+ * body may turn out to be empty.
+ */
 export async function hasBody(c: Context): Promise<boolean> {
-  // A `Request` hides the body of these methods, so only the headers show it.
+  // `Request` doesn't expose a body for GET or HEAD, so we have to rely on the headers.
   if (c.req.method === "GET" || c.req.method === "HEAD") return mayHaveBody(c);
   const bytes = await readBytes(c, 0);
   return bytes === undefined;
 }
 
 /**
- * Returns the body, or undefined if it exceeds the limit. Rejects with `QUORATE_REQUEST_INVALID` if
- * the body is cut off. Earlier middleware may have read the body with `c.req.text()` or its
- * relatives. This function consumes the raw request.
+ * Consumes the raw request and returns its body, or undefined if it exceeds `maxBytes`. Rejects
+ * with `QUORATE_REQUEST_INVALID` if the body is truncated. This still works if earlier middleware
+ * has read the body with `c.req.text()` or a similar method.
  *
- * Hono's `bodyLimit` would construct a real `Request` with a stream for every request.
+ * We avoid Hono's `bodyLimit` because it constructs a native `Request` and a stream for every
+ * request.
  */
 export async function readBytes(c: Context, maxBytes: number): Promise<Uint8Array | undefined> {
-  // Without this check, a second read would see an empty body.
+  // Without this check, a second read would silently return an empty body.
   if (c.get(BODY_TAKEN_KEY) === true) throw new Error(READ_TWICE);
   c.set(BODY_TAKEN_KEY, true);
   const length = c.req.header("content-length");
@@ -133,7 +140,7 @@ export async function readBytes(c: Context, maxBytes: number): Promise<Uint8Arra
   try {
     if (!wasRead && length === undefined) return await readStream(c.req.raw, maxBytes);
     const buffer = await (wasRead ? c.req : c.req.raw).arrayBuffer();
-    // Another HTTP server may not enforce the announced length.
+    // Check the size again, since a third-party HTTP server might not enforce Content-Length.
     return buffer.byteLength > maxBytes ? undefined : new Uint8Array(buffer);
   } catch (cause) {
     if (wasRead) throw new Error(READ_TWICE, { cause });
@@ -155,32 +162,39 @@ export function rejectContentCoding(c: Context): void {
 }
 
 /**
- * Resolves in a turn of the event loop that no other caller gets. So the node sends heartbeats and
- * votes between two large bodies.
+ * Waits for an event loop iteration that isn't shared with any other caller, so that the node can
+ * send heartbeats and votes in between processing large bodies.
  */
 export function ownTurn(): Promise<void> {
   latestTurn = latestTurn.then(() => new Promise((resolve) => setImmediate(resolve)));
   return latestTurn;
 }
 
-/** Lets later code use `c.req.json()` and its relatives, although the raw request is consumed. */
+/**
+ * Caches the body so that `c.req.json()` and similar methods still work after the raw request has
+ * been consumed.
+ */
 function keepForHono(c: Context, text: string): void {
-  // Hono stores promises in this cache, although its type declares plain values.
+  // Hono stores promises in this cache, even though its type says they're plain values.
   const cache: { text?: unknown } = c.req.bodyCache;
   cache.text ??= Promise.resolve(text);
 }
 
-/** Takes a body that has arrived completely from Node's buffer. That saves a stream and a copy. */
+/**
+ * If the whole body has already arrived, reads it straight from the Node.js buffer to avoid a
+ * stream and a copy.
+ */
 function takeArrivedBody(c: Context<ServiceEnv>, length: number): Uint8Array | undefined {
   const { incoming, request } = c.env ?? {};
   if (request !== c.req.raw || incoming?.complete !== true) return undefined;
   if (request.bodyUsed || incoming.readableLength !== length) return undefined;
-  // A `Request` has no body with these methods, whenever the bytes arrive.
+  // `Request` never has a body for GET or HEAD. Match that, so the result doesn't depend on when
+  // the bytes arrive.
   if (request.method === "GET" || request.method === "HEAD") return undefined;
   return length === 0 ? new Uint8Array(0) : incoming.read(length);
 }
 
-/** Stops reading as soon as the body is too large. */
+/** Returns undefined as soon as the body exceeds `maxBytes`, without reading the rest. */
 async function readStream({ body }: Request, maxBytes: number): Promise<Uint8Array | undefined> {
   const chunks: Uint8Array[] = [];
   let sizeBytes = 0;
@@ -200,9 +214,9 @@ function decodeUtf8(bytes: Uint8Array): string {
   }
 }
 
-/** `subject` names the text in errors. */
+/** `subject` is how error messages refer to the text, such as "The body". */
 function parseJson(text: string, subject: string): JsonValue {
-  // The body is one level around the value.
+  // Allow one extra level for the body object that wraps the value.
   if (isDeeperThan(maxNesting + 1, text)) {
     const message = `The value has more than ${maxNesting} levels of arrays and objects.`;
     throw requestError("QUORATE_REQUEST_INVALID", message);

@@ -1,4 +1,5 @@
-// Conditional requests: the headers If-Match and If-None-Match. RFC 9110, sections 13.1 and 13.2.
+// Implements conditional requests with If-Match and If-None-Match (RFC 9110, sections 13.1 and
+// 13.2).
 
 import type { Context, Next } from "hono";
 import * as v from "valibot";
@@ -8,20 +9,26 @@ import { requestError } from "../responses/problem.ts";
 import { optional } from "./schemas.ts";
 import { checkHeaders } from "./validators.ts";
 
-/** Entity tags with their quotes, such as `"17"`. `any` matches every resource that exists. */
+/**
+ * A list of ETags, including their quotes (such as `"17"`), or `any` to match any existing
+ * resource.
+ */
 export type Tags = "any" | readonly string[];
 
-/** The conditions of a request. Both must hold. */
+/** A request's preconditions, both of which must be met. */
 export type Conditions = {
-  /** The resource must match one of these tags. An empty list never holds. */
+  /** The resource must match one of these tags, so an empty list always fails. */
   readonly match?: Tags | undefined;
-  /** The resource must match none of these tags. */
+  /** The resource must not match any of these tags. */
   readonly noneMatch?: Tags | undefined;
 };
 
 type ConditionHeader = "If-Match" | "If-None-Match";
 
-/** RFC 9110 8.8.3. A tag may contain commas, and a list may have empty elements (5.6.1.2). */
+/**
+ * See RFC 9110, section 8.8.3. Tags can contain commas, and lists can have empty elements (section
+ * 5.6.1.2).
+ */
 const tag = String.raw`(?:W/)?"[!#-~\x80-\xff]*"`;
 const starOrList = new RegExp(String.raw`^(?:\*|[\t ,]*${tag}(?:[\t ]*,[\t ,]*${tag})*[\t ,]*)$`);
 const tagList = v.pipe(v.string(), v.regex(starOrList, 'must be * or tags in quotes: "17", "18"'));
@@ -32,22 +39,23 @@ export const conditionHeaders: Record<ConditionHeader, v.GenericSchema<string | 
   "If-None-Match": optional(tagList, "Only if the ETag is none of these. With *, only if absent."),
 };
 
-/** Returns the conditions of a request. Throws `QUORATE_REQUEST_INVALID` if they are malformed. */
+/** Parses a request's preconditions. Throws `QUORATE_REQUEST_INVALID` if they're malformed. */
 export function conditionsOf(c: Context): Conditions {
-  // Throws if `c` is not the context of an authenticated request.
+  // Called only to check that `c` belongs to an authenticated request.
   scopeOf(c);
   if (!hasConditions(c)) return {};
   const headers = checkHeaders(c, conditionHeaders);
   const match = parseTags(headers["If-Match"]);
   const noneMatch = parseTags(headers["If-None-Match"]);
-  // If-Match compares strongly, so a weak tag never matches. If-None-Match ignores the weakness.
+  // If-Match uses strong comparison, so weak tags never match. If-None-Match uses weak comparison,
+  // which ignores the W/ prefix.
   return {
     match: match === "any" ? match : match?.filter((each) => !each.startsWith("W/")),
     noneMatch: noneMatch === "any" ? noneMatch : noneMatch?.map(withoutWeakness),
   };
 }
 
-/** Returns the first header that does not hold for an existing resource with this ETag. */
+/** Returns the first precondition header that fails for an existing resource with this ETag. */
 export function failedCondition(
   { match = "any", noneMatch = [] }: Conditions,
   etag: string,
@@ -58,8 +66,8 @@ export function failedCondition(
 }
 
 /**
- * The middleware that compares the conditions of a read with the ETag of its response. It replaces
- * the response with 304, or rejects with `QUORATE_PRECONDITION`, if a condition does not hold.
+ * Middleware that checks a read's preconditions against the response's ETag. If one fails, it
+ * either responds with a 304 or rejects with `QUORATE_PRECONDITION`.
  */
 export async function conditionalRead(c: Context, next: Next): Promise<void> {
   if (!hasConditions(c)) return next();
@@ -67,15 +75,15 @@ export async function conditionalRead(c: Context, next: Next): Promise<void> {
   await next();
 
   const response = c.res;
-  // RFC 9110 13.2.1: a failure or a redirect takes precedence over the conditions.
+  // Errors and redirects take precedence over preconditions (RFC 9110, section 13.2.1).
   if (!response.ok) return;
   const failed = failedCondition(conditions, response.headers.get("etag") ?? "");
   if (failed === undefined) return;
-  // A stream would otherwise keep its resources.
+  // Cancel the discarded body so that a stream doesn't leak its resources.
   await response.body?.cancel();
   if (failed === "If-Match" || c.req.method === "POST") {
-    // Hono copies the headers of `c.res` to the problem. It keeps the ETag and the headers of
-    // middleware, but none that describe the result.
+    // Hono copies the headers from `c.res` to the error response. Keep the ETag and anything set by
+    // middleware, but drop the headers that describe the discarded result.
     const kept = [...response.headers].filter(([name]) => !resultHeader.test(name));
     replaceResponse(c, new Response(null, { headers: kept }));
     throw requestError("QUORATE_PRECONDITION", `The condition in ${failed} does not hold.`);

@@ -1,9 +1,13 @@
-// Describes where a route takes its inputs, for the errors of `strict-routes.ts`.
+// Describes where a route expects each of its inputs, for use in error messages from
+// `strict-routes.ts`.
 
 import type { Declaration, Fields } from "../route-list.ts";
 import { commonHeaders } from "./parameters.ts";
 
-/** Returns the place at which the route takes an input of this name, in any spelling. */
+/**
+ * Describes where the route expects the named input, ignoring differences such as case and
+ * separators.
+ */
 export function findPlace(name: string, { query, headers, body }: Declaration): string | undefined {
   const wanted = normalize(name);
   const findIn = (fields: Fields = {}) =>
@@ -15,12 +19,12 @@ export function findPlace(name: string, { query, headers, body }: Declaration): 
   if (parameter !== undefined) return `the parameter "${parameter}" of the URL`;
   const header = findIn({ ...headers, ...commonHeaders });
   if (header !== undefined) return `the header ${header}`;
-  // Batches and the command line have this name for the condition.
+  // Batches and the CLI call this condition "if absent", so users may try that name here too.
   const meansIfNoneMatch = wanted === "ifabsent" && headers?.["If-None-Match"] !== undefined;
   return meansIfNoneMatch ? 'the header "If-None-Match: *"' : undefined;
 }
 
-/** Returns a sentence that lists all inputs of a route. */
+/** Returns a sentence listing all of a route's inputs. */
 export function describeInputs({ query = {}, headers, body }: Declaration): string {
   const parameters = listOf("parameters", query);
   const allHeaders = listOf("headers", { ...headers, ...commonHeaders });
@@ -38,7 +42,7 @@ function listOf(noun: string, fields: Fields): string {
   return names.length === 0 ? `no ${noun}` : `${noun} (${names.join(", ")})`;
 }
 
-/** Returns the same string for `minIndex`, `min_index` and `Raft-Min-Index`. */
+/** Normalizes a name so that `minIndex`, `min_index` and `Raft-Min-Index` compare equal. */
 function normalize(name: string): string {
   return name.toLowerCase().replaceAll(/^raft|[-_]/g, "");
 }

@@ -1,4 +1,4 @@
-// Reads the name of a record, such as a counter or a register, from the path of a request.
+// Reads and validates record names, such as those of counters and registers, in request paths.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Context } from "hono";
@@ -9,11 +9,11 @@ import { pathOf, requestError } from "../responses/problem.ts";
 export const maxNameBytes = 256;
 
 /**
- * Works like `c.req.param`, but throws `QUORATE_REQUEST_INVALID/name` unless the parameter is 1 to
- * 256 bytes of correctly encoded UTF-8.
+ * Like `c.req.param`, but throws `QUORATE_REQUEST_INVALID/name` unless the parameter is 1 to 256
+ * bytes of correctly encoded UTF-8.
  */
 export function nameParam(c: Context, parameter: string): string {
-  // Throws if `c` is not the context of an authenticated request.
+  // Called only to check that `c` belongs to an authenticated request.
   scopeOf(c);
   const name = c.req.param(parameter);
   if (name === undefined) {
@@ -26,10 +26,13 @@ export function nameParam(c: Context, parameter: string): string {
   return checkName(name);
 }
 
-/** Returns a name that URLs can carry. Throws `QUORATE_REQUEST_INVALID/name` for any other name. */
+/**
+ * Checks that a name can be used in a URL and returns it. Throws `QUORATE_REQUEST_INVALID/name` if
+ * it can't.
+ */
 export function checkName(name: string): string {
   checkArgument(schema.string, "name", name);
-  // URL parsers remove these segments, even if they are percent-encoded.
+  // URL parsers strip dot segments, even when they're percent-encoded.
   if (name === "." || name === "..") {
     throw requestError("QUORATE_REQUEST_INVALID", `The name "${name}" cannot be used.`, {
       reason: "name",
@@ -43,7 +46,10 @@ export function checkName(name: string): string {
   return name;
 }
 
-/** Hono leaves a malformed escape as it is, so `%ff` and `%25ff` would name the same record. */
+/**
+ * Rejects malformed escapes. Hono passes them through unchanged, so `%ff` and `%25ff` would
+ * otherwise refer to the same record.
+ */
 function checkEncoding(url: string): void {
   const [path = ""] = pathOf(url).split(/[?#]/, 1);
   if (decoded(path) !== undefined) return;
@@ -51,7 +57,10 @@ function checkEncoding(url: string): void {
   throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "name" });
 }
 
-/** Returns the result because bundlers remove a call of `decodeURIComponent` that is not used. */
+/**
+ * The decoded path has to be returned, because bundlers remove `decodeURIComponent` calls whose
+ * result is unused.
+ */
 function decoded(path: string): string | undefined {
   try {
     return decodeURIComponent(path);

@@ -1,4 +1,5 @@
-// The headers and query parameters that all reads, writes, watches, feeds or pages share.
+// The standard headers and query parameters for reads, writes, watches, change feeds and paginated
+// lists.
 
 import { consistencies, needsLeader } from "@quorate/contracts/internal";
 import type { QueryOptions } from "@quorate/raft";
@@ -46,14 +47,14 @@ const retryHeaders = {
     "True if an earlier attempt with this Idempotency-Key got no response.",
   ),
 };
-// An HTML form sends a field even if it is empty.
+// Treat an empty string as the default, because HTML forms submit fields even when they're blank.
 const pageLimit = v.pipe(
   v.string(),
   v.transform((text) => text || "100"),
   decimal(1, maxPageEntries),
 );
 
-/** The query of a route at which a follower may redirect to the leader. */
+/** Query parameters for routes where a follower may redirect to the leader. */
 export const redirectQuery: { redirect: Field<"never"> } = {
   redirect: optional(
     v.literal("never", "must be never"),
@@ -61,7 +62,7 @@ export const redirectQuery: { redirect: Field<"never"> } = {
   ),
 };
 
-/** The headers that every route evaluates. */
+/** Headers that every route supports. */
 export const commonHeaders: Fields = {
   "Raft-Cluster-Id": optional(
     v.string(),
@@ -69,7 +70,7 @@ export const commonHeaders: Fields = {
   ),
 };
 
-/** The parameters that the functions in this file evaluate, by the kind of route. */
+/** The parameters that this file handles for each kind of route. */
 export const sharedParameters: Record<
   "read" | "write" | "watch" | "changes",
   Pick<Declaration, "query" | "headers">
@@ -80,7 +81,9 @@ export const sharedParameters: Record<
   changes: { headers: changesHeaders },
 };
 
-/** The query of a route that lists keys. Its values are the argument of a table's `page`. */
+/**
+ * Query parameters for a route that lists keys. Pass the parsed values to a table's `page` method.
+ */
 export const pageQuery: { prefix: Field<string>; after: Field<string>; limit: Field<number> } = {
   prefix: optional(v.string(), "Only keys that begin with this string."),
   after: optional(v.string(), "Only greater keys: the `next` of the previous page."),
@@ -90,15 +93,16 @@ export const pageQuery: { prefix: Field<string>; after: Field<string>; limit: Fi
   ),
 };
 
-/** The query of a route that responds with `streamChanges`. */
+/** Query parameters for a route that responds with `streamChanges`. */
 export const changesQuery: { after: Field<string>; prefix: Field<string> } = {
   after: optional(v.string(), "A cursor. Without it, the feed begins with a copy."),
   prefix: optional(v.string(), "Only keys that begin with this string."),
 };
 
 /**
- * Returns the name that makes a write safe to retry, if the request has an idempotency key.
- * Throws `QUORATE_REQUEST_INVALID/idempotencyKey` or `QUORATE_REQUEST_INVALID`.
+ * Returns the identity used to deduplicate a retried write, or undefined if the request has no
+ * idempotency key. Throws `QUORATE_REQUEST_INVALID/idempotencyKey` or `QUORATE_REQUEST_INVALID` if
+ * the headers are invalid.
  */
 export function callIdentityOf(c: Context): CallIdentity | undefined {
   const key = c.req.header("idempotency-key");
@@ -108,14 +112,15 @@ export function callIdentityOf(c: Context): CallIdentity | undefined {
   }
   const hasRetryHeader = c.req.header("raft-retry") !== undefined;
   const isRetry = hasRetryHeader && checkHeaders(c, retryHeaders)["Raft-Retry"] === true;
-  // The header does not count the lost attempts, so there may have been several.
+  // Raft-Retry doesn't say how many attempts were lost, so assume there may have been more than
+  // one.
   if (key !== undefined) return { key, isRetry, wasLostTwice: isRetry };
   if (!isRetry) return undefined;
   const message = "Raft-Retry needs the Idempotency-Key of the earlier attempt.";
   throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Raft-Retry" });
 }
 
-/** Returns the options of a read. Throws `QUORATE_REQUEST_INVALID`. */
+/** Parses the read options from a request. Throws `QUORATE_REQUEST_INVALID` if they're invalid. */
 export function queryOptionsOf(c: Context): QueryOptions {
   const minIndex = checkHeaders(c, readHeaders)["Raft-Min-Index"];
   const query = c.req.url.includes("?") ? checkQuery(c, readQuery) : undefined;
@@ -135,14 +140,16 @@ export function queryOptionsOf(c: Context): QueryOptions {
   return options;
 }
 
-/** Returns true if the client finds the leader by itself, and wants 421 instead of a redirect. */
+/**
+ * Returns true if the client does its own leader discovery and wants a 421 instead of a redirect.
+ */
 export function rejectsRedirect(c: Context): boolean {
   const preferences = c.req.header("prefer")?.split(",") ?? [];
   if (preferences.some((token) => /^\s*redirect\s*=\s*"?never"?\s*(;|$)/i.test(token))) return true;
   return c.req.query("redirect") === "never";
 }
 
-/** Returns the last event that the client has received. Throws `QUORATE_REQUEST_INVALID`. */
+/** Parses the Last-Event-ID header. Throws `QUORATE_REQUEST_INVALID` if it's malformed. */
 export function lastEventIdOf(c: Context): ClusterIndex | undefined {
   return parseClusterIndex(checkHeaders(c, watchHeaders)["Last-Event-ID"] ?? "");
 }

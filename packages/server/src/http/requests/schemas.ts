@@ -1,10 +1,10 @@
-// Building blocks for the valibot schemas of query parameters, headers and body fields.
+// Building blocks for Valibot schemas that validate query parameters, headers and body fields.
 
 import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { QuorateError } from "@quorate/contracts";
 import * as v from "valibot";
 
-/** Returns the schema of an optional field with a description for the OpenAPI document. */
+/** Makes a field optional and attaches a description for the OpenAPI document. */
 export function optional<Input, Output>(
   field: v.GenericSchema<Input, Output>,
   description: string,
@@ -14,7 +14,9 @@ export function optional<Input, Output>(
   return v.optional(v.pipe(field, v.description(description)));
 }
 
-/** Returns the schema of a whole number in a query parameter or header. Bounds are inclusive. */
+/**
+ * Returns a schema for a whole number in a query parameter or header. Both bounds are inclusive.
+ */
 export function decimal(
   from: number,
   to: number = Number.MAX_SAFE_INTEGER,
@@ -26,14 +28,14 @@ export function decimal(
   return v.pipe(v.string(), v.digits(rule), v.transform(Number), bounded);
 }
 
-/** The schema of `true` or `false` in a query parameter or header. */
+/** A schema for a query parameter or header that's either `true` or `false`. */
 export const flag: v.GenericSchema<string, boolean> = v.pipe(
   v.picklist(["true", "false"], "must be true or false"),
   v.transform((text) => text === "true"),
   v.boolean(),
 );
 
-/** Throws `QUORATE_ARGUMENT_INVALID` unless `fields` is an object of schemas by name. */
+/** Throws `QUORATE_ARGUMENT_INVALID` unless `fields` is an object that maps names to schemas. */
 export function checkSchemas(fields: unknown): void {
   const code = "QUORATE_ARGUMENT_INVALID";
   const hint = "pass { item: v.string() }, not v.object({ item: v.string() })";
@@ -45,7 +47,10 @@ export function checkSchemas(fields: unknown): void {
   check(schemas, { name: "fields", value: fields, hint, code });
 }
 
-/** The schemas of some libraries, such as ArkType, are functions. */
+/**
+ * This has to accept functions as well as objects, because that's how libraries such as ArkType
+ * represent schemas.
+ */
 function isSchema(value: unknown): boolean {
   return "~standard" in Object(value);
 }

@@ -1,5 +1,5 @@
-// Hono validators for the query and the JSON body. They reject an invalid request
-// with a problem that names the field, and they add their schemas to the OpenAPI document.
+// Hono validators for query parameters and JSON bodies. They reject invalid requests with an error
+// that names the offending field, and add their schemas to the OpenAPI document.
 
 import type { StandardSchema } from "@quorate/state";
 import type { Context, Env, MiddlewareHandler } from "hono";
@@ -10,12 +10,12 @@ import { declaring, type Fields } from "../route-list.ts";
 import { readBody } from "./body.ts";
 import { checkSchemas } from "./schemas.ts";
 
-/** The outputs of the schemas, by name. */
+/** Maps each field name to its schema's output type. */
 type ValuesOf<F extends Fields> = {
   readonly [Name in keyof F]: NonNullable<F[Name]["~standard"]["types"]>["output"];
 };
 
-/** A middleware after which `c.req.valid(target)` has the values of these fields. */
+/** Middleware that makes the validated fields available through `c.req.valid(target)`. */
 type Validator<Target extends string, F extends Fields> = MiddlewareHandler<
   Env,
   string,
@@ -24,7 +24,10 @@ type Validator<Target extends string, F extends Fields> = MiddlewareHandler<
 
 type JsonObject = { readonly [key: string]: JsonValue };
 
-/** Checks query parameters for `c.req.valid("query")`. Their schemas receive strings. */
+/**
+ * Validates query parameters and makes them available as `c.req.valid("query")`. Each schema
+ * receives its value as a string.
+ */
 export function validateQuery<F extends Fields>(fields: F): Validator<"query", F> {
   checkSchemas(fields);
   const parse = (_all: unknown, c: Context): object => checkQuery(c, fields);
@@ -33,14 +36,15 @@ export function validateQuery<F extends Fields>(fields: F): Validator<"query", F
 }
 
 /**
- * Checks a JSON object of at most 1 MiB for `c.req.valid("json")`. Unknown fields are rejected.
- * The body may be empty if all fields are optional.
+ * Validates a JSON object body of up to 1 MiB and makes it available as `c.req.valid("json")`.
+ * Unknown fields are rejected. The body can be empty if every field is optional.
  */
 export function validateJson<F extends Fields>(fields: F): Validator<"json", F> {
   checkSchemas(fields);
   const names = Object.keys(fields);
   const mayBeEmpty = Object.values(fields).every(isOptional);
-  // Hono's `validator("json")` would ignore a body of another type, and round 64-bit integers.
+  // Don't use Hono's `validator("json")`, which ignores bodies with other content types and rounds
+  // 64-bit integers.
   return declaring<MiddlewareHandler>({ body: fields }, async (c, next) => {
     const members = membersOf(await readBody(c, { mayBeEmpty }), names);
     const valueOf = (name: string) => (Object.hasOwn(members, name) ? members[name] : undefined);
@@ -49,7 +53,7 @@ export function validateJson<F extends Fields>(fields: F): Validator<"json", F> 
   });
 }
 
-/** Throws `QUORATE_REQUEST_INVALID`. */
+/** Returns the validated values, or throws `QUORATE_REQUEST_INVALID`. */
 export function checkQuery<F extends Fields>(c: Context, fields: F): ValuesOf<F> {
   return checkFields(fields, "parameter", (field) => {
     const values = c.req.queries(field) ?? [];
@@ -59,12 +63,15 @@ export function checkQuery<F extends Fields>(c: Context, fields: F): ValuesOf<F>
   });
 }
 
-/** Throws `QUORATE_REQUEST_INVALID`. */
+/** Returns the validated values, or throws `QUORATE_REQUEST_INVALID`. */
 export function checkHeaders<F extends Fields>(c: Context, fields: F): ValuesOf<F> {
   return checkFields(fields, "header", (name) => c.req.header(name));
 }
 
-/** Rejects headers that the route does not evaluate. Ignoring them would look like success. */
+/**
+ * Rejects headers that the route doesn't support. If they were ignored, the client would assume
+ * that they'd been honoured.
+ */
 export function rejectHeaders(c: Context, names: readonly string[]): void {
   const field = names.find((name) => c.req.header(name) !== undefined);
   if (field === undefined) return;
@@ -104,7 +111,8 @@ function checkFields<F extends Fields>(
     if (result.issues !== undefined) {
       const [issue] = result.issues;
       const message = value === undefined ? "is missing" : (issue?.message ?? "").slice(0, 200);
-      // Our messages continue the sentence. The default messages of libraries are sentences.
+      // Our own messages start in lower case and continue the sentence, whereas schema libraries
+      // default to full sentences.
       const problem = /^[a-z]/.test(message) ? message : `is invalid: ${message}`;
       const subject = `The ${place} "${field}${describePath(issue?.path)}"`;
       throw requestError("QUORATE_REQUEST_INVALID", `${subject} ${problem}.`, { field });
@@ -114,7 +122,7 @@ function checkFields<F extends Fields>(
   return values as ValuesOf<F>; // each value is the output of its schema
 }
 
-/** Returns the place of a mistake inside a field, such as `[3].name`. */
+/** Formats the path to an invalid value within a field, such as `[3].name`. */
 function describePath(path: readonly (PropertyKey | { readonly key: unknown })[] = []): string {
   const keys = path.map((step) => (typeof step === "object" ? step.key : step));
   const steps = keys.map((key) => (typeof key === "number" ? `[${key}]` : `.${String(key)}`));

@@ -1,8 +1,9 @@
-// Problems for requests that are rejected before authentication, or before they reach the Hono app.
-// They have no information about the cluster: `leader`, `term` and `node` are null.
+// Builds problem details for requests that are rejected before they're authenticated or before they
+// reach the Hono app. To avoid revealing anything about the cluster, `leader`, `term` and `node`
+// are null.
 //
-// These problems do not pass `settleOutcome`. A route throws `requestError` instead, because a
-// middleware may already have written.
+// These responses bypass `settleOutcome`, so routes should throw `requestError` instead, in case
+// middleware has already made a write.
 
 import type { ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
@@ -11,7 +12,7 @@ import { problemHeaders } from "./problem.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
 import { jsonLine } from "./success.ts";
 
-/** The time that a client has to read its last response and to close the connection. */
+/** How long to give a client to read the final response and close the connection. */
 const LINGER_MS = 1000;
 const clientErrorReasons: Readonly<Record<string, string>> = {
   HPE_HEADER_OVERFLOW: "headersTooLarge",
@@ -27,7 +28,7 @@ export function earlyProblem(code: string, detail: string, details: Details = {}
   });
 }
 
-/** Sends a problem for a request that is not passed to the Hono app. */
+/** Sends an error response for a request that won't be passed to the Hono app. */
 export function sendProblem(outgoing: ServerResponse, code: string, detail: string): void {
   const text = problemText(code, detail);
   const headers = {
@@ -39,7 +40,7 @@ export function sendProblem(outgoing: ServerResponse, code: string, detail: stri
 }
 
 /**
- * Responds to bytes that are not valid HTTP, and closes the connection even if the client does not.
+ * Responds to malformed HTTP and closes the connection, even if the client tries to keep it open.
  */
 export function respondToClientError(error: Error, socket: Duplex): void {
   if (codeOf(error) === "ECONNRESET" || !socket.writable) {
@@ -49,13 +50,13 @@ export function respondToClientError(error: Error, socket: Duplex): void {
   const code = "QUORATE_REQUEST_INVALID";
   const details = { reason: clientErrorReasons[codeOf(error) ?? ""] };
   const { title } = describeProblem(fullCodeOf({ code, details }));
-  // The parser's own explanation, such as "Invalid character in Content-Length".
+  // Include the HTTP parser's explanation, such as "Invalid character in Content-Length".
   const cause = "reason" in error && typeof error.reason === "string" ? `: ${error.reason}` : "";
   endWithProblem(socket, code, `${title}${cause}.`, details);
 }
 
 /**
- * Sends one problem instead of all responses that the client still expects, and closes the
+ * Sends a single error response in place of all outstanding responses, and then closes the
  * connection.
  */
 export function endWithProblem(
@@ -66,7 +67,7 @@ export function endWithProblem(
 ): void {
   const { status, title } = describeProblem(fullCodeOf({ code, details }));
   const body = problemText(code, detail, details);
-  // The rest of the request is not read.
+  // Don't read the rest of the request.
   socket.pause();
   const lines = [
     `HTTP/1.1 ${status} ${title}`,

@@ -1,5 +1,5 @@
-// The error handlers of the Hono app. Most errors become problems, but `QUORATE_NOT_LEADER`
-// becomes a redirect to the leader.
+// Error handlers for the Hono app. Most errors are sent as problem details, but
+// `QUORATE_NOT_LEADER` becomes a redirect to the leader.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Context } from "hono";
@@ -18,14 +18,17 @@ import {
   requestError,
 } from "./problem.ts";
 
-/** Matches the headers that belong to the response to one error. */
+/**
+ * Matches headers that are specific to one error response and shouldn't carry over to its
+ * replacement.
+ */
 const errorHeader = /^(?:location|raft-leader|retry-after|content-(?:type|length|encoding))$/;
 
-/** Returns the response for any value that a handler or a middleware has thrown. */
+/** Converts any value thrown by a handler or middleware into a response. */
 export function errorResponse(c: Context, service: Service, error: unknown): Response {
   if (c.finalized) discardResponse(c);
   if (isHttpException(error)) return exceptionResponse(c, error);
-  // After a write, a redirect would make the client retry that write.
+  // Never redirect after a write, because the client would repeat that write on the leader.
   const mayRedirect = findScope(c)?.writes.mayHaveEffect === false;
   if (mayRedirect && codeOf(error) === "QUORATE_NOT_LEADER") {
     return redirectToLeader(c, service, error);
@@ -34,13 +37,15 @@ export function errorResponse(c: Context, service: Service, error: unknown): Res
 }
 
 /**
- * Makes sure that a response which reports no effect is true. It must run after all middleware,
- * because a write may begin after the error: in a middleware, or in a handler after its timeout.
+ * Ensures that a response only claims the request had no effect if that's really true. This must
+ * run after all other middleware, because a write can start after the error, either in middleware
+ * or in a handler that has timed out.
  */
 export function settleOutcome(c: Context, service: Service): void {
   const scope = findScope(c);
   if (scope === undefined) return;
-  // The application's own `onError` may have responded with a status that invites a retry.
+  // The application's own `onError` handler may have responded with a status that clients
+  // automatically retry.
   if (c.error !== undefined) noteStatus(c, c.res.status);
   if (scope.errorWithoutEffect === undefined || !isErrorResponse(c)) return;
   if (!scope.writes.mayHaveEffect) {
@@ -65,15 +70,16 @@ export function methodProblem(c: Context, service: Service, allowed: readonly st
 }
 
 /**
- * Removes the response that an error replaces, except for the headers of middleware. Hono copies
- * the headers of `c.res` to the next response, where an old `Retry-After` would invite a retry.
+ * Discards the current response before an error replaces it, keeping the headers set by middleware.
+ * Hono copies headers from `c.res` to the next response, so a leftover `Retry-After` could
+ * otherwise trigger a retry.
  */
 function discardResponse(c: Context): void {
   const kept = [...c.res.headers].filter(([name]) => !errorHeader.test(name));
   replaceResponse(c, new Response(null, { headers: kept }));
 }
 
-/** Returns false if a middleware has replaced the response to an error with its own response. */
+/** Returns false if middleware has replaced the error response with one of its own. */
 function isErrorResponse(c: Context): boolean {
   const { status, headers } = c.res;
   const contentType = headers.get("content-type");
@@ -86,7 +92,10 @@ function exceptionResponse(c: Context, exception: HTTPException): Response {
   return c.newResponse(response.body, response);
 }
 
-/** Keeps the error with which `settleOutcome` replaces this status if the request has written. */
+/**
+ * If the status implies that the request had no effect, saves an error for `settleOutcome` to send
+ * instead in case the request did write.
+ */
 function noteStatus(c: Context, status: number): void {
   const scope = findScope(c);
   if (scope === undefined || !impliesNoEffect(c, status)) return;
@@ -115,7 +124,8 @@ function redirectToLeader(c: Context, service: Service, error: unknown): Respons
     });
     return problemResponse(c, service, noAddress);
   }
-  // This node may have become the leader in the meantime, and a redirect to itself is a loop.
+  // This node may have become the leader since the error was thrown, and redirecting to itself
+  // would cause a loop.
   if (leader === null || leader.id === nodeId) {
     const noLeader = new QuorateError({
       code: "QUORATE_NO_LEADER",
@@ -140,7 +150,10 @@ function redirectToLeader(c: Context, service: Service, error: unknown): Respons
   });
 }
 
-/** Hono's middleware throws these errors. They may come from another copy of Hono. */
+/**
+ * Detects the exceptions that Hono's middleware throws. This avoids `instanceof` because they may
+ * come from a different copy of Hono.
+ */
 function isHttpException(error: unknown): error is HTTPException {
   return error instanceof Error && "getResponse" in error;
 }

@@ -1,32 +1,35 @@
-// The HTTP status of every error code. For codes that only HTTP has, also the title and the hint.
+// Maps error codes to HTTP statuses, and defines the titles and hints for HTTP-only codes.
 
 import { descriptionOf } from "@quorate/contracts/internal";
 import type { ContentfulStatusCode as Status } from "hono/utils/http-status";
 
-/** The parts of a problem that depend only on its code. */
+/** The problem details fields that depend only on the error code. */
 export type ProblemDescription = {
-  /** Short and the same for every occurrence. */
+  /** A short summary that's the same for every occurrence of the error. */
   readonly title: string;
   readonly status: Status;
-  /** The remedy, for errors without a hint. */
+  /** How to fix the problem. Used when the error doesn't have its own hint. */
   readonly hint: string;
 };
 
 type Entry = Pick<ProblemDescription, "status"> & Partial<ProblemDescription>;
 
-/** Describes an error that only the HTTP interface has. */
+/** Describes an error that only occurs in the HTTP API. */
 function entry(status: Status, title: string, hint: string): ProblemDescription {
   return { status, title, hint };
 }
 
-/** Gives a status to an error of `errorCatalogue`. A hint here names headers or parameters. */
+/**
+ * Assigns a status to an error from `errorCatalogue`, optionally with a hint that mentions HTTP
+ * headers or parameters.
+ */
 function known(status: Status, hint?: string): Entry {
   return hint === undefined ? { status } : { status, hint };
 }
 
 /**
- * An error of `errorCatalogue` that is missing here has the status of its code without the reason,
- * or else 500.
+ * Errors from `errorCatalogue` that aren't listed here fall back to the entry for their code
+ * without the reason, and then to status 500.
  */
 const entries: Readonly<Record<string, Entry>> = {
   QUORATE_NOT_LEADER: known(307),
@@ -55,18 +58,19 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_STORE_OUTDATED: known(503),
   QUORATE_WRITES_LOST: known(503),
   QUORATE_NOT_READY: entry(503, "The node is not ready", "See the reasons."),
-  // The route responds with 422 if the target is not a voter, or if there is no other voter.
+  // The route overrides this with 422 if the target isn't a voter or there are no other voters.
   QUORATE_TRANSFER_REJECTED: known(409),
-  // Not 503, after which clients retry the request: the leader rejects writes during each attempt.
+  // Avoid 503, which clients retry automatically, because every transfer attempt makes the leader
+  // reject writes for a while.
   QUORATE_TRANSFER_ABORTED: known(504),
   "QUORATE_CHANGE_REJECTED/wouldLoseQuorum": known(422),
   "QUORATE_CHANGE_REJECTED/listsTooFew": known(422),
   "QUORATE_CHANGE_REJECTED/noVotersLeft": known(422),
   "QUORATE_CHANGE_REJECTED/addressTooLong": known(422),
   "QUORATE_CHANGE_REJECTED/unknownServer": known(404),
-  // Waiting may help after the other reasons.
+  // The remaining reasons may be temporary, so report them as conflicts.
   QUORATE_CHANGE_REJECTED: known(409),
-  // 503 and not 504: another node may respond at once.
+  // Use 503 rather than 504, because another node may be able to respond immediately.
   "QUORATE_MEMBER_BEHIND/minIndex": known(503),
   QUORATE_STALE_TOO_OLD: known(503, "Read from the leader, or raise max_age_ms."),
 
@@ -83,11 +87,11 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_JOB_BLOCKED: known(409),
   QUORATE_SQL_REJECTED: known(422),
   QUORATE_KEY_REUSED: known(422, "Use a new Idempotency-Key for each new request."),
-  // 507 and not 503: waiting does not help.
+  // Use 507 rather than 503, because retrying later won't help.
   QUORATE_STATE_FULL: known(507),
   QUORATE_RELEASE_OUTDATED: known(503),
   QUORATE_MIGRATION_BLOCKED: known(409),
-  // 500 and not 503: only a corrected release helps.
+  // Use 500 rather than 503, because these errors persist until a fixed release is deployed.
   QUORATE_COMMAND_FAILED: known(500),
   QUORATE_POISON_COMMAND: known(500),
   QUORATE_STATE_CORRUPT: known(503),
@@ -146,14 +150,15 @@ const entries: Readonly<Record<string, Entry>> = {
   ),
 };
 
-/** Describes the codes of the application, such as the rejections of its commands. */
+/** The fallback for application-defined error codes, such as command rejections. */
 const unlisted = entry(422, "The request was rejected", "Correct the request; it had no effect.");
 
 export const problemCodes: readonly string[] = Object.keys(entries);
 
 /**
- * Returns the HTTP status, title and hint of a result of `fullCodeOf`. A code that Quorate does not
- * define belongs to the application, and gets a general description with status 422.
+ * Returns the HTTP status, title and hint for a code returned by `fullCodeOf`. Codes that Quorate
+ * doesn't define are assumed to come from the application, and get a generic description with
+ * status 422.
  */
 export function describeProblem(fullCode: string): ProblemDescription {
   const [code = ""] = fullCode.split("/");
@@ -164,7 +169,7 @@ export function describeProblem(fullCode: string): ProblemDescription {
   return { status: 500, title: described.title, hint: described.hint, ...own };
 }
 
-/** Returns the URI for the field `type` of RFC 9457. */
+/** Returns the URI to use for the RFC 9457 `type` field. */
 export function problemType(code: string): string {
   const name = code.replace(/^QUORATE_/, "");
   return `urn:quorate:error:${name.toLowerCase().replaceAll("_", "-")}`;

@@ -1,4 +1,4 @@
-// Turns errors into problem details (RFC 9457), with the fields that every Quorate error has.
+// Converts errors to problem details (RFC 9457), extended with the standard Quorate error fields.
 
 import { clientPath } from "@quorate/client/protocol";
 import { errorCatalogue, fullCodeOf, QuorateError } from "@quorate/contracts";
@@ -13,11 +13,11 @@ import type { Service } from "../service.ts";
 import { sendJson } from "./success.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
 
-/** Overrides for the response to one error. */
+/** Overrides parts of an error response. */
 export type ProblemOptions = {
-  /** Replaces the status in the catalogue. */
+  /** Overrides the status from the catalogue. */
   readonly status?: ContentfulStatusCode;
-  /** Replaces the hint of the error. */
+  /** Overrides the error's hint. */
   readonly hint?: string;
   readonly headers?: Readonly<Record<string, string>>;
 };
@@ -27,10 +27,13 @@ export const problemHeaders = {
   "cache-control": "no-store",
 } as const;
 
-/** Browsers, proxies and HTTP libraries retry a request after these statuses. */
+/** Statuses that browsers, proxies and HTTP libraries retry automatically. */
 const retriedStatuses: ReadonlySet<number> = new Set([307, 308, 408, 421, 429, 503]);
 
-/** Returns the problem for any error. An error without a code is reported as a defect. */
+/**
+ * Builds a problem details response for any error. Errors without a code are treated as bugs and
+ * passed to `onDefect`.
+ */
 export function problemResponse(
   c: Context,
   service: Service,
@@ -50,7 +53,7 @@ export function problemResponse(
   const usualStatus = isMisleading ? 504 : entry.status;
   const status = options.status ?? usualStatus;
   const { leaderId, term } = service.node.raft.currentStatus();
-  // A client without credentials learns nothing about the cluster.
+  // Don't reveal anything about the cluster to unauthenticated clients.
   const isAuthenticated = scope !== undefined;
   const { monitor, raft } = service.node;
   const named = isAuthenticated ? monitor.names.inError(withRemoval(failure, raft)) : failure;
@@ -75,21 +78,24 @@ export function problemResponse(
     ...options.headers,
   };
   if (status === 503 || status === 429) headers["retry-after"] = "1";
-  // RFC 9110 12.5.3: this header distinguishes a rejected coding from a rejected media type.
+  // Accept-Encoding tells the client that its content encoding was rejected rather than its media
+  // type (RFC 9110, section 12.5.3).
   if (status === 415 && "contentEncoding" in failure.details) {
     headers["accept-encoding"] = "identity";
   }
   return sendJson(c, body, { status, headers });
 }
 
-/** Returns true if a client concludes from this status alone that it may retry its request. */
+/**
+ * Returns true if this status alone would make a client assume that it's safe to retry the request.
+ */
 export function impliesNoEffect(c: Context, status: number): boolean {
-  // `@quorate/client` treats every 4xx as a rejection of its request.
+  // `@quorate/client` assumes that any 4xx response means the request was rejected.
   if (c.req.path === clientPath && status >= 400 && status < 500) return true;
   return retriedStatuses.has(status);
 }
 
-/** Returns the fields of a problem that describe one rejected command of a batch. */
+/** Returns the problem details fields for a single rejected command in a batch. */
 export function rejectionFields(error: QuorateError): object {
   checkArgument(schema.object({ code: schema.string, details: schema.anyObject }), "error", error);
   const { code, details } = error;
@@ -97,7 +103,10 @@ export function rejectionFields(error: QuorateError): object {
   return { ...details, status, code, detail: publicMessageOf(error) };
 }
 
-/** The text of an exception may contain data that the caller must not see. The node logs it. */
+/**
+ * Returns a message that's safe to send to clients. Exception messages may contain sensitive data,
+ * so they only go to the node's log.
+ */
 function publicMessageOf({ code, message, details }: QuorateError): string {
   switch (fullCodeOf({ code, details })) {
     case "QUORATE_COMMAND_FAILED":
@@ -110,8 +119,8 @@ function publicMessageOf({ code, message, details }: QuorateError): string {
 }
 
 /**
- * Returns an error for a handler to throw. Its code determines the status, and its `details` become
- * fields of the problem.
+ * Creates an error for a handler to throw. `code` determines the HTTP status, and the properties of
+ * `details` are added to the response body.
  */
 export function requestError(
   code: string,
@@ -128,19 +137,19 @@ export function requestError(
 }
 
 /**
- * Returns true for an error with a `code` and `details`, which the service turns into a problem:
- * the rejection of a command, a result of `requestError`, or any error of Quorate.
+ * Returns true if the error has a `code` and `details` that the service can turn into problem
+ * details. This covers command rejections, errors from `requestError` and all other Quorate errors.
  */
 export function isRequestError(error: unknown): error is QuorateError {
   return asQuorateError(error) !== undefined;
 }
 
-/** Returns a field of the `details` of a QuorateError; undefined if it is absent. */
+/** Returns a field from a QuorateError's `details`, or undefined if it isn't set. */
 export function detailOf(error: unknown, name: string): unknown {
   return asQuorateError(error)?.details[name];
 }
 
-/** Returns the leader with its HTTP address, or null if either is unknown. */
+/** Returns the leader's ID and HTTP address, or null if either is unknown. */
 export function leaderOf(
   service: Service,
   leaderId: string | undefined,
@@ -149,12 +158,15 @@ export function leaderOf(
   return leaderId === undefined || http === undefined ? null : { id: leaderId, http };
 }
 
-/** Returns the path and the query of a URL, without decoding them. */
+/** Returns a URL's path and query string without decoding them. */
 export function pathOf(url: string): string {
   return url.slice(url.indexOf("/", url.indexOf("://") + 3));
 }
 
-/** Also accepts an error from another copy of `@quorate/contracts`, where `instanceof` fails. */
+/**
+ * Also recognizes errors from a different copy of `@quorate/contracts`, which would fail an
+ * `instanceof` check.
+ */
 function asQuorateError(error: unknown): QuorateError | undefined {
   if (error instanceof QuorateError) return error;
   const isCopy =
@@ -165,16 +177,23 @@ function asQuorateError(error: unknown): QuorateError | undefined {
   return isCopy ? (error as QuorateError) : undefined; // same name and fields
 }
 
-/** The outcome `none` promises that the whole request has had no effect. */
+/**
+ * Changes the outcome to `unknown` for an error thrown after a write, because `none` would promise
+ * that the whole request had no effect.
+ */
 function afterWrite(error: QuorateError): QuorateError {
-  // An application's error is unknown by default, so its `retryable` does not allow for the write.
+  // Application errors have an unknown outcome by default, so we can't assume that their
+  // `retryable` flag takes the earlier write into account.
   const invitesRetry = error.retryable && !Object.hasOwn(errorCatalogue, error.code);
   if (error.outcome === "unknown" && !invitesRetry) return error;
   const hint = "A write of this request may have taken effect. Read back before you retry.";
   return copyError(error, { hint, retryable: false, outcome: "unknown" });
 }
 
-/** The exception may come from the application or from Quorate, so the text blames neither. */
+/**
+ * The exception could come from either the application or Quorate, so the message doesn't blame
+ * either one.
+ */
 function unexpectedException(): QuorateError {
   const message = "The request has failed with an unexpected exception.";
   return new QuorateError({ code: "QUORATE_INTERNAL", message, hint: "", outcome: "unknown" });

@@ -1,4 +1,4 @@
-// Schemas that responses share, for the OpenAPI document. Later versions may add fields.
+// Shared response schemas for the OpenAPI document. Future versions may add fields.
 
 import * as v from "valibot";
 import { checkSchemas, optional } from "../requests/schemas.ts";
@@ -7,25 +7,31 @@ const text = v.string();
 export const whole: v.GenericSchema = v.pipe(v.number(), v.integer());
 export const leader: v.GenericSchema = v.object({ id: text, http: text });
 const address = v.nullable(text);
-/** The fields that only a leader reports about a member of the cluster. */
+/** A member's replication progress, which only the leader reports. */
 export const progress: Record<"matchIndex" | "lastContactMs", v.GenericSchema> = {
   matchIndex: v.optional(whole),
   lastContactMs: v.optional(whole),
 };
 
-/** Returns the schema of the body that `respond` sends: these fields, with `index` and `term`. */
+/**
+ * Returns the schema for a body sent by `respond`, which has the given fields plus `index` and
+ * `term`.
+ */
 export function responseSchema(fields: v.ObjectEntries): v.GenericSchema {
   checkSchemas(fields);
   return v.object({ ...fields, index: whole, term: whole });
 }
 
-/** The fields of an event of `streamChanges`, besides `writes`. */
+/** The fields of a `streamChanges` event, apart from `writes`. */
 export const changeFields: v.ObjectEntries = {
   beginsCopy: optional(v.literal(true), "The first part of a copy: discard all earlier records."),
   cursor: optional(v.string(), "Continues after this event. Absent until a copy is complete."),
 };
 
-/** Problems from before routing and authentication have no information about the cluster. */
+/**
+ * The cluster fields are optional because errors raised before routing or authentication don't
+ * include them.
+ */
 export const problem: v.GenericSchema = v.looseObject({
   ...v.entriesFromList(["type", "title", "detail", "code", "hint"], text),
   status: whole,
@@ -79,7 +85,7 @@ export const members: v.GenericSchema = v.object({
   conditions: v.array(v.object({ code: text, detail: text, hint: text, peer: v.optional(text) })),
 });
 
-/** Further fields depend on the type. */
+/** Events have additional fields, depending on their type. */
 export const event: v.GenericSchema = v.looseObject({
   ...v.entriesFromList(["id", "node", "type", "level", "text"], text),
   timeMs: v.number(),

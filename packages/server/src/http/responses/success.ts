@@ -1,4 +1,4 @@
-// Builds successful responses with the headers that all of them have.
+// Builds successful responses with the standard headers.
 
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
@@ -19,8 +19,8 @@ type ResponseOptions = {
 };
 
 /**
- * The headers of a response that is sent in chunks. Without them, a reverse proxy collects or
- * compresses the chunks, and sends the first ones late or never.
+ * Headers for streaming responses. Without them, a reverse proxy may buffer or compress the stream,
+ * which can delay the first chunks indefinitely.
  */
 export const streamHeaders: HeaderValues = {
   "cache-control": "no-store, no-transform",
@@ -48,7 +48,7 @@ export function jsonResponse(
   return sendJson(c, body, { status, headers });
 }
 
-/** Returns the headers that every response of the state has. */
+/** Returns the headers that are sent with every response to a call or query. */
 export function headersOf(details: ResponseDetails): Record<string, string> {
   const { clusterId, position, consistency, ageMs } = details;
   const headers: Record<string, string> = {
@@ -62,12 +62,15 @@ export function headersOf(details: ResponseDetails): Record<string, string> {
   return headers;
 }
 
-/** Without the newline, the prompt of a shell would continue the output of `curl`. */
+/**
+ * Adds a trailing newline so that the shell prompt doesn't end up on the same line as `curl`
+ * output.
+ */
 export function jsonLine(body: unknown): string {
   return `${JSON.stringify(body)}\n`;
 }
 
-/** Responds like `c.json`, and keeps the text for the listener. */
+/** Like `c.json`, but also saves the serialized text so that the listener can write it directly. */
 export function sendJson(
   c: Context,
   body: unknown,
@@ -80,7 +83,10 @@ export function sendJson(
   return response;
 }
 
-/** Assigning `c.res` directly would copy the headers of the previous response over the new ones. */
+/**
+ * Clears `c.res` before setting it. Otherwise Hono would copy the old response's headers over the
+ * new ones.
+ */
 export function replaceResponse(c: Context, response: Response): void {
   c.res = undefined;
   c.res = response;

@@ -1,5 +1,5 @@
-// The routes that offer every command and query of the state in plain JSON, for people and for
-// programs in any language.
+// Routes that expose every command and query as plain JSON, for use by hand or from any programming
+// language.
 
 import type { Call } from "@quorate/state";
 import { type Context, Hono } from "hono";
@@ -14,7 +14,7 @@ import { validateQuery } from "../requests/validators.ts";
 import { responseSchema } from "../responses/schemas.ts";
 import { respond, callCommand, readQuery, streamWatch } from "../state.ts";
 
-/** `respond` is absent if the command or query returned undefined. */
+/** `result` is omitted if the command or query returned undefined. */
 const resultField = { result: v.optional(v.unknown()) };
 const responses = { 200: responseSchema(resultField) };
 const inputQuery = { input: optional(v.string(), "The input of the query, as JSON.") };
@@ -71,7 +71,7 @@ function queryInUrl(c: Context): Call {
   return { path: callPathOf(c, "query"), input: jsonInQuery(c, "input") };
 }
 
-/** Returns a path such as `counters.add`. */
+/** Returns the dotted path of the command or query, such as `counters.add`. */
 function callPathOf(c: Context, parameter: "command" | "query"): string {
   return `${nameParam(c, "definition")}.${nameParam(c, parameter)}`;
 }

@@ -1,4 +1,4 @@
-// The route that offers the change feed of every table of the state.
+// The route that exposes each table's change feed.
 
 import { Hono } from "hono";
 import * as v from "valibot";

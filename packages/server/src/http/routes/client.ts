@@ -1,5 +1,5 @@
-// `POST /v1/client`: the binary protocol of `@quorate/client` over HTTP.
-// docs/reference/client-protocol.md specifies it.
+// `POST /v1/client`, which carries the `@quorate/client` binary protocol over HTTP. See
+// docs/reference/client-protocol.md for the specification.
 
 import {
   clientPath,
@@ -40,7 +40,8 @@ export function clientRoutes(handler: RequestHandler, clock: Clock): Hono {
   const streams = new WatchStreams(handler, clock);
   return new Hono().post(
     clientPath,
-    // Writes and transfers need more. `checkRole` enforces that once the body is decoded.
+    // Writes and leadership transfers require a higher role, which `checkRole` enforces once the
+    // body has been decoded.
     requireRole("read"),
     operation({
       summary: "The binary protocol of @quorate/client",
@@ -54,7 +55,10 @@ export function clientRoutes(handler: RequestHandler, clock: Clock): Hono {
   );
 }
 
-/** Rejects if the request is malformed, too large, forbidden, or above the caller's rate limit. */
+/**
+ * Serves a binary protocol request. Rejects if it's malformed, too large, forbidden or over the
+ * client's rate limit.
+ */
 export async function handleClientRequest(
   c: Context,
   { caller, writes, handler, streams }: ClientParts,
@@ -79,7 +83,8 @@ export async function handleClientRequest(
     case "write":
     case "transfer": {
       const writer = { ...sender, hasLeft: () => hasClientLeft(c) };
-      // A failure is part of the bytes, so even a failed write counts as a possible effect.
+      // Failures are encoded in the response bytes rather than thrown, so even a failed write is
+      // counted as possibly having taken effect.
       const bytes = await writes.track(() => handleSingle(handler, request, writer));
       return c.body(new Uint8Array(bytes), 200, headersOf(handler));
     }
@@ -109,7 +114,7 @@ async function handleSingle(
 
 async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {
   rejectContentCoding(c);
-  // A page of another origin can send this type only after a successful preflight.
+  // Requiring this content type means that cross-origin requests have to pass a CORS preflight.
   if (c.req.header("content-type") !== contentType) {
     throw requestError("QUORATE_REQUEST_INVALID", `Clients send ${contentType}.`, {
       reason: "contentType",

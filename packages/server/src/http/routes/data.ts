@@ -1,5 +1,6 @@
-// The routes for the data on the cluster page: which data the caller may see, and read-only SQL.
-// The page reads rows, locks and jobs with ordinary queries, through `/v1/read`.
+// Routes for browsing data in the dashboard: one lists the data that the client may see, and the
+// other runs read-only SQL. The dashboard fetches rows, locks and jobs with ordinary queries
+// through `/v1/read`.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
@@ -72,7 +73,7 @@ export function dataRoutes({ machine }: Node): Hono {
     validateJson({ sql }),
     async (c) => {
       if (database?.inspect === undefined) throw noDatabase();
-      // Hrana asks for the same permission, so one rule of the application covers both.
+      // Ask for the same permission as Hrana does, so that one authorization rule covers both.
       const reading = { type: "query", path: "sql", input: undefined } as const;
       await scopeOf(c).caller.permissions?.require([reading]);
       const inspection = await database.inspect(c.req.valid("json").sql);

@@ -1,4 +1,5 @@
-// `GET /v1/events`: the recent events of the node as server-sent events, then each new event.
+// `GET /v1/events`, which streams the node's recent events, followed by new ones, as server-sent
+// events.
 
 import { Hono } from "hono";
 import { operation } from "../operation.ts";

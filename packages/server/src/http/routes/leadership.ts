@@ -1,5 +1,5 @@
-// The route that transfers the leadership: to a voter that the caller names, or to the voter with
-// the most complete log. Thesis 3.10.
+// The leadership transfer route (thesis 3.10). Leadership goes to the voter that the client names,
+// or by default to the voter with the most up-to-date log.
 
 import { codeOf } from "@quorate/contracts";
 import { type Context, Hono } from "hono";
@@ -18,7 +18,7 @@ import type { Service } from "../service.ts";
 
 const MAX_ID_BYTES = 256;
 
-/** These rejections hold until the configuration changes. All others end by themselves. */
+/** Rejection reasons that persist until the configuration changes. All the others are temporary. */
 const lastingReasons: ReadonlySet<unknown> = new Set(["notAVoter", "noOtherVoter"]);
 
 const sizeRule = ({ received }: { received: string }): string =>
@@ -37,7 +37,8 @@ export function leadershipRoutes(service: Service): Hono {
     validateQuery(redirectQuery),
     validateJson({ to: optional(nodeId, "Default: the voter with the most complete log.") }),
     async (c) => {
-      // The cluster stores no key for a transfer, so a retry would move the leadership again.
+      // Reject idempotency keys, because the cluster doesn't store them for transfers and a retry
+      // would move leadership again.
       rejectHeaders(c, ["idempotency-key", "if-match", "if-none-match"]);
       try {
         return await transfer(c, service, c.req.valid("json").to);
@@ -54,7 +55,7 @@ async function transfer(c: Context, service: Service, to: string | undefined): P
   const { raft, monitor } = service.node;
   const target = to === undefined ? undefined : memberIdOf(service.node, to);
   const { leaderId, term } = await scopeOf(c).writes.track(() => raft.transferLeadership(target));
-  // The transfer has happened, even if the new leader has no HTTP address.
+  // The transfer succeeded, so don't fail just because the new leader has no HTTP address.
   const place = leaderOf(service, leaderId) ?? { id: leaderId, http: null };
   const name = monitor.names.of(leaderId);
   const leader = name === leaderId ? place : { ...place, name };
@@ -63,7 +64,9 @@ async function transfer(c: Context, service: Service, to: string | undefined): P
   return jsonResponse(c, { leader, term }, { details });
 }
 
-/** Returns the status and hint for errors that mean something special in a transfer. */
+/**
+ * Overrides the status and hint for errors that have a specific meaning in a leadership transfer.
+ */
 function problemOptionsOf(service: Service, error: unknown): ProblemOptions | undefined {
   if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
     return { hint: "Check the current leader before you retry the request." };

@@ -1,4 +1,4 @@
-// Commits a change of the members for an HTTP request, if the conditions of the request hold.
+// Commits membership changes for an HTTP request, provided that its preconditions are met.
 
 import { codeOf, reasonOf } from "@quorate/contracts";
 import type { MembershipChange } from "@quorate/raft";
@@ -18,8 +18,9 @@ import type { Service } from "../service.ts";
 import { memberListEtag, memberListResponse } from "./member-list.ts";
 
 /**
- * Commits changes through any node, and responds with the new list of members. A follower
- * forwards the changes to the leader. `planChanges` runs once this node is up to date.
+ * Commits membership changes and responds with the new member list. This works on any node, because
+ * followers forward the changes to the leader. `planChanges` is called once this node has caught
+ * up.
  */
 export async function commitChanges(
   c: Context,
@@ -36,7 +37,8 @@ export async function commitChanges(
     throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Idempotency-Key" });
   }
   try {
-    // A follower catches up first, so that the result does not depend on the node.
+    // Make a follower catch up first, so that the result is the same whichever node handles the
+    // request.
     if (raft.currentStatus().role !== "leader") await catchUp(raft, { forward: true });
     const changes = planChanges();
     const expected = checkConditions(service, conditions);
@@ -54,8 +56,8 @@ export async function commitChanges(
 }
 
 /**
- * Waits until a follower has the change that it forwarded. The wait is limited, because a follower
- * that the change removes may never receive it.
+ * Waits for a follower to receive the change that it forwarded. The wait has a timeout, because a
+ * follower that's being removed may never receive the change.
  */
 async function untilApplied({ node: { raft } }: Service, minIndex: number): Promise<void> {
   if (raft.currentStatus().configurationIndex >= minIndex) return;
@@ -64,10 +66,11 @@ async function untilApplied({ node: { raft } }: Service, minIndex: number): Prom
 }
 
 /**
- * Throws `QUORATE_CHANGE_REJECTED` unless the conditions hold now, or `QUORATE_CLUSTER_CHANGED` if
- * `If-Match` fails and has a tag of another cluster.
+ * Throws `QUORATE_CHANGE_REJECTED` if the preconditions aren't currently met, or
+ * `QUORATE_CLUSTER_CHANGED` if `If-Match` fails and contains a tag from a different cluster.
  *
- * Returns the index that the core must check again, because another change may reach it first.
+ * Returns the configuration index for the Raft core to recheck, since another change could get
+ * there first.
  */
 function checkConditions(service: Service, conditions: Conditions): { expectedIndex?: number } {
   const { raft } = service.node;
@@ -86,13 +89,13 @@ function checkConditions(service: Service, conditions: Conditions): { expectedIn
   return dependsOnIndex ? { expectedIndex: configurationIndex } : {};
 }
 
-/** A tag that is only a configuration index, such as `"17"`, refers to this cluster. */
+/** Adds this cluster's ID to any tag that's just a configuration index, such as `"17"`. */
 function withCluster(tags: Tags, clusterId: string | undefined): Tags {
   if (tags === "any") return tags;
   return tags.map((tag) => tag.replace(/^"(\d+)"$/, `"$1@${clusterId}"`));
 }
 
-/** Returns the problem for errors that mean something special in a change of the members. */
+/** Builds the response for errors that have a specific meaning in a membership change. */
 function changeProblem(c: Context, service: Service, error: unknown): Response | undefined {
   if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
     const hint = "List the members before you retry the request: the change may have taken effect.";

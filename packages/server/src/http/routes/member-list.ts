@@ -1,5 +1,5 @@
-// The list of members as one node sees it: their roles and addresses. The leader also reports how
-// far each member is behind.
+// Builds the member list as this node sees it, with each member's role and addresses. The leader
+// also reports replication lag.
 
 import { keyWindowHeader } from "@quorate/client/protocol";
 import type { Consistency, NodeStatus } from "@quorate/raft";
@@ -9,39 +9,42 @@ import { jsonResponse } from "../responses/success.ts";
 import type { Service } from "../service.ts";
 import { leaderOf } from "../responses/problem.ts";
 
-/** One entry in the response of `GET /v1/cluster/members`. */
+/** An entry in the `GET /v1/cluster/members` response. */
 export type ListedMember = {
   readonly id: string;
-  /** The display name, which no other member has. */
+  /** The member's display name, which is unique within the cluster. */
   readonly name: string;
   readonly role: "voter" | "learner";
-  /** True for a learner that becomes a voter as soon as it has caught up. */
+  /** True if this is a learner that will be promoted to voter once it catches up. */
   readonly promotes: boolean;
-  /** A leader transfers the leadership to a voter with a higher priority. */
+  /** The leader hands over leadership to a voter that has a higher priority than its own. */
   readonly priority: number;
   /**
-   * True for a voter that a joint configuration removes. Its vote counts until the change is
-   * complete.
+   * True if this voter is being removed by a joint configuration. Its vote still counts until the
+   * change completes.
    */
   readonly leaving: boolean;
   /**
-   * `replaced` if the member came back with another store. It then does not count until it is
-   * readmitted. Only the leader detects that, so other nodes report `unknown`.
+   * `replaced` if the member came back with a new data directory, in which case it doesn't count
+   * towards a quorum until it's readmitted. Only the leader can detect this, so other nodes report
+   * `unknown`.
    */
   readonly store: "current" | "replaced" | "unknown";
   readonly peer: string | null;
   readonly http: string | null;
   readonly client: string | null;
-  /** The last entry that is known to be durable on the member. Only the leader reports it. */
+  /**
+   * The index of the last entry known to be persisted on the member. Only reported by the leader.
+   */
   readonly matchIndex?: number;
-  /** The number of entries in the leader's log after `matchIndex`. */
+  /** How many entries the leader's log has beyond `matchIndex`. */
   readonly lagEntries?: number;
-  /** True if the member lacks an entry that was committed a second ago. */
+  /** True if the member is still missing an entry that was committed a second ago. */
   readonly behind?: boolean;
   readonly lastContactMs?: number;
 };
 
-/** Returns the response that all routes of the members send after a success. */
+/** Builds the success response that all the membership routes share. */
 export function memberListResponse(
   c: Context,
   service: Service,
@@ -58,7 +61,8 @@ export function memberListResponse(
 }
 
 /**
- * The tag contains the cluster id, because a restored cluster repeats the indexes of the old one.
+ * The ETag includes the cluster ID because a cluster restored from a backup reuses the old
+ * cluster's log indexes.
  */
 export function memberListEtag({ node }: Service): string {
   const { clusterId, configurationIndex: index } = node.raft.currentStatus();
@@ -71,7 +75,7 @@ function memberList(service: Service): object {
   return {
     cluster: service.node.cluster,
     clusterId: status.clusterId ?? null,
-    // `leader` is null if the leader has no HTTP address.
+    // Report the ID separately, because `leader` is null if the leader has no HTTP address.
     leaderId,
     leader: leaderOf(service, leaderId),
     term,
@@ -105,7 +109,7 @@ function membersOf(service: Service, status: NodeStatus): readonly ListedMember[
   });
 }
 
-/** Returns the fields that only a leader has. */
+/** Returns the replication progress fields, which only the leader knows. */
 function progressOf(service: Service, status: NodeStatus, id: string) {
   const peer = status.peers.find((each) => each.id === id);
   const isSelf = id === status.id;
@@ -113,7 +117,8 @@ function progressOf(service: Service, status: NodeStatus, id: string) {
   if (peer === undefined && !isSelf) return { store } as const;
   const matchIndex = peer?.matchIndex ?? status.durableIndex;
   const lagEntries = Math.max(0, status.lastIndex - matchIndex);
-  // A leader that has just started has no settled index, and would report every member as current.
+  // A leader that has just started doesn't have a settled index yet. Fall back to the commit index,
+  // or every member would appear to be up to date.
   const behind = matchIndex < (service.node.monitor.settledIndex || status.commitIndex);
   const lastContactMs = Math.round(peer?.lastContactMs ?? 0);
   return { store, matchIndex, lagEntries, behind, lastContactMs } as const;

@@ -1,5 +1,5 @@
-// The routes that list, add, change and remove members. They turn each request into changes of the
-// membership, which `member-changes.ts` commits. Thesis chapter 4.
+// Routes for listing, adding, updating and removing members (thesis chapter 4). They translate each
+// request into membership changes, which `member-changes.ts` commits.
 
 import { isWildcard } from "@quorate/contracts/internal";
 import { encodeAddress, type MembershipChange } from "@quorate/raft";
@@ -28,7 +28,7 @@ type Addresses = {
 
 const idRule = "must be 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit";
 const memberId = v.pipe(v.string(idRule), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, idRule));
-/** A display name may end with a port, or be an address. */
+/** Unlike an ID, a display name can end with a port number or be a network address. */
 const displayName = v.pipe(
   v.string(),
   v.regex(/^(?:[\w.-]+|\[[\w:.%]+\]):\d{1,5}$|^[\w.-]+-[\da-f]{4}$/),
@@ -70,7 +70,7 @@ function listLevelRoutes(service: Service): Hono {
   const app = new Hono();
 
   app.get("/", operation({ summary: "List the members", kind: "read", responses }), async (c) => {
-    // Any linearizable read confirms that the configuration of this node is current.
+    // A linearizable read confirms that this node's configuration is up to date.
     const { consistency } = await catchUp(service.node.raft, queryOptionsOf(c));
     return memberListResponse(c, service, consistency);
   });
@@ -90,7 +90,7 @@ function listLevelRoutes(service: Service): Hono {
     },
   );
 
-  // The core uses joint consensus if more than one vote comes or goes.
+  // The Raft core uses joint consensus if more than one voter is added or removed.
   app.patch(
     "/",
     requireRole("admin"),
@@ -181,7 +181,7 @@ function nameInPath(c: Context): string {
   throw requestError("QUORATE_REQUEST_INVALID", `The id of a node ${idRule}.`, { reason: "name" });
 }
 
-/** Returns the role of a member. Throws `QUORATE_CHANGE_REJECTED` if there is no such member. */
+/** Returns a member's role. Throws `QUORATE_CHANGE_REJECTED` if the node isn't a member. */
 function requireMember(service: Service, id: string): MemberRole {
   const { voters, learners } = service.node.raft.currentStatus().configuration;
   if (voters.includes(id)) return "voter";
@@ -192,7 +192,8 @@ function requireMember(service: Service, id: string): MemberRole {
 
 function readmissionOf(service: Service, id: string): MembershipChange {
   const { role, peers } = service.node.raft.currentStatus();
-  // Only the leader has seen the incarnation of the new store.
+  // This can't be forwarded, because only the leader knows the incarnation of the member's new
+  // store.
   if (role !== "leader") throw requestError("QUORATE_NOT_LEADER", "This node does not lead.");
   const incarnation = peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
   if (incarnation !== undefined) return { type: "readmit", id, incarnation };
@@ -202,7 +203,10 @@ function readmissionOf(service: Service, id: string): MembershipChange {
   throw requestError("QUORATE_CHANGE_REJECTED", message, { reason: "notReplaced" });
 }
 
-/** Accepts an address that other nodes can connect to, and returns its normal form. */
+/**
+ * Returns a schema that normalizes an address and rejects wildcards, which other nodes can't
+ * connect to.
+ */
 function addressSchema(purpose: keyof Addresses): v.GenericSchema<string> {
   const form = purpose === "http" ? "HOST:PORT or https://HOST:PORT" : "HOST:PORT";
   return v.pipe(
@@ -219,7 +223,10 @@ function addressSchema(purpose: keyof Addresses): v.GenericSchema<string> {
   );
 }
 
-/** A new member needs a peer address if this node has one, and no address of another member. */
+/**
+ * Validates and encodes a new member's addresses. A peer address is required if this node has one,
+ * and none of the addresses can belong to another member.
+ */
 function encodeNewAddresses(service: Service, id: string, given: Addresses): string {
   const { raft, addresses } = service.node;
   if (given.peer === undefined && addresses.of(service.node.id)?.peer !== undefined) {

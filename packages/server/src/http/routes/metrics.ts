@@ -1,6 +1,7 @@
-// `GET /metrics`: the metrics of the node and of its process in the text format of Prometheus.
+// `GET /metrics` serves node and process metrics in the Prometheus text format.
 //
-// The library of Prometheus is not used: it is CommonJS, and fails in a bundle of ES modules.
+// We don't use the Prometheus client library because it's CommonJS and breaks when bundled as an ES
+// module.
 
 import { getHeapStatistics } from "node:v8";
 import { type MetricTable, metricsOf, type MetricValues, type MonitoredNode } from "@quorate/raft";
@@ -64,7 +65,10 @@ function escaped(text: string): string {
   return text.replaceAll("\\", "\\\\").replaceAll("\n", "\\n");
 }
 
-/** On Linux this opens a file. A lack of file descriptors must not hide the other metrics. */
+/**
+ * On Linux, reading the RSS opens a file, which fails if the process has run out of file
+ * descriptors. Return undefined in that case so that the other metrics are still reported.
+ */
 function residentBytes(): number | undefined {
   try {
     return process.memoryUsage.rss();

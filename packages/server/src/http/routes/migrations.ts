@@ -1,4 +1,4 @@
-// The route that runs the migrations of this node's release.
+// `POST /v1/cluster/migrations` runs the migrations defined by the release this node is running.
 
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
@@ -10,7 +10,10 @@ import { operation } from "../operation.ts";
 import { validateJson } from "../requests/validators.ts";
 import { sendJson } from "../responses/success.ts";
 
-/** The request fails if no slice succeeds for this long. A retry continues the step. */
+/**
+ * The request fails if the migration goes this long without completing a slice. Retrying the
+ * request resumes the interrupted step.
+ */
 const PROGRESS_TIMEOUT_MS = 10_000;
 
 export function migrationRoutes(node: Pick<StateNode<State>, "migrate" | "machine">): Hono {

@@ -1,4 +1,4 @@
-// Converts the list of routes to an OpenAPI 3.1 document.
+// Builds an OpenAPI 3.1 document from the list of routes.
 
 import type { StandardSchema } from "@quorate/state";
 import { toJsonSchema } from "@valibot/to-json-schema";
@@ -13,10 +13,13 @@ import { isHealthCheck } from "./probes.ts";
 type Side = "input" | "output";
 type JsonSchema = { readonly $schema?: unknown; readonly description?: string | undefined };
 
-/** Matches `:name` and `:name{pattern}` in a path of Hono. */
+/** Matches Hono path parameters, written as `:name` or `:name{pattern}`. */
 const pathParameter = /:(\w+)(?:\{[^/]*\})?\??/g;
 
-/** A route without the middleware `operation` is listed with its path and role. */
+/**
+ * Builds the OpenAPI document. Routes that don't use the `operation` middleware are still listed,
+ * with just their path and required role.
+ */
 export function openApiDocument(
   routes: readonly ListedRoute[],
   info: { readonly title: string; readonly version: string },
@@ -68,7 +71,10 @@ function describePathParameters(path: string): readonly object[] {
   return names.map((name) => ({ name, in: "path", required: true, schema }));
 }
 
-/** OpenAPI describes parameters by their parsed values, so the output of each schema counts. */
+/**
+ * OpenAPI describes a parameter by its parsed value rather than the raw string, so this uses each
+ * schema's output type.
+ */
 function describeFields(fields: Fields, place: "query" | "header"): readonly object[] {
   return Object.entries(fields).map(([name, field]) => {
     const { description, ...schema } = convert(field, "output");
@@ -108,14 +114,15 @@ function describeResponses({ method, declared }: ListedRoute): object {
 }
 
 /**
- * Returns a JSON Schema without the checks that are functions. Libraries other than valibot
- * convert their own schemas, through the interface Standard JSON Schema.
+ * Converts a schema to JSON Schema, leaving out any checks that are implemented as functions.
+ * Libraries other than valibot do the conversion themselves through the Standard JSON Schema
+ * interface.
  */
 function convert(schema: StandardSchema, typeMode: Side): JsonSchema {
   const target = "draft-2020-12";
   const standard: { vendor: string; jsonSchema?: Record<Side, (options: object) => JsonSchema> } =
     schema["~standard"];
-  const valibotSchema = schema as GenericSchema; // used only if the vendor is valibot
+  const valibotSchema = schema as GenericSchema; // only used when the vendor is valibot
   const { $schema: _dialect, ...converted }: JsonSchema =
     standard.vendor === "valibot"
       ? toJsonSchema(valibotSchema, { target, typeMode, errorMode: "ignore" })

@@ -1,5 +1,5 @@
-// `GET /openapi.json`: the OpenAPI document, generated from the routes of the Hono app and from
-// the schemas that validate their requests. The README explains why no library generates it.
+// `GET /openapi.json` serves an OpenAPI document generated from the Hono app's routes and their
+// request schemas. See the README for why we don't use a library for this.
 
 import { Hono } from "hono";
 import { operation } from "../operation.ts";
@@ -15,7 +15,8 @@ export function openApiRoutes(program: Program, allRoutes: () => readonly Listed
     "/openapi.json",
     operation({ summary: "This document", responses: { 200: "application/json" } }),
     async (c) => {
-      // Few nodes are ever asked, so the converter of schemas is not loaded at the start.
+      // Most nodes never receive this request, so load the schema converter lazily rather than at
+      // startup.
       const { openApiDocument } = await import("./openapi-document.ts");
       document ??= openApiDocument(allRoutes(), { title, version });
       return sendJson(c, document);

@@ -1,4 +1,4 @@
-// `GET /`: the cluster page of `@quorate/dashboard`.
+// `GET /` serves the dashboard from `@quorate/dashboard`.
 
 import { pageResponse } from "@quorate/dashboard";
 import { Hono } from "hono";

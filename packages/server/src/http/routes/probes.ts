@@ -1,8 +1,8 @@
-// The health checks for supervisors and load balancers. `/livez` fails only if a restart would
-// help. `/readyz` fails while this node cannot serve requests.
+// Health checks for process supervisors and load balancers. `/livez` only fails if a restart would
+// help, while `/readyz` fails whenever the node can't serve requests.
 //
-// A rolling restart waits for `/readyz` before it stops the next node. So a node is not ready until
-// it has caught up with the leader and its vote counts.
+// A rolling restart waits for `/readyz` before stopping the next node, so a node doesn't report
+// ready until it has caught up with the leader and its vote counts towards the quorum.
 
 import { codeOf } from "@quorate/contracts";
 import { isInPlace, joinLines } from "@quorate/raft/internal";
@@ -17,10 +17,13 @@ import * as schemas from "../responses/schemas.ts";
 import { sendJson } from "../responses/success.ts";
 import type { Service } from "../service.ts";
 
-/** Why the node cannot serve reads, and why it cannot accept writes. Empty if it can. */
+/** The reasons the node can't serve reads or accept writes. An empty list means that it can. */
 type Readiness = { readonly reads: readonly string[]; readonly writes: readonly string[] };
 
-/** A ready node catches up with the leader in this time. Kubernetes waits for 1 s by default. */
+/**
+ * A node must catch up with the leader within this time to count as ready. The value is just under
+ * the default Kubernetes probe timeout of 1 s.
+ */
 const CATCH_UP_MS = 800;
 
 const hasFailed = "the node has stopped because of an error, which is in its log";
@@ -46,7 +49,8 @@ export function probeRoutes(service: Service): Hono {
     },
   );
 
-  // All requests that arrive during a check share its result, so that probes cost little.
+  // Requests that arrive while a check is running share its result, which keeps frequent probes
+  // cheap.
   let check: Promise<Readiness> | undefined;
   app.get(
     "/readyz",
@@ -70,12 +74,17 @@ export function probeRoutes(service: Service): Hono {
   return app;
 }
 
-/** Health checks are served without a token, and for any host name. */
+/**
+ * Returns true for the health check paths, which don't require a token and accept any host name.
+ */
 export function isHealthCheck(path: string): boolean {
   return path === "/livez" || path === "/readyz";
 }
 
-/** Returns why an empty node waits. Its restart interrupts no work, and costs no quorum. */
+/**
+ * Returns the reasons an empty node is still waiting to bootstrap. Restarting an empty node is safe
+ * because it has no work in progress and isn't part of a quorum.
+ */
 function bootstrapReasons({ node: { raft } }: Service): readonly string[] {
   const { conditions, incomingSnapshot } = raft.currentStatus();
   if (incomingSnapshot !== undefined) return [];
@@ -88,8 +97,9 @@ async function readinessOf(service: Service): Promise<Readiness> {
     readReasons(service),
     service.node.writeRejections(),
   ]);
-  // A silent leader is lost, so that reads fail too, or its application is blocked. Writes then
-  // only wait. One slow statement must not fail the probes of all nodes.
+  // If the leader didn't respond, don't count that as rejecting writes. Either the leader is down,
+  // in which case the read check fails anyway, or its application is blocked and writes are only
+  // delayed. A single slow statement shouldn't fail the readiness check on every node.
   return { reads, writes: writeReasons(service, rejections ?? []) };
 }
 
@@ -103,20 +113,20 @@ function writeReasons(
     : leaderRejections.map((cause) => `writes are rejected: ${cause}`);
 }
 
-/** Returns why the node cannot serve reads. */
 async function readReasons(service: Service): Promise<readonly string[]> {
   const reasons = knownReasons(service);
   if (reasons.length > 0) return reasons;
   const lag = await lagOf(service);
   if (lag === undefined) return placeReasons(service);
-  // Meanwhile, the node may have lost its leader.
+  // Check again, because the node may have lost its leader while we were waiting.
   const later = knownReasons(service);
   return later.length > 0 ? later : [lag];
 }
 
 /**
- * A member with a new disk serves reads before its vote counts. If the next node stopped in that
- * time, the cluster could lose its quorum.
+ * Returns the reasons this node's vote doesn't count yet. A member with a new data directory can
+ * serve reads before it can vote, and if a rolling restart stopped the next node during that
+ * window, the cluster could lose quorum.
  */
 function placeReasons({ node: { raft } }: Service): readonly string[] {
   const reason =
@@ -144,10 +154,11 @@ function knownReasons(service: Service): readonly string[] {
 }
 
 /**
- * Returns why this node cannot serve a linearizable read, which needs every committed entry.
+ * Returns the reason this node can't serve a linearizable read, or undefined if it has applied
+ * every committed entry.
  *
- * The commit index of a follower is not sufficient for this check. The leader reports only those
- * entries as committed that the follower already has.
+ * Checking a follower's own commit index wouldn't be enough, because the leader never advertises a
+ * commit index beyond the entries that the follower already has.
  */
 async function lagOf({ node: { raft } }: Service): Promise<string | undefined> {
   try {

@@ -1,5 +1,5 @@
-// The routes of snapshots. GET streams a backup of the whole state, which `quorate snapshot
-// restore` reads. POST stores a snapshot on this node and shortens its log.
+// Snapshot routes. GET streams a backup of the entire state in the format that `quorate snapshot
+// restore` reads. POST takes a snapshot on this node and compacts its log.
 
 import { QuorateError } from "@quorate/contracts";
 import { type Context, Hono } from "hono";
@@ -17,11 +17,11 @@ import { endingWithRequest } from "../streams/observed-bodies.ts";
 /** The response to `POST /v1/cluster/snapshot`. */
 export type TakenSnapshot = {
   readonly node: string;
-  /** The index of the last entry in the snapshot. */
+  /** The index of the last log entry included in the snapshot. */
   readonly index: number;
   readonly term: number;
   readonly sizeBytes: number;
-  /** The index at which the node's log now begins. */
+  /** The first index in the node's log after compaction. */
   readonly firstIndex: number;
 };
 
@@ -63,7 +63,7 @@ export function snapshotRoutes(service: Service, maxDownloads: number): Hono {
   return app;
 }
 
-/** Sends snapshots, and limits how many are sent at once. */
+/** Streams snapshots to clients and limits the number of concurrent downloads. */
 class Downloads {
   readonly #service: Service;
   readonly #maxCount: number;
@@ -74,11 +74,15 @@ class Downloads {
     this.#maxCount = maxCount;
   }
 
-  /** The snapshot contains every acknowledged write, unless the request asks for a stale read. */
+  /**
+   * Starts a download. The snapshot includes every acknowledged write unless the client asked for a
+   * stale read.
+   */
   async start(c: Context): Promise<Response> {
     const { node } = this.#service;
     const { consistency } = await catchUp(node.raft, queryOptionsOf(c));
-    // Taking a snapshot is expensive, and HEAD would discard it.
+    // Don't take a snapshot for a HEAD request, since it's expensive and the body would be
+    // discarded.
     if (c.req.method === "HEAD") return c.body(null);
     if (this.#count >= this.#maxCount) {
       const message = `${node.id} is already sending ${this.#count} snapshots.`;
@@ -109,8 +113,8 @@ class Downloads {
     chunks: () => AsyncIterable<Uint8Array>,
   ): AsyncGenerator<Uint8Array, void> {
     try {
-      // The header is yielded inside the loop. If the client left before the loop began, the
-      // stored snapshot would never be closed.
+      // Yield the header from inside the loop. If it were yielded first and the client disconnected
+      // before the loop started, the stored snapshot would never be closed.
       let isHeaderSent = false;
       for await (const chunk of chunks()) {
         if (!isHeaderSent) yield header;
@@ -125,8 +129,8 @@ class Downloads {
 }
 
 /**
- * Reads the first chunk at once, unlike `ReadableStream.from`. A generator that is cancelled
- * before it has begun does not run its `finally` block.
+ * Unlike `ReadableStream.from`, this pulls the first chunk immediately. That matters because a
+ * generator that's cancelled before it starts never runs its `finally` block.
  */
 function streamOf(chunks: AsyncGenerator<Uint8Array, void>): ReadableStream<Uint8Array> {
   return new ReadableStream({

@@ -1,5 +1,6 @@
-// `GET /v1/status/leader` and `GET /v1/status/minute`: the fields that a node's own status lacks.
-// They are separate routes, so that `GET /v1/status` stays small and never waits for a peer.
+// `GET /v1/status/leader` and `GET /v1/status/minute` return details that aren't in the node's own
+// status. They're separate routes so that `GET /v1/status` stays small and never has to wait for a
+// peer.
 
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";

@@ -1,5 +1,5 @@
-// `GET /v1/status`: one node's view of itself and of the cluster. Every node responds, even without
-// a leader.
+// `GET /v1/status` returns a node's view of itself and the cluster. Any node can answer, even when
+// there's no leader.
 
 import type { StatusReport } from "@quorate/client";
 import type { LoadedCertificate } from "@quorate/contracts";
@@ -25,52 +25,64 @@ import { jsonResponse } from "../responses/success.ts";
 import { leaderOf } from "../responses/problem.ts";
 
 /**
- * One member of the cluster as a node sees it. `http` is null for a member without that address.
+ * A cluster member as seen by the responding node. `http` is null if the member doesn't have an
+ * HTTP address.
  */
 export type MemberStatus = MemberHealth & {
-  /** The display name, which no other member has. */
+  /** The member's display name, which is unique within the cluster. */
   readonly name: string;
   readonly version?: string | undefined;
   readonly http: string | null;
 };
 
-/** The body of `GET /v1/status`. */
+/** The response body of `GET /v1/status`. */
 export type NodeStatus = Omit<StatusReport & Health, "leader" | "members"> & {
-  /** Only from a node of `openDatabase`. */
+  /** Only present on nodes started with `openDatabase`. */
   readonly database?: DatabaseStatus;
-  /** Only from a node with the option `archive`. Its conditions are in `conditions`. */
+  /**
+   * Only present if the `archive` option is set. Archive conditions are reported in `conditions`.
+   */
   readonly archive?: Omit<ArchiveStatus, "conditions"> | undefined;
-  /** Only from a node with the option `witness`. Both fields are false unless it leads. */
+  /**
+   * Only present if the `witness` option is set. Both fields are false unless this node is the
+   * leader.
+   */
   readonly witness?: RaftNodeStatus["witness"];
-  /** The display name of this node. */
+  /** This node's display name. */
   readonly name: string;
   readonly votedFor: string | null;
-  /** The leader that this node knows, even if that leader has no HTTP address. */
+  /**
+   * The ID of the leader known to this node. Unlike `leader`, it's set even if the leader doesn't
+   * have an HTTP address.
+   */
   readonly leaderId?: string | undefined;
-  /** Null without a leader, and if the leader has no HTTP address. */
+  /** Null if there's no leader or the leader doesn't have an HTTP address. */
   readonly leader: { readonly id: string; readonly http: string } | null;
-  /** The time since the last message of a leader, or since the start. Absent on the leader. */
+  /**
+   * Milliseconds since this node last heard from a leader, or since startup if it never has.
+   * Omitted on the leader.
+   */
   readonly leaderContactMs?: number | undefined;
   readonly members: readonly MemberStatus[];
-  /** The name of the transport, such as `tcp`. Absent if the transport has none. */
+  /** The transport's name, such as `tcp`. Omitted if the transport doesn't have one. */
   readonly transport?: string | undefined;
   readonly broker?: BrokerStatus | undefined;
-  /** The certificates of the ports `peer`, `http` and `client`. Absent without TLS. */
+  /** The certificates for the `peer`, `http` and `client` ports. Omitted if TLS isn't enabled. */
   readonly certificates?: Readonly<Record<string, LoadedCertificate>> | undefined;
   readonly lastElection?: ElectionCompleted | undefined;
-  /** Absent on a member. */
+  /** Omitted if this node is a member of the cluster. */
   readonly membership?: "joining" | "removed" | undefined;
-  /** Why this node has no leader or is not a member. */
+  /** Explains why this node doesn't have a leader or isn't a member. */
   readonly diagnosis?: string | undefined;
   /** The lines of `diagnosis`, each tagged with the condition that it describes. */
   readonly diagnosisLines?: readonly DiagnosisLine[] | undefined;
   /**
-   * The range in use. It exceeds the configured range while the leader is idle or a machine is
-   * overloaded.
+   * The election timeout range currently in effect. It's higher than the configured range while the
+   * leader is idle or a host is overloaded.
    */
   readonly electionTimeoutMs: readonly [number, number];
   readonly heartbeatMs: number;
-  /** This node's clock, in milliseconds since 1970. */
+  /** This node's wall-clock time, in milliseconds since the Unix epoch. */
   readonly timeMs: number;
   readonly version?: string | undefined;
 };
@@ -137,7 +149,10 @@ const archive = v.object({
   gaps: whole,
 });
 
-/** The schema for the OpenAPI document. The compiler requires an entry for each field. */
+/**
+ * The response schema for the OpenAPI document. The `satisfies` clause makes the build fail if a
+ * `NodeStatus` field is missing.
+ */
 const statusSchema = v.object({
   ...v.entriesFromList(["cluster", "id", "name", "role", "stateHash"], text),
   ...v.entriesFromList(["term", "commitIndex", "lastApplied", "lastIndex", "firstIndex"], whole),

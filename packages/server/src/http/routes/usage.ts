@@ -1,5 +1,5 @@
-// `GET /v1/status/usage`: how much of its disk and of its quotas this node uses. It is not a part
-// of the status, because measuring the disk takes longer and can hang with that disk.
+// `GET /v1/status/usage` reports this node's disk and quota usage. It's separate from the status
+// route because measuring disk usage is slower, and can hang if the disk does.
 
 import { Hono } from "hono";
 import * as v from "valibot";
@@ -19,7 +19,7 @@ const usageSchema = v.object({
 });
 
 export function usageRoutes({ node }: Service): Hono {
-  // Concurrent requests share a measurement, so that they cannot fill the pool of threads.
+  // Concurrent requests share one measurement so that they can't exhaust the thread pool.
   let measuring: Promise<DiskUsage | undefined> | undefined;
   const measure = (directory: string) =>
     measureDisk(directory)

@@ -1,5 +1,5 @@
-// Change feeds as server-sent events. Each event is one item of the feed, and its id is the cursor
-// of that item.
+// Streams change feeds as server-sent events. Each event carries one feed item and uses that item's
+// cursor as its ID.
 
 import {
   type Clock,
@@ -21,28 +21,33 @@ type Parts = {
   readonly maxStreams: number;
 };
 
-/** Selects the writes of a feed, and converts them to JSON. */
+/** Selects which writes a change feed includes and how they're converted to JSON. */
 export type ChangesView = {
-  /** The cursor after which the stream begins. Without it, the stream begins with a copy. */
+  /**
+   * Resume after this cursor. If omitted, the stream starts with a copy of the table's current
+   * contents.
+   */
   readonly after?: string | undefined;
-  /** Only keys that begin with this string. */
+  /** Only include keys that start with this prefix. */
   readonly prefix?: string | undefined;
-  /** Returns the JSON fields of a write besides `key`. It is not called for a deletion. */
+  /**
+   * Returns the JSON fields to send for a write, in addition to `key`. Not called for deletions.
+   */
   readonly membersOf: (value: unknown) => object;
 };
 
 type Items = AsyncGenerator<Change<Data>, void>;
 
-/** How long a stream waits for a leader before each page, in ms. */
+/** How long a stream waits for a leader before fetching each page, in milliseconds. */
 const PATIENCE = { startMs: 4000 };
 
-/** The change feeds of one node that are sent as server-sent events. */
+/** Manages the change feeds that a node streams as server-sent events. */
 export class ChangeStreams {
   readonly #parts: Parts;
   readonly #streams: ServerSentEvents;
   /**
-   * The open feeds. The limit of watches is not sufficient, because the feed of a slow reader has
-   * no watch.
+   * The number of open feeds. Feeds have to be counted separately from watches, because a feed
+   * doesn't hold a watch while it's waiting for a slow reader.
    */
   #count = 0;
 
@@ -52,8 +57,9 @@ export class ChangeStreams {
   }
 
   /**
-   * Opens the feed of a table, such as `shop.orders`, and resolves when its cursor is accepted.
-   * Rejects with `QUORATE_BUSY` and the errors of a feed. A later error is the last event.
+   * Opens the change feed for a table, such as `shop.orders`, and resolves once the cursor has been
+   * accepted. Rejects with `QUORATE_BUSY` or any change feed error. Errors after that point are
+   * sent as the stream's final event.
    */
   async open(table: string, view: ChangesView): Promise<ReadableStream<Uint8Array>> {
     const { node, watches, maxStreams } = this.#parts;
@@ -92,7 +98,7 @@ export class ChangeStreams {
           try {
             send([value]);
           } catch (error) {
-            // The application's `membersOf` has returned a value that JSON cannot represent.
+            // The application's `membersOf` returned a value that can't be serialized as JSON.
             send([problemEvent(error)]);
             await events.return();
           }
@@ -107,7 +113,7 @@ export class ChangeStreams {
   }
 }
 
-/** Returns the event that reports the end of a feed. */
+/** Builds the final event for a feed that ended with an error. */
 export function problemEvent(error: unknown): ServerSentEvent {
   const code = codeOf(error) ?? "QUORATE_INTERNAL";
   const hint = isQuorateError(error) ? error.hint : undefined;
@@ -117,7 +123,9 @@ export function problemEvent(error: unknown): ServerSentEvent {
   };
 }
 
-/** Watches a query until it responds with a page. Resolves with undefined if the signal aborts. */
+/**
+ * Watches a query until it returns a page. Resolves to undefined if the signal is aborted first.
+ */
 function firstPage(
   watches: OpenWatches,
   call: Call,
@@ -144,7 +152,8 @@ function firstPage(
 
 async function* eventsOf(first: ReturnType<Items["next"]>, items: Items, view: ChangesView) {
   const { after, prefix = "", membersOf } = view;
-  // A browser that reconnects during a copy gets a new one, and must discard the parts that it has.
+  // A browser that reconnects partway through the initial copy is sent a fresh one, so mark the
+  // first event to tell the browser to discard what it has received so far.
   let beginsCopy = after === undefined;
   let isCopying = beginsCopy;
   try {
@@ -154,8 +163,8 @@ async function* eventsOf(first: ReturnType<Items["next"]>, items: Items, view: C
         .filter(({ key }) => key.startsWith(prefix))
         .map(({ key, value }) => (value === undefined ? { key } : { key, ...membersOf(value) }));
       const data = beginsCopy ? { beginsCopy, cursor, writes } : { cursor, writes };
-      // If the prefix selects no write, only the id is sent. It triggers no event in the reader,
-      // but it keeps the reader's cursor from expiring.
+      // If none of the writes match the prefix, send just the ID. The reader won't see an event,
+      // but its cursor advances and so doesn't expire.
       yield writes.length === 0 && !isCopying ? { id: cursor } : { id: cursor, data };
       beginsCopy = false;
       isCopying = cursor === undefined;

@@ -1,5 +1,6 @@
-// The streams of `GET /v1/events`. A reader has no queue, only a position in the node's history of
-// events. If it falls behind that history, it receives the number of events that it missed.
+// Streams node events for `GET /v1/events`. Instead of a queue, each reader just has a position in
+// the node's event history. A reader that falls further behind than the history reaches is told how
+// many events it missed.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { NodeMonitor, RecordedEvent } from "@quorate/raft";
@@ -10,13 +11,15 @@ type EventsDropped = Pick<RecordedEvent, "sequence" | "timeMs" | "level" | "text
   readonly count: number;
 };
 
-/** One event of `GET /v1/events`. `id` is the value for `Last-Event-ID`. */
+/** An event from `GET /v1/events`. To resume after it, send its `id` as `Last-Event-ID`. */
 export type ServiceEvent = (RecordedEvent | EventsDropped) & {
   readonly id: string;
   readonly node: string;
 };
 
-/** The sequence number of the last event sent to a reader. Undefined before its first event. */
+/**
+ * The sequence number of the last event sent to a reader, or undefined if none has been sent yet.
+ */
 type Position = { sequence: number | undefined };
 type Parts = {
   readonly node: { readonly id: string };
@@ -27,22 +30,28 @@ type Parts = {
 const MAX_READERS = 64;
 
 type OpenOptions = {
-  /** The id of the last event that the reader received from an earlier response. */
+  /** The ID of the last event the reader received before reconnecting. */
   readonly lastEventId: number | undefined;
-  /** Keeps the response open for new events. */
+  /** Whether to keep the response open and stream new events. */
   readonly follow: boolean;
 };
 
-/** Serves the events of one node. */
+/** Serves a node's event history to HTTP readers. */
 export class EventFeed {
-  /** Events that readers missed because they were too slow or away for too long. */
+  /**
+   * The number of events that readers missed because they were too slow or disconnected for too
+   * long.
+   */
   dropped = 0;
 
   readonly #parts: Parts;
   readonly #streams: ServerSentEvents;
-  /** Ids count from the start time, so that the ids of an earlier process can be recognised. */
+  /**
+   * Event IDs are offset by the start time so that IDs issued before a restart can be told apart
+   * from current ones.
+   */
   readonly #firstId: number;
-  /** The functions that end the open streams. */
+  /** One callback per open stream, which closes that stream. */
   readonly #readers = new Set<() => void>();
   #isClosed = false;
 
@@ -52,7 +61,10 @@ export class EventFeed {
     this.#firstId = Math.floor(parts.monitor.wallClock()) * 1000;
   }
 
-  /** Returns the body of a response. Throws `QUORATE_BUSY` if there are too many readers. */
+  /**
+   * Returns the response body for a new reader. Throws `QUORATE_BUSY` if there are too many
+   * readers.
+   */
   open({ lastEventId = 0, follow }: OpenOptions): ReadableStream<Uint8Array> | string {
     const sequence = lastEventId - this.#firstId;
     const isOfThisProcess =
@@ -62,7 +74,7 @@ export class EventFeed {
     return formatEvents(this.#read(position));
   }
 
-  /** Ends all streams. */
+  /** Closes all open streams. */
   close(): void {
     this.#isClosed = true;
     for (const end of this.#readers) end();
@@ -98,7 +110,9 @@ export class EventFeed {
     });
   }
 
-  /** Returns the events after the position as server-sent events, and advances the position. */
+  /**
+   * Returns the events after `position` as server-sent events, and advances `position` past them.
+   */
   #read(position: Position): ServerSentEvent[] {
     const events: (RecordedEvent | EventsDropped)[] = [
       ...this.#parts.monitor.history.after(position.sequence),
@@ -125,8 +139,8 @@ export class EventFeed {
 
   #format(event: RecordedEvent | EventsDropped): ServerSentEvent {
     const id = String(this.#firstId + event.sequence);
-    // The stack and the details of a failure may contain paths and data of the application. They
-    // stay in the log.
+    // Strip the stack trace and error details, because they may contain file paths or application
+    // data. They're still available in the log.
     const data = {
       ...event,
       id,

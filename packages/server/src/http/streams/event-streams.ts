@@ -1,5 +1,5 @@
-// Watches as server-sent events. The first event is the current result of the query, and each
-// further event is a changed result.
+// Streams watches as server-sent events. The first event carries the query's current result, and
+// another is sent each time the result changes.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state";
@@ -13,15 +13,18 @@ type EventStreamsParts = WatchParts & {
   readonly onDefect: (error: unknown) => void;
 };
 type EventOptions = {
-  /** The last event of an earlier stream. */
+  /** The last event the client received before reconnecting. */
   readonly lastEvent: ClusterIndex | undefined;
   readonly membersOf: (result: unknown) => object;
 };
 
-/** How long a new stream waits for a leader. Unlike browsers, many readers do not reconnect. */
+/**
+ * How long a new stream waits for a leader. It's worth waiting because, unlike browsers, many
+ * clients don't reconnect automatically.
+ */
 const FIRST_EVENT_MS = 4000;
 
-/** The watches of one node that are sent as server-sent events. */
+/** Manages the watches that a node streams as server-sent events. */
 export class EventStreams extends OpenWatches {
   readonly #parts: EventStreamsParts;
   readonly #streams: ServerSentEvents;
@@ -33,10 +36,12 @@ export class EventStreams extends OpenWatches {
   }
 
   /**
-   * Opens a stream. After a later error the stream simply ends, and the client reconnects.
+   * Opens a stream. If an error occurs later, the stream simply ends and the client is expected to
+   * reconnect.
    *
-   * Throws `QUORATE_BUSY` beyond `maxStreams`, `QUORATE_CLUSTER_CHANGED`, and for a new client the
-   * error of the query.
+   * Throws `QUORATE_BUSY` if `maxStreams` has been reached, or `QUORATE_CLUSTER_CHANGED` if the
+   * last event came from a different cluster. For a new client, it also throws any error from the
+   * query.
    */
   open(call: Call, { lastEvent, membersOf }: EventOptions): ReadableStream<Uint8Array> {
     const { node, machine, maxStreams, onDefect } = this.#parts;
@@ -48,8 +53,9 @@ export class EventStreams extends OpenWatches {
         hint: "Use another node, or raise http.maxWatches.",
       });
     }
-    // Run the query once, so that an invalid query gets an error response. Otherwise its stream
-    // would end, and a browser would reconnect forever without reporting the mistake.
+    // Run the query once up front so that an invalid query gets an error response. Otherwise the
+    // stream would just end, and a browser would keep reconnecting without ever reporting the
+    // problem.
     if (lastEvent === undefined || lastEvent.index === 0) machine.query(call);
     if (!this.#mayContinue(lastEvent)) return emptyStream();
     const patience = { startMs: lastEvent === undefined ? FIRST_EVENT_MS : 0 };
@@ -60,7 +66,8 @@ export class EventStreams extends OpenWatches {
           const id = formatClusterIndex({ index, clusterId: node.clusterId });
           send([{ id, data }]);
         } catch (error) {
-          // `membersOf` is code of the application. Uncaught, its error would end the process.
+          // `membersOf` is application code, so catch its errors rather than letting them crash the
+          // process.
           watch.end();
           close();
           onDefect(error);
@@ -72,9 +79,9 @@ export class EventStreams extends OpenWatches {
   }
 
   /**
-   * Returns false if this node has no leader of the event's cluster. The stream must then end
-   * without an error status, after which a browser would never reconnect. Throws
-   * `QUORATE_CLUSTER_CHANGED`.
+   * Returns false if this node doesn't know of a leader for the cluster that the last event came
+   * from. The caller should then end the stream normally, because browsers never reconnect after an
+   * error status. Throws `QUORATE_CLUSTER_CHANGED` if the node has a leader in a different cluster.
    */
   #mayContinue(lastEvent: ClusterIndex | undefined): boolean {
     try {

@@ -1,28 +1,29 @@
-// The body of a response that stays open. Watches, change feeds and `/v1/events` are built on it.
+// A long-lived response body, used for watches, change feeds and `/v1/events`.
 //
-// Hono's `streamSSE` queues every event that is written. Here the source asks whether the client
-// has read the previous bytes, so it can skip outdated results for a slow client.
+// We don't use Hono's `streamSSE` because it queues every event that's written. This stream exposes
+// backpressure instead: the source can check whether the client has read the previous bytes, and
+// skip outdated results if the client is slow.
 
 import type { Clock } from "@quorate/contracts";
 import type { Watch } from "../../node/watches.ts";
 
-/** The sending end of a stream. */
 export type StreamWriter = {
-  /** Returns false while the client has not read all earlier bytes. */
+  /** Returns false until the client has read everything sent so far. */
   readonly isReady: () => boolean;
   readonly send: (bytes: Uint8Array) => void;
   readonly close: () => void;
 };
 
 /**
- * Bytes without a meaning that are sent regularly. They keep proxies from closing a quiet stream,
- * and they reveal a client that is gone.
+ * Filler bytes that are sent periodically to stop proxies from closing an idle stream and to detect
+ * clients that have gone away.
  */
 type KeepAlive = { readonly bytes: Uint8Array; readonly everyMs: number };
 
 /**
- * Returns a stream of the bytes that a source sends. The source is resumed when the client has
- * read, and ended when the client has left. It must not close the stream before `open` returns.
+ * Returns a stream of the bytes written by the source that `open` creates. The source's `resume` is
+ * called when the client is ready for more, and its `end` is called when the client disconnects.
+ * The source must not close the stream before `open` returns.
  */
 export function liveStream(
   clock: Clock,
@@ -43,7 +44,8 @@ export function liveStream(
         cancelTimer = clock.schedule(clock.now() + everyMs, keepAlive);
       };
       source = open({ isReady, send: (chunk) => stream.enqueue(chunk), close });
-      // Some proxies forward the headers only with the first byte, and the first event may be late.
+      // Send a keep-alive right away, because some proxies hold back the headers until the first
+      // body byte and the first event may take a while.
       keepAlive();
     },
     pull: () => source.resume(),

@@ -1,19 +1,19 @@
-// Wraps the bodies of requests and responses, to count their bytes or to end them early.
+// Wraps request and response bodies in order to count their bytes or end them early.
 
 import type { Context } from "hono";
 import type { ServiceEnv } from "../context.ts";
 
 type Observer = {
   readonly onBytes?: (bytes: Uint8Array) => void;
-  /** Called before each chunk is passed on. If it returns true, the body ends instead. */
+  /** Called before each chunk is forwarded. Return true to drop the chunk and end the body. */
   readonly mustEnd?: () => boolean;
   readonly onEnd?: () => void;
 };
 
-/** The constructor of `Request` rejects a body with these methods. */
+/** The `Request` constructor throws if it's given a body with one of these methods. */
 const methodsWithoutBody = ["GET", "HEAD", "TRACE"];
 
-/** Calls `onBytes` for each chunk of the request's body that a later handler reads. */
+/** Calls `onBytes` for each chunk of the request body as a downstream handler reads it. */
 export function observeRequestBody(c: Context, onBytes: (bytes: Uint8Array) => void): void {
   const request = c.req.raw;
   const { url, method, headers, signal } = request;
@@ -30,8 +30,9 @@ export function observedResponse(response: Response, observer: Observer): Respon
 }
 
 /**
- * Returns the same body, which ends at the latest with its request. A middleware may drop a
- * response without cancelling its body, and a watch or a download would keep its place forever.
+ * Wraps a response body so that it's cancelled when the request ends. Middleware can discard a
+ * response without cancelling its body, which would otherwise leave a watch or download holding its
+ * slot forever.
  */
 export function endingWithRequest(
   c: Context,
@@ -40,7 +41,8 @@ export function endingWithRequest(
   if (typeof body === "string") return body;
   const reader = body.getReader();
   onRequestEnd(c, () => {
-    // A body that has failed has ended already.
+    // `cancel` rejects if the body has already failed, in which case there's nothing left to clean
+    // up.
     reader.cancel().catch(() => {});
   });
   const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
@@ -52,8 +54,8 @@ export function endingWithRequest(
 }
 
 /**
- * Calls `onEnd` once a response has been sent or the client has left. Only the node's own listener
- * reports that.
+ * Calls `onEnd` once the response has been sent or the client has disconnected. This only works for
+ * requests that arrive through the node's own listener.
  */
 export function onRequestEnd(c: Context<ServiceEnv>, onEnd: () => void): void {
   const outgoing = c.env?.outgoing;
@@ -61,7 +63,7 @@ export function onRequestEnd(c: Context<ServiceEnv>, onEnd: () => void): void {
   else outgoing?.once("close", onEnd);
 }
 
-/** Reads the original body only on demand, so that a slow client needs no additional memory. */
+/** Only reads from the original body on demand, so that nothing is buffered for a slow client. */
 function observedBody(
   message: Request | Response,
   { onBytes, mustEnd, onEnd }: Observer,
@@ -73,7 +75,7 @@ function observedBody(
   };
   const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
     reader ??= message.body?.getReader();
-    // If the original body has failed, `cancel` rejects with the same error.
+    // If the read fails, `cancel` notifies the observer and then rejects with the same error.
     const chunk = await reader?.read().catch(cancel);
     if (chunk?.value === undefined || mustEnd?.() === true) {
       await cancel();

@@ -1,15 +1,15 @@
-// Writes server-sent events, for watches, change feeds and `/v1/events`.
+// Encodes server-sent events for watches, change feeds and `/v1/events`.
 
 import type { Clock } from "@quorate/contracts";
 import type { Watch } from "../../node/watches.ts";
 import { liveStream, type StreamWriter } from "./live-stream.ts";
 
 export type ServerSentEvent = {
-  /** Default `message`. */
+  /** Defaults to `message`. */
   readonly type?: string;
-  /** A reader that reconnects sends the last id as `Last-Event-ID`. */
+  /** When a reader reconnects, it sends the last ID it saw in the `Last-Event-ID` header. */
   readonly id?: string | undefined;
-  /** Sent as JSON. Without data, the reader stores the id, but dispatches no event. */
+  /** Sent as JSON. If omitted, the reader records the ID but doesn't dispatch an event. */
   readonly data?: object;
 };
 
@@ -19,20 +19,26 @@ type EventWriter = Omit<StreamWriter, "send"> & {
 
 const encoder = new TextEncoder();
 
-/** An empty comment. Many proxies close a stream after a silent minute. */
+/**
+ * Sends an empty comment periodically, because many proxies close a stream that has been idle for a
+ * minute.
+ */
 const keepAlive = { bytes: encoder.encode(":\n\n"), everyMs: 15_000 };
 
-/** Opens the streams of one source of events. */
+/** Opens streams for a single event source. */
 export class ServerSentEvents {
   readonly #clock: Clock;
-  /** Equal events share their bytes, so a large value that many clients watch is in memory once. */
+  /**
+   * Caches the most recent encoding so that identical events share one buffer. A large value
+   * watched by many clients is then only held in memory once.
+   */
   #latest: { readonly text: string; readonly bytes: Uint8Array } | undefined;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Like `liveStream`, for events instead of bytes. */
+  /** Like `liveStream`, but the source writes events instead of bytes. */
   open(start: (writer: EventWriter) => Watch): ReadableStream<Uint8Array> {
     return liveStream(this.#clock, keepAlive, (writer) =>
       start({ ...writer, send: (events) => writer.send(this.#encode(events)) }),
@@ -46,7 +52,7 @@ export class ServerSentEvents {
   }
 }
 
-/** Returns the events as the text of a body. */
+/** Serializes events in the `text/event-stream` format. */
 export function formatEvents(events: readonly ServerSentEvent[]): string {
   let text = "";
   for (const { type, id, data } of events) {

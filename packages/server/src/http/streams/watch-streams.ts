@@ -1,5 +1,5 @@
-// The responses that carry all watches of one `@quorate/client` over HTTP. For each watch, at most
-// one response or failure waits for a client that reads slowly.
+// Multiplexes all of an `@quorate/client` instance's watches over one HTTP response. If the client
+// reads slowly, at most one result or failure is buffered per watch.
 
 import { hash } from "node:crypto";
 import {
@@ -21,12 +21,12 @@ import { liveStream, type StreamWriter } from "./live-stream.ts";
 import { type RequestHandler, tooLarge } from "../../node/request-handler.ts";
 import type { Watch } from "../../node/watches.ts";
 
-/** The sender of a request, and the cluster that it requires. */
+/** Identifies who sent a request and which cluster they expect to be talking to. */
 export type Sender = { readonly caller: Caller; readonly expectedClusterId: string | undefined };
 
 const unchanged = new Uint8Array(0);
 
-/** The streams of one node. */
+/** Tracks a node's open watch streams. */
 export class WatchStreams {
   readonly #handler: RequestHandler;
   readonly #clock: Clock;
@@ -37,7 +37,10 @@ export class WatchStreams {
     this.#clock = clock;
   }
 
-  /** Returns the body of the response. It ends when it has no watch, or its token is revoked. */
+  /**
+   * Opens a stream and returns the response body. The stream ends when its last watch does, or when
+   * the client's token is revoked.
+   */
   open(request: StreamRequest, sender: Sender): ReadableStream<Uint8Array> {
     const key = keyOf(sender, request.streamId);
     this.#open.get(key)?.close();
@@ -52,7 +55,10 @@ export class WatchStreams {
     });
   }
 
-  /** Returns false if this node has no such stream, or no room in it. */
+  /**
+   * Adds and removes watches on an open stream. Returns false if the stream doesn't exist on this
+   * node or would have too many watches.
+   */
   change(request: StreamRequest, sender: Sender): boolean {
     return this.#open.get(keyOf(sender, request.streamId))?.change(request, sender) ?? false;
   }
@@ -62,10 +68,16 @@ class WatchStream implements Watch {
   readonly #handler: RequestHandler;
   readonly #writer: StreamWriter;
   readonly #onEnd: () => void;
-  /** The id in the header of the response. The client attributes all responses to this cluster. */
+  /**
+   * The cluster ID sent in the response header. The client assumes that every result on this stream
+   * comes from that cluster.
+   */
   readonly #clusterId: string | undefined;
   readonly #watches = new Map<number, Watch>();
-  /** The watches that have a frame to send, in order. So a busy watch cannot delay the others. */
+  /**
+   * Watches that have a frame to send. They're served in FIFO order so that a busy watch can't
+   * starve the others.
+   */
   readonly #waiting = new Set<number>();
   #isOver = false;
 
@@ -83,7 +95,8 @@ class WatchStream implements Watch {
       this.#remove(watch.id);
       this.#start(watch, sender);
     }
-    // `resume` may close the stream, which `liveStream` does not permit while the stream opens.
+    // Defer `resume` because it may close the stream, which `liveStream` doesn't allow while the
+    // stream is still being opened.
     queueMicrotask(() => this.resume());
     return true;
   }
@@ -94,7 +107,8 @@ class WatchStream implements Watch {
       this.#waiting.delete(id);
       this.#watches.get(id)?.resume();
     }
-    // A stream without watches would hold a connection, and count against no limit of its client.
+    // Close the stream once it has no watches. Otherwise it would hold a connection open without
+    // counting towards any of the client's limits.
     if (this.#watches.size === 0) this.close();
   }
 
@@ -137,7 +151,7 @@ class WatchStream implements Watch {
       this.#writer.send(encodeWatchFrame({ id, digest, response }));
     };
     try {
-      // Without the copy, a small watch would keep the whole request in memory.
+      // Copy the bytes, because otherwise a small watch would keep the entire request buffer alive.
       const request = decodeRequest({ kind: watchKind, content: new Uint8Array(content) });
       if (request.type !== "watch") return;
       const handler = this.#handler;
@@ -150,7 +164,10 @@ class WatchStream implements Watch {
     }
   }
 
-  /** A failure counts as a watch until it is sent, which limits the number of unread failures. */
+  /**
+   * Queues a failure for the client. It counts as a watch until it has been sent, so that unread
+   * failures can't pile up without limit.
+   */
   #fail(id: number, response: Uint8Array): void {
     this.#remove(id);
     const resume = (): void => {
@@ -169,14 +186,17 @@ class WatchStream implements Watch {
 }
 
 /**
- * The key contains the name of the client. Otherwise a client could add watches to another client's
- * stream, whose bytes count against the limit of that other client.
+ * Scopes stream IDs by client name. Otherwise one client could add watches to another's stream, and
+ * the bytes would count against the other client's limit.
  */
 function keyOf({ caller }: Sender, streamId: string): string {
   return JSON.stringify([caller.name, streamId]);
 }
 
-/** Leaves out index and term, which differ between nodes that have the same result. */
+/**
+ * Hashes an encoded result, skipping the index and term because they can differ between nodes that
+ * return the same value.
+ */
 function digestOf(result: Uint8Array): string {
   const reader = new Decoder(result);
   reader.byte();
